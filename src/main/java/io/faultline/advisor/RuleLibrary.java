@@ -26,15 +26,17 @@ public final class RuleLibrary {
     private static final String INDEX = "index.txt";
 
     private final Map<String, RuleFile> rules;
+    private final ProductLimits limits;
     private final String revision;
 
-    private RuleLibrary(Map<String, RuleFile> rules) {
+    private RuleLibrary(Map<String, RuleFile> rules, ProductLimits limits) {
+        this.limits = limits;
         this.rules = Collections.unmodifiableMap(rules);
         revision = Fingerprint.of(rules.values().stream().map(RuleFile::rule).toList());
     }
 
     public static RuleLibrary shipped() {
-        return new RuleLibrary(read("rules", lines(resource(INDEX)), RuleLibrary::resource));
+        return new RuleLibrary(read("rules", lines(resource(INDEX)), RuleLibrary::resource), ProductLimits.shipped());
     }
 
     /// A folder of rules. With an `index.txt` it is a whole library and stands alone; without one its rules join those
@@ -43,12 +45,16 @@ public final class RuleLibrary {
     /// @throws ProblemException if a card lacks a part, or two rules have one id
     public static RuleLibrary in(Path folder) {
         Function<String, String> reader = name -> text(folder, name);
+        ProductLimits limits = Files.isRegularFile(folder.resolve(ProductLimits.FILE))
+                ? ProductLimits.shipped()
+                        .overriddenBy(shown(folder.resolve(ProductLimits.FILE)), reader.apply(ProductLimits.FILE))
+                : ProductLimits.shipped();
         if (Files.isRegularFile(folder.resolve(INDEX))) {
-            return new RuleLibrary(read(shown(folder), lines(reader.apply(INDEX)), reader));
+            return new RuleLibrary(read(shown(folder), lines(reader.apply(INDEX)), reader), limits);
         }
         Map<String, RuleFile> all = new TreeMap<>(shipped().rules);
         all.putAll(read(shown(folder), names(folder), reader));
-        return new RuleLibrary(all);
+        return new RuleLibrary(all, limits);
     }
 
     /// `topic/name` of every rule that lies in a folder, sorted.
@@ -67,6 +73,11 @@ public final class RuleLibrary {
 
     public Collection<RuleFile> rules() {
         return rules.values();
+    }
+
+    /// Returns the folder's own limits, and the shipped ones for every entry that it leaves out.
+    public ProductLimits limits() {
+        return limits;
     }
 
     public List<RuleCard> cards() {
@@ -145,7 +156,7 @@ public final class RuleLibrary {
         }
     }
 
-    private static String resource(String path) {
+    static String resource(String path) {
         try (InputStream stream = RuleLibrary.class.getResourceAsStream("/rules/" + path)) {
             if (stream == null) {
                 throw missing("rules/" + path);

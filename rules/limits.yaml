@@ -1,0 +1,45 @@
+# Product limits and planning values that the advisor calculates with. rules/README.md describes the format.
+# A limit names its public source. A planning value that no source gives says why it was chosen.
+format: faultline/limits/1
+limits:
+  clusterNodes: { value: 64, source: 'https://learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits' }
+  clusterVms: { value: 8000, source: 'https://learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits' }
+  hostVms: { value: 1024, source: 'https://learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits' }
+  hostMemoryReserve: { value: 8GB, chosen: Memory that each host keeps for the management operating system. }
+
+  s2dMinimumNodes: { value: 2, source: 'https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-direct-hardware-requirements' }
+  s2dMaximumNodes: { value: 16, source: 'https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-direct-hardware-requirements' }
+  s2dMinimumNetwork: { value: 10Gbit/s, source: 'https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-direct-hardware-requirements' }
+  s2dMinimumVersion: { value: 2016, source: 'https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-direct-hardware-requirements' }
+  s2dMinimumCapacityDrives: { value: 4, source: 'https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-direct-hardware-requirements' }
+
+  replicaShortestFrequency: { value: 30s, source: 'https://learn.microsoft.com/windows/win32/hyperv_v2/msvm-replicationsettingdata' }
+  replicaDefaultFrequency: { value: 5m, source: 'https://learn.microsoft.com/windows/win32/hyperv_v2/msvm-replicationsettingdata' }
+  replicaLongestFrequency: { value: 15m, source: 'https://learn.microsoft.com/windows/win32/hyperv_v2/msvm-replicationsettingdata' }
+  replicaRecoveryPoints: { value: 24, source: 'https://learn.microsoft.com/windows/win32/hyperv_v2/msvm-replicationsettingdata' }
+  replicaRecoveryPoints2012: { value: 16, source: 'https://learn.microsoft.com/windows/win32/hyperv_v2/msvm-replicationsettingdata' }
+  linkHeadroomPercent: { value: 30, source: 'https://learn.microsoft.com/azure/site-recovery/hyper-v-deployment-planner-analyze-report' }
+
+  azureStandardChurn: { value: 2MB/s, source: 'https://learn.microsoft.com/azure/site-recovery/hyper-v-deployment-planner-analyze-report' }
+  azurePremiumChurn: { value: 20MB/s, source: 'https://learn.microsoft.com/azure/site-recovery/hyper-v-deployment-planner-analyze-report' }
+  azureVmStart: { value: 10m, chosen: Time for Site Recovery to create and start a group of VMs. }
+
+  synchronousRoundTrip: { value: 5ms, source: 'https://learn.microsoft.com/windows-server/storage/storage-replica/stretch-cluster-replication-using-shared-storage' }
+  storageReplicaMinimumLink: { value: 1Gbit/s, source: 'https://learn.microsoft.com/windows-server/storage/storage-replica/stretch-cluster-replication-using-shared-storage' }
+  storageReplicaStandardVolume: { value: 2TB, source: 'https://learn.microsoft.com/windows-server/storage/storage-replica/storage-replica-overview' }
+  asynchronousLag: { value: 30s, chosen: Lag of asynchronous Storage Replica or application replication on a link with headroom; the lowest AsyncRPO that can be monitored. }
+  campusRoundTrip: { value: 1ms, source: 'https://learn.microsoft.com/windows-server/failover-clustering/create-storage-spaces-direct-campus-cluster' }
+
+  guestBoot: { value: 45s, chosen: Time from the start of a Windows guest until its service responds. }
+  fastestGuestBoot: { value: 20s, chosen: The same for a small Linux guest. }
+  guestShutdown: { value: 1m, chosen: Time for a guest to shut down. }
+  failoverDecision: { value: 15m, chosen: Time for operators to detect a disaster and decide to fail over. }
+  fastestFailoverDecision: { value: 2m, chosen: The shortest time in which operators can do so. }
+  quickMigrationPause: { value: 10s, chosen: The shortest time to save and restore a VM. }
+  liveMigrationPause: { value: 5s, chosen: The longest blackout that counts as no interruption; well below a TCP timeout. }
+  fastestApplicationFailover: { value: 10s, chosen: The default session timeout of an availability group. }
+  applicationFailover: { value: 40s, chosen: The default health check timeout of an availability group plus its session timeout. }
+  shortestBackupInterval: { value: 1h, chosen: The shortest practical interval between backups of VMs. }
+  fastestRestore: { value: 1h, chosen: The shortest restore of any VM from backup. }
+  restoreToSecondSite: { value: 4h, chosen: Time to restore all VMs from backup to hosts that are ready. }
+  restoreToNewHardware: { value: 24h, chosen: The same when replacement hardware must be obtained first. }

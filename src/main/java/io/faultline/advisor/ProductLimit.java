@@ -1,0 +1,105 @@
+package io.faultline.advisor;
+
+import io.faultline.fabric.WindowsVersion;
+import io.faultline.source.YamlNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// The name and type of one entry in `rules/limits.yaml`. The values are in [ProductLimits].
+public final class ProductLimit<T> {
+
+    private static final List<ProductLimit<?>> ALL = new ArrayList<>();
+
+    public static final ProductLimit<Integer> CLUSTER_NODES = count("clusterNodes");
+    public static final ProductLimit<Integer> CLUSTER_VMS = count("clusterVms");
+    public static final ProductLimit<Integer> HOST_VMS = count("hostVms");
+    public static final ProductLimit<Long> HOST_MEMORY_RESERVE = size("hostMemoryReserve");
+
+    public static final ProductLimit<Integer> S2D_MINIMUM_NODES = count("s2dMinimumNodes");
+    public static final ProductLimit<Integer> S2D_MAXIMUM_NODES = count("s2dMaximumNodes");
+    public static final ProductLimit<Long> S2D_MINIMUM_NETWORK = bandwidth("s2dMinimumNetwork");
+    public static final ProductLimit<WindowsVersion> S2D_MINIMUM_VERSION =
+            new ProductLimit<>("s2dMinimumVersion", WindowsVersion.class, ScenarioReader::windows);
+    public static final ProductLimit<Integer> S2D_MINIMUM_CAPACITY_DRIVES = count("s2dMinimumCapacityDrives");
+
+    public static final ProductLimit<Duration> REPLICA_SHORTEST_FREQUENCY = time("replicaShortestFrequency");
+    public static final ProductLimit<Duration> REPLICA_DEFAULT_FREQUENCY = time("replicaDefaultFrequency");
+    public static final ProductLimit<Duration> REPLICA_LONGEST_FREQUENCY = time("replicaLongestFrequency");
+    public static final ProductLimit<Integer> REPLICA_RECOVERY_POINTS = count("replicaRecoveryPoints");
+    public static final ProductLimit<Integer> REPLICA_RECOVERY_POINTS_2012 = count("replicaRecoveryPoints2012");
+    public static final ProductLimit<Integer> LINK_HEADROOM_PERCENT = count("linkHeadroomPercent");
+
+    public static final ProductLimit<Long> AZURE_STANDARD_CHURN = rate("azureStandardChurn");
+    public static final ProductLimit<Long> AZURE_PREMIUM_CHURN = rate("azurePremiumChurn");
+    public static final ProductLimit<Duration> AZURE_VM_START = time("azureVmStart");
+
+    public static final ProductLimit<Duration> SYNCHRONOUS_ROUND_TRIP = time("synchronousRoundTrip");
+    public static final ProductLimit<Long> STORAGE_REPLICA_MINIMUM_LINK = bandwidth("storageReplicaMinimumLink");
+    public static final ProductLimit<Long> STORAGE_REPLICA_STANDARD_VOLUME = size("storageReplicaStandardVolume");
+    public static final ProductLimit<Duration> ASYNCHRONOUS_LAG = time("asynchronousLag");
+    public static final ProductLimit<Duration> CAMPUS_ROUND_TRIP = time("campusRoundTrip");
+
+    public static final ProductLimit<Duration> GUEST_BOOT = time("guestBoot");
+    public static final ProductLimit<Duration> FASTEST_GUEST_BOOT = time("fastestGuestBoot");
+    public static final ProductLimit<Duration> GUEST_SHUTDOWN = time("guestShutdown");
+    public static final ProductLimit<Duration> FAILOVER_DECISION = time("failoverDecision");
+    public static final ProductLimit<Duration> FASTEST_FAILOVER_DECISION = time("fastestFailoverDecision");
+    public static final ProductLimit<Duration> QUICK_MIGRATION_PAUSE = time("quickMigrationPause");
+    public static final ProductLimit<Duration> LIVE_MIGRATION_PAUSE = time("liveMigrationPause");
+    public static final ProductLimit<Duration> FASTEST_APPLICATION_FAILOVER = time("fastestApplicationFailover");
+    public static final ProductLimit<Duration> APPLICATION_FAILOVER = time("applicationFailover");
+    public static final ProductLimit<Duration> SHORTEST_BACKUP_INTERVAL = time("shortestBackupInterval");
+    public static final ProductLimit<Duration> FASTEST_RESTORE = time("fastestRestore");
+    public static final ProductLimit<Duration> RESTORE_TO_SECOND_SITE = time("restoreToSecondSite");
+    public static final ProductLimit<Duration> RESTORE_TO_NEW_HARDWARE = time("restoreToNewHardware");
+
+    private final String key;
+    private final Class<T> type;
+    private final Function<YamlNode, T> reader;
+
+    private ProductLimit(String key, Class<T> type, Function<YamlNode, T> reader) {
+        this.key = key;
+        this.type = type;
+        this.reader = reader;
+        ALL.add(this);
+    }
+
+    static List<ProductLimit<?>> all() {
+        return List.copyOf(ALL);
+    }
+
+    /// Returns the key in `limits.yaml`.
+    public String key() {
+        return key;
+    }
+
+    T read(YamlNode value) {
+        return reader.apply(value);
+    }
+
+    T cast(Object value) {
+        return type.cast(value);
+    }
+
+    private static ProductLimit<Integer> count(String key) {
+        return new ProductLimit<>(key, Integer.class, node -> (int) node.number(0, 1_000_000));
+    }
+
+    private static ProductLimit<Long> size(String key) {
+        return new ProductLimit<>(key, Long.class, YamlNode::bytes);
+    }
+
+    private static ProductLimit<Long> rate(String key) {
+        return new ProductLimit<>(key, Long.class, YamlNode::bytesPerSecond);
+    }
+
+    private static ProductLimit<Long> bandwidth(String key) {
+        return new ProductLimit<>(key, Long.class, YamlNode::bitsPerSecond);
+    }
+
+    private static ProductLimit<Duration> time(String key) {
+        return new ProductLimit<>(key, Duration.class, YamlNode::duration);
+    }
+}
