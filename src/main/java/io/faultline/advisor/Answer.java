@@ -1,6 +1,7 @@
 package io.faultline.advisor;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -34,6 +35,10 @@ public sealed interface Answer<T> {
             case Known<T>(T value) -> value;
             case Unknown<T>() -> otherwise;
         };
+    }
+
+    default Optional<T> optional() {
+        return this instanceof Known<T>(T value) ? Optional.of(value) : Optional.empty();
     }
 
     default Told holds(Predicate<T> condition) {

@@ -9,6 +9,21 @@ public record Demand(Need need, Told wanted, Answer<Duration> rpo, Answer<Durati
         return new Demand(need, wanted, Answer.unknown(), Answer.unknown());
     }
 
+    /// Combines two demands for the same need: it is wanted if either wants it, with the shorter of each target.
+    public Demand stricter(Demand other) {
+        if (other.wanted != Told.YES || wanted != Told.YES) {
+            return other.wanted == Told.YES ? other : this;
+        }
+        return new Demand(need, Told.YES, shorter(rpo, other.rpo), shorter(rto, other.rto));
+    }
+
+    private static Answer<Duration> shorter(Answer<Duration> one, Answer<Duration> other) {
+        if (one instanceof Answer.Known<Duration>(Duration left) && other instanceof Answer.Known<Duration>(Duration right)) {
+            return left.compareTo(right) <= 0 ? one : other;
+        }
+        return one.isKnown() ? one : other;
+    }
+
     public Demand withRpo(Duration value) {
         return new Demand(need, wanted, Answer.of(value), rto);
     }

@@ -19,10 +19,4 @@ public record Elsewhere(
         Answer<WindowsVersion> otherWindows,
         Answer<Long> largestDisk,
         Answer<Long> toAzure,
-        Told copiedDisks) {
-
-    Elsewhere withOtherHosts(int count) {
-        return new Elsewhere(
-                roundTrip, recoveryPoints, Answer.of(count), otherWindows, largestDisk, toAzure, copiedDisks);
-    }
-}
+        Told copiedDisks) {}

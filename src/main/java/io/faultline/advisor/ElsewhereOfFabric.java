@@ -76,16 +76,15 @@ record ElsewhereOfFabric(FabricState state, List<Replication> all, List<Replicat
         return state.sites().get(site.index()).azure();
     }
 
-    Elsewhere told() {
+    /// Returns what the fabric shows of its second site.
+    Holdings holdings() {
         List<Host> hosts = state.hosts().stream().filter(this::has).toList();
-        return new Elsewhere(
-                Answer.alike(
-                        lines(), line -> Duration.ofMillis(line.plan().line().latencyMillis())),
-                Answer.alike(owned, one -> one.settings().recoveryHistory()),
-                hosts.isEmpty() ? Answer.unknown() : Answer.of(hosts.size()),
-                Answer.alike(hosts, Host::windows),
-                Answer.unknown(),
-                Answer.unknown(),
-                Told.UNKNOWN);
+        return Holdings.UNKNOWN
+                .with(ScenarioField.BETWEEN_SITES, line())
+                .with(ScenarioField.WRITES, writes())
+                .with(ScenarioField.ROUND_TRIP, Answer.alike(lines(), line -> Duration.ofMillis(line.plan().line().latencyMillis())))
+                .with(ScenarioField.RECOVERY_POINTS, Answer.alike(owned, one -> one.settings().recoveryHistory()))
+                .with(ScenarioField.SECOND_SITE_HOSTS, hosts.isEmpty() ? Answer.<Integer>unknown() : Answer.of(hosts.size()))
+                .with(ScenarioField.SECOND_SITE_WINDOWS, Answer.alike(hosts, Host::windows));
     }
 }

@@ -73,53 +73,50 @@ final class FabricScenario {
     }
 
     private Holdings holdings() {
-        return new Holdings(
-                answer(cluster, Cluster::version),
-                pool.isPresent() ? Told.YES : Told.UNKNOWN,
-                hosts.isEmpty() ? Answer.unknown() : Answer.of(inFirstSite()),
-                hosts.isEmpty() ? Answer.unknown() : Answer.of(processors()),
-                Told.UNKNOWN,
-                hosts.size() < 2 ? Told.UNKNOWN : Told.of(hosts.stream().allMatch(this::fitsElsewhere)),
-                Told.UNKNOWN,
-                cluster.isEmpty()
-                        ? Told.UNKNOWN
-                        : Told.of(state.volumes().stream()
-                                .anyMatch(volume -> cluster.get().id().equals(volume.cluster()) && !volume.isPooled())),
-                pool.isPresent() ? Told.YES : Told.UNKNOWN,
-                cluster.map(this::sharedVolumes)
-                        .filter(count -> count > 0)
-                        .map(Answer::of)
-                        .orElseGet(Answer::unknown),
-                Told.UNKNOWN,
-                Answer.unknown(),
-                cluster.map(this::networks)
-                        .filter(count -> count > 0)
-                        .map(Answer::of)
-                        .orElseGet(Answer::unknown),
-                volumes() == 0 ? Told.UNKNOWN : Told.of(volumes() > 1),
-                cluster.isEmpty()
-                        ? Told.UNKNOWN
-                        : Told.of(cluster.get().quorum().hasWitness()),
-                answer(cluster.map(Cluster::quorum).filter(Quorum::hasWitness).map(Quorum::witness), Witness::kind),
-                Told.UNKNOWN,
-                secondSite(),
-                cluster.isEmpty() ? Told.UNKNOWN : Told.of(sites(hosts) > 1),
-                state.sites().stream().anyMatch(Site::azure) ? Told.YES : Told.UNKNOWN,
-                elsewhere.line(),
-                elsewhere.writes(),
-                answer(
+        Holdings have = elsewhere
+                .holdings()
+                .with(ScenarioField.SPARE_MEMORY_FOR_ONE_HOST,
+                        hosts.size() < 2 ? Told.UNKNOWN : Told.of(hosts.stream().allMatch(this::fitsElsewhere)))
+                .with(ScenarioField.SECOND_VOLUME, volumes() == 0 ? Told.UNKNOWN : Told.of(volumes() > 1))
+                .with(ScenarioField.SECOND_SITE, secondSite())
+                .with(ScenarioField.AZURE, state.sites().stream().anyMatch(Site::azure) ? Told.YES : Told.UNKNOWN)
+                .with(ScenarioField.GUEST_BOOT, answer(
                         state.vms().stream()
                                 .filter(vm -> alone ? !state.isAzure(vm.owner()) : isNode(vm.owner()))
                                 .map(vm -> vm.spec().guest().boot())
                                 .max(Comparator.naturalOrder()),
-                        Function.<Duration>identity()),
-                Answer.unknown(),
-                moves(),
-                pool(),
-                inFirstSite() == hosts.size()
-                        ? elsewhere.told()
-                        : elsewhere.told().withOtherHosts(hosts.size() - inFirstSite()),
-                Means.UNKNOWN);
+                        Function.<Duration>identity()));
+        if (!hosts.isEmpty()) {
+            have = have.with(ScenarioField.HOSTS, inFirstSite())
+                    .with(ScenarioField.PROCESSORS, processors().stream().map(ProcessorName::of).toList());
+        }
+        if (inFirstSite() < hosts.size()) {
+            have = have.with(ScenarioField.SECOND_SITE_HOSTS, hosts.size() - inFirstSite());
+        }
+        if (pool.isPresent()) {
+            have = have.overriddenBy(PoolOfFabric.plan(state, pool.get()))
+                    .with(ScenarioField.DATACENTER_EDITION, true)
+                    .with(ScenarioField.LOCAL_DRIVES, true);
+        }
+        return cluster.map(this::clusterHoldings).map(have::overriddenBy).orElse(have);
+    }
+
+    private Holdings clusterHoldings(Cluster of) {
+        return Holdings.UNKNOWN
+                .with(ScenarioField.WINDOWS, of.version())
+                .with(ScenarioField.ONE_CLUSTER, true)
+                .with(ScenarioField.STRETCHED, sites(hosts) > 1)
+                .with(ScenarioField.SHARED_STORAGE,
+                        state.volumes().stream().anyMatch(volume -> of.id().equals(volume.cluster()) && !volume.isPooled()))
+                .with(ScenarioField.SHARED_VOLUMES, positive(sharedVolumes(of)))
+                .with(ScenarioField.CLUSTER_NETWORKS, positive(networks(of)))
+                .with(ScenarioField.WITNESS, of.quorum().hasWitness())
+                .with(ScenarioField.WITNESS_KIND,
+                        answer(Optional.of(of.quorum()).filter(Quorum::hasWitness).map(Quorum::witness), Witness::kind));
+    }
+
+    private static Answer<Integer> positive(int count) {
+        return count > 0 ? Answer.of(count) : Answer.unknown();
     }
 
     private int inFirstSite() {
@@ -134,23 +131,6 @@ final class FabricScenario {
 
     private long volumes() {
         return alone ? state.volumes().size() : sharedVolumes(cluster.orElseThrow());
-    }
-
-    /// A cluster asks for no authentication between its nodes; what else the nouns tell of moves is judged node by
-    /// node.
-    private Moves moves() {
-        return new Moves(
-                cluster.isEmpty() ? Told.UNKNOWN : Told.YES,
-                Answer.unknown(),
-                Answer.unknown(),
-                Told.UNKNOWN,
-                Told.UNKNOWN,
-                Answer.unknown(),
-                Told.UNKNOWN);
-    }
-
-    private PoolPlan pool() {
-        return pool.map(there -> PoolOfFabric.plan(state, there)).orElse(PoolPlan.UNKNOWN);
     }
 
     private List<Processor> processors() {

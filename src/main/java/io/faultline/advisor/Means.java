@@ -18,9 +18,6 @@ public record Means(
         Answer<Processor> newHosts,
         Answer<List<Piece>> buy) {
 
-    static final Means UNKNOWN = new Means(
-            Told.UNKNOWN, Answer.unknown(), Answer.unknown(), Answer.unknown(), Answer.unknown(), Answer.unknown());
-
     public boolean mayBuy(Piece piece) {
         return buy.or(List.of()).contains(piece);
     }

@@ -11,7 +11,7 @@ final class PoolOfFabric {
 
     private PoolOfFabric() {}
 
-    static PoolPlan plan(FabricState state, StoragePool pool) {
+    static Holdings plan(FabricState state, StoragePool pool) {
         List<Drive> drives = state.storage().drives().stream()
                 .filter(drive -> pool.id().equals(drive.pool()))
                 .toList();
@@ -23,14 +23,14 @@ final class PoolOfFabric {
         long usable = disks.stream()
                 .mapToLong(disk -> state.volume(disk.volume()).sizeBytes())
                 .sum();
-        return new PoolPlan(
-                perServer(drives, capacity),
-                Answer.alike(capacity, drive -> drive.model().sizeBytes()),
-                Answer.alike(capacity, drive -> drive.model().media()),
-                perServer(drives, cache),
-                Answer.alike(cache, drive -> drive.model().sizeBytes()),
-                Answer.alike(disks, VirtualDisk::resiliency),
-                usable == 0 ? Answer.unknown() : Answer.of(usable));
+        return Holdings.UNKNOWN
+                .with(ScenarioField.CAPACITY_DRIVES, perServer(drives, capacity))
+                .with(ScenarioField.CAPACITY_DRIVE_SIZE, Answer.alike(capacity, drive -> drive.model().sizeBytes()))
+                .with(ScenarioField.CAPACITY_MEDIA, Answer.alike(capacity, drive -> drive.model().media()))
+                .with(ScenarioField.CACHE_DRIVES, perServer(drives, cache))
+                .with(ScenarioField.CACHE_DRIVE_SIZE, Answer.alike(cache, drive -> drive.model().sizeBytes()))
+                .with(ScenarioField.RESILIENCY, Answer.alike(disks, VirtualDisk::resiliency))
+                .with(ScenarioField.USABLE_CAPACITY, usable == 0 ? Answer.<Long>unknown() : Answer.of(usable));
     }
 
     private static Answer<Integer> perServer(List<Drive> all, List<Drive> counted) {

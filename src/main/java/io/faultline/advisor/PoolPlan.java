@@ -18,14 +18,4 @@ public record PoolPlan(
         Answer<Integer> cacheDrives,
         Answer<Long> cacheDriveSize,
         Answer<Resiliency> resiliency,
-        Answer<Long> usableCapacity) {
-
-    static final PoolPlan UNKNOWN = new PoolPlan(
-            Answer.unknown(),
-            Answer.unknown(),
-            Answer.unknown(),
-            Answer.unknown(),
-            Answer.unknown(),
-            Answer.unknown(),
-            Answer.unknown());
-}
+        Answer<Long> usableCapacity) {}

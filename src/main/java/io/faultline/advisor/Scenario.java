@@ -1,7 +1,11 @@
 package io.faultline.advisor;
 
 import io.faultline.fabric.FabricState;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import io.faultline.source.Yaml;
 import java.util.ArrayList;
+import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -69,7 +73,24 @@ public record Scenario(
     ///
     /// @throws io.faultline.source.ProblemException if no file may say so
     public Scenario with(String key, String answer) {
-        return of("the scenario", ScenarioText.with(this, key, answer));
+        ScenarioField<?> field = ScenarioField.findByKey(key)
+                .orElseThrow(() -> ProblemException.of(Problem.unknown("the scenario", 0, "The key", key, Holdings.KEYS)));
+        return withHoldings(
+                Yaml.read("the scenario", key + ": " + answer, root -> have.withParsed(field, root.optional(key))));
+    }
+
+    public Scenario withHoldings(Holdings other) {
+        return new Scenario(name, demands, other, workloads, off);
+    }
+
+    /// Returns what was accepted with reservations, such as a processor model that is not recognized.
+    public List<String> warnings() {
+        return Stream.concat(
+                        have.get(ScenarioField.PROCESSORS).orElse(List.of()).stream(),
+                        have.get(ScenarioField.NEW_HOSTS).stream())
+                .flatMap(processor -> processor.warning().stream())
+                .distinct()
+                .toList();
     }
 
     public Demand demand(Need need) {

@@ -43,7 +43,7 @@ public final class ScenarioReader {
         return new Scenario(
                 name,
                 demands(root.required("needs")),
-                root.optional("have").map(ScenarioReader::holdings).orElseGet(ScenarioReader::none),
+                root.optional("have").map(Holdings::read).orElse(Holdings.UNKNOWN),
                 root.optional("workloads")
                         .map(all -> all.list().stream().map(WorkloadText::read).toList())
                         .orElse(List.of()),
@@ -82,58 +82,6 @@ public final class ScenarioReader {
                 answer(node.optional("rto"), YamlNode::duration));
     }
 
-    private static Holdings none() {
-        return holdings(Yaml.read("", "{}"));
-    }
-
-    private static Holdings holdings(YamlNode have) {
-        have.onlyKeys(Holdings.KEYS);
-        return new Holdings(
-                answer(have.optional("windows"), ScenarioReader::windows),
-                told(have.optional("datacenterEdition")),
-                answer(have.optional("hosts"), node -> (int) node.number(1, 1_000)),
-                answer(
-                        have.optional("processors"),
-                        node -> node.list().stream()
-                                .map(ScenarioReader::processor)
-                                .toList()),
-                told(have.optional("compatibilityMode")),
-                told(have.optional("spareMemoryForOneHost")),
-                told(have.optional("machinesApart")),
-                told(have.optional("sharedStorage")),
-                told(have.optional("localDrives")),
-                answer(have.optional("sharedVolumes"), node -> (int) node.number(1, 1_000)),
-                told(have.optional("refs")),
-                answer(have.optional("storageNetwork"), YamlNode::bitsPerSecond),
-                answer(have.optional("clusterNetworks"), node -> (int) node.number(1, 100)),
-                told(have.optional("secondVolume")),
-                told(have.optional("witness")),
-                answer(have.optional("witnessKind"), node -> node.oneOf(Witness.Kind.class)),
-                told(have.optional("witnessApart")),
-                told(have.optional("secondSite")),
-                told(have.optional("stretched")),
-                told(have.optional("azure")),
-                answer(have.optional("betweenSites"), YamlNode::bitsPerSecond),
-                answer(have.optional("writes"), YamlNode::bytesPerSecond),
-                answer(have.optional("guestBoot"), YamlNode::duration),
-                answer(have.optional("decision"), YamlNode::duration),
-                moves(have),
-                PoolPlanText.read(have),
-                ElsewhereText.read(have),
-                MeansText.read(have));
-    }
-
-    private static Moves moves(YamlNode have) {
-        return new Moves(
-                told(have.optional("oneCluster")),
-                answer(have.optional("authentication"), node -> node.oneOf(MigrationAuthentication.class)),
-                answer(have.optional("performanceOption"), node -> node.oneOf(MigrationPerformance.class)),
-                told(have.optional("rdma")),
-                told(have.optional("ownMigrationNetwork")),
-                answer(have.optional("memoryWrites"), YamlNode::bytesPerSecond),
-                told(have.optional("guestClusters")));
-    }
-
     static WindowsVersion windows(YamlNode node) {
         for (WindowsVersion windows : WindowsVersion.values()) {
             if (windows.toString().equalsIgnoreCase(node.text().replace(" ", ""))) {
@@ -148,30 +96,6 @@ public final class ScenarioReader {
         return WindowsVersion.WS2025;
     }
 
-    static Processor processor(YamlNode node) {
-        node.onlyKeys("maker", "generation");
-        CpuVendor maker = node.required("maker").oneOf(CpuVendor.class);
-        return new Processor(
-                maker,
-                node.optional("generation")
-                        .filter(given -> !isUnknown(given))
-                        .map(given -> generation(maker, given))
-                        .orElse(""));
-    }
-
-    private static String generation(CpuVendor maker, YamlNode node) {
-        List<String> known = CpuCompatibility.generations(maker);
-        for (String generation : known) {
-            if (generation.equalsIgnoreCase(node.text())) {
-                return generation;
-            }
-        }
-        if (node.isText()) {
-            node.reportUnknown("The " + maker + " generation", known);
-        }
-        return "";
-    }
-
     static <T> Answer<T> answer(Optional<YamlNode> node, Function<YamlNode, T> reader) {
         return node.filter(given -> !isUnknown(given))
                 .map(reader)
@@ -181,20 +105,11 @@ public final class ScenarioReader {
 
     static Told told(Optional<YamlNode> node) {
         return node.filter(given -> !given.isNothing() && !isUnknown(given))
-                .map(given -> Told.of(yes(given)))
+                .map(given -> Told.of(FieldType.YES_NO.reader().apply(given)))
                 .orElse(Told.UNKNOWN);
     }
 
-    private static boolean yes(YamlNode node) {
-        String text = node.text();
-        if (node.isText() && !List.of("yes", "no", "true", "false").contains(text)) {
-            node.reportUnknown("The answer", List.of("yes", "no", "unknown"));
-            return false;
-        }
-        return text.equals("yes") || text.equals("true");
-    }
-
-    private static boolean isUnknown(YamlNode node) {
+    static boolean isUnknown(YamlNode node) {
         return node.isText() && UNKNOWN.contains(node.text());
     }
 }

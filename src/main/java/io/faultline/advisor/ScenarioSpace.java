@@ -22,6 +22,7 @@ final class ScenarioSpace {
     private static final Told[] TOLD = Told.values();
     private static final long MBIT = 1_000_000;
     private static final long MB = 1L << 20;
+    private static final long GB = 1L << 30;
     private static final long TB = 1L << 40;
 
     private final SplittableRandom random;
@@ -41,35 +42,57 @@ final class ScenarioSpace {
     }
 
     private Holdings holdings() {
-        return new Holdings(
-                answer(WindowsVersion.values()),
-                told(),
-                answer(1, 2, 3, 4, 5, 8, 16, 17, 64, 65),
-                processors(),
-                told(),
-                told(),
-                told(),
-                told(),
-                told(),
-                answer(1, 2, 3, 4, 8, 65),
-                told(),
-                answer(1_000 * MBIT, 10_000 * MBIT, 25_000 * MBIT),
-                answer(1, 2, 3),
-                told(),
-                told(),
-                answer(Witness.Kind.values()),
-                told(),
-                told(),
-                told(),
-                told(),
-                answer(20 * MBIT, 200 * MBIT, 10_000 * MBIT),
-                answer(MB, 14 * MB, 200 * MB),
-                time(15, 45, 120, 600),
-                time(60, 600, 3_600),
-                moves(),
-                pool(),
-                elsewhere(),
-                means());
+        return Holdings.UNKNOWN
+                .with(ScenarioField.WINDOWS, answer(WindowsVersion.values()))
+                .with(ScenarioField.DATACENTER_EDITION, told())
+                .with(ScenarioField.HOSTS, answer(1, 2, 3, 4, 5, 8, 16, 17, 64, 65))
+                .with(ScenarioField.PROCESSORS, processors())
+                .with(ScenarioField.COMPATIBILITY_MODE, told())
+                .with(ScenarioField.SPARE_MEMORY_FOR_ONE_HOST, told())
+                .with(ScenarioField.MACHINES_APART, told())
+                .with(ScenarioField.SHARED_STORAGE, told())
+                .with(ScenarioField.LOCAL_DRIVES, told())
+                .with(ScenarioField.SHARED_VOLUMES, answer(1, 2, 3, 4, 8, 65))
+                .with(ScenarioField.REFS, told())
+                .with(ScenarioField.STORAGE_NETWORK, answer(1_000 * MBIT, 10_000 * MBIT, 25_000 * MBIT))
+                .with(ScenarioField.CLUSTER_NETWORKS, answer(1, 2, 3))
+                .with(ScenarioField.SECOND_VOLUME, told())
+                .with(ScenarioField.WITNESS, told())
+                .with(ScenarioField.WITNESS_KIND, answer(Witness.Kind.values()))
+                .with(ScenarioField.WITNESS_APART, told())
+                .with(ScenarioField.SECOND_SITE, told())
+                .with(ScenarioField.STRETCHED, told())
+                .with(ScenarioField.AZURE, told())
+                .with(ScenarioField.BETWEEN_SITES, answer(20 * MBIT, 200 * MBIT, 10_000 * MBIT))
+                .with(ScenarioField.WRITES, answer(MB, 14 * MB, 200 * MB))
+                .with(ScenarioField.GUEST_BOOT, time(15, 45, 120, 600))
+                .with(ScenarioField.DECISION, time(60, 600, 3_600))
+                .with(ScenarioField.ONE_CLUSTER, told())
+                .with(ScenarioField.AUTHENTICATION, answer(MigrationAuthentication.values()))
+                .with(ScenarioField.PERFORMANCE_OPTION, answer(MigrationPerformance.values()))
+                .with(ScenarioField.RDMA, told())
+                .with(ScenarioField.OWN_MIGRATION_NETWORK, told())
+                .with(ScenarioField.MEMORY_WRITES, answer(10 * MB, 200 * MB, 2_000 * MB))
+                .with(ScenarioField.GUEST_CLUSTERS, told())
+                .with(ScenarioField.CAPACITY_DRIVES, answer(4, 6, 8, 24))
+                .with(ScenarioField.CAPACITY_DRIVE_SIZE, answer(2 * TB, 4 * TB, 20 * TB))
+                .with(ScenarioField.CAPACITY_MEDIA, answer(MediaType.values()))
+                .with(ScenarioField.CACHE_DRIVES, answer(0, 1, 2, 4))
+                .with(ScenarioField.CACHE_DRIVE_SIZE, answer(TB, 2 * TB))
+                .with(ScenarioField.RESILIENCY, answer(Resiliency.values()))
+                .with(ScenarioField.USABLE_CAPACITY, answer(2 * TB, 10 * TB, 20 * TB, 50 * TB, 200 * TB))
+                .with(ScenarioField.ROUND_TRIP, answer(Duration.ofMillis(1), Duration.ofMillis(5), Duration.ofMillis(40)))
+                .with(ScenarioField.RECOVERY_POINTS, answer(0, 4, 24, 72))
+                .with(ScenarioField.SECOND_SITE_HOSTS, answer(1, 2, 4, 8))
+                .with(ScenarioField.SECOND_SITE_WINDOWS, answer(WindowsVersion.values()))
+                .with(ScenarioField.LARGEST_DISK, answer(TB / 8, TB, 20 * TB))
+                .with(ScenarioField.TO_AZURE, answer(20 * MBIT, 1_000 * MBIT))
+                .with(ScenarioField.COPIED_DISKS, told())
+                .with(ScenarioField.DOMAIN, told())
+                .with(ScenarioField.HOST_MEMORY, answer(128 * GB, 512 * GB))
+                .with(ScenarioField.VM_MEMORY, answer(64 * GB, 300 * GB, 2_000 * GB))
+                .with(ScenarioField.LARGEST_VM, answer(16 * GB, 256 * GB))
+                .with(ScenarioField.NEW_HOSTS, random.nextInt(3) > 0 ? Answer.<ProcessorName>unknown() : Answer.of(processor()));
     }
 
     /// None, mostly: each is judged by itself as well.
@@ -79,52 +102,8 @@ final class ScenarioSpace {
                 : List.of(new Workload("Main", pick(Workload.Kind.values()), Map.of(), answer(MB), answer(MB << 14)));
     }
 
-    private Means means() {
-        long gigabyte = 1L << 30;
-        return new Means(
-                told(),
-                answer(128 * gigabyte, 512 * gigabyte),
-                answer(64 * gigabyte, 300 * gigabyte, 2_000 * gigabyte),
-                answer(16 * gigabyte, 256 * gigabyte),
-                random.nextInt(3) > 0 ? Answer.unknown() : Answer.of(processor()),
-                Answer.unknown());
-    }
-
-    private Elsewhere elsewhere() {
-        return new Elsewhere(
-                answer(Duration.ofMillis(1), Duration.ofMillis(5), Duration.ofMillis(40)),
-                answer(0, 4, 24, 72),
-                answer(1, 2, 4, 8),
-                answer(WindowsVersion.values()),
-                answer(TB / 8, TB, 20 * TB),
-                answer(20 * MBIT, 1_000 * MBIT),
-                told());
-    }
-
-    private PoolPlan pool() {
-        return new PoolPlan(
-                answer(4, 6, 8, 24),
-                answer(2 * TB, 4 * TB, 20 * TB),
-                answer(MediaType.values()),
-                answer(0, 1, 2, 4),
-                answer(TB, 2 * TB),
-                answer(Resiliency.values()),
-                answer(2 * TB, 10 * TB, 20 * TB, 50 * TB, 200 * TB));
-    }
-
-    private Moves moves() {
-        return new Moves(
-                told(),
-                answer(MigrationAuthentication.values()),
-                answer(MigrationPerformance.values()),
-                told(),
-                told(),
-                answer(10 * MB, 200 * MB, 2_000 * MB),
-                told());
-    }
-
-    private Answer<List<Processor>> processors() {
-        List<Processor> kinds = new ArrayList<>();
+    private Answer<List<ProcessorName>> processors() {
+        List<ProcessorName> kinds = new ArrayList<>();
         int count = random.nextInt(4);
         for (int i = 0; i < count; i++) {
             kinds.add(processor());
@@ -132,10 +111,10 @@ final class ScenarioSpace {
         return kinds.isEmpty() ? Answer.unknown() : Answer.of(kinds);
     }
 
-    private Processor processor() {
+    private ProcessorName processor() {
         CpuVendor maker = pick(CpuVendor.values());
         List<String> known = CpuCompatibility.generations(maker);
-        return new Processor(maker, random.nextInt(4) == 0 ? "" : known.get(random.nextInt(known.size())));
+        return ProcessorName.of(new Processor(maker, random.nextInt(4) == 0 ? "" : known.get(random.nextInt(known.size()))));
     }
 
     private Told told() {

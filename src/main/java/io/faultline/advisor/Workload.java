@@ -6,7 +6,9 @@ import java.util.Map;
 ///
 /// @param writes bytes a second that its VMs change
 /// @param memory bytes that its VMs have
-public record Workload(String name, Kind kind, Map<Need, Demand> demands, Answer<Long> writes, Answer<Long> memory) {
+/// @param vms    number of its VMs
+/// @param applicationReplication whether the application already replicates to a second instance
+public record Workload(String name, Kind kind, Map<Need, Demand> demands, Answer<Long> writes, Answer<Long> memory, Answer<Integer> vms, Told applicationReplication) {
 
     /// What it is: some keep copies by themselves.
     public enum Kind {
@@ -33,5 +35,13 @@ public record Workload(String name, Kind kind, Map<Need, Demand> demands, Answer
 
     public Workload {
         demands = Scenario.whole(demands);
+    }
+
+    public Workload(String name, Kind kind, Map<Need, Demand> demands, Answer<Long> writes, Answer<Long> memory) {
+        this(name, kind, demands, writes, memory, Answer.unknown(), Told.UNKNOWN);
+    }
+
+    public Workload withApplicationReplication() {
+        return new Workload(name, kind, demands, writes, memory, vms, Told.YES);
     }
 }

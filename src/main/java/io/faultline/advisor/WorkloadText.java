@@ -9,13 +9,10 @@ import java.util.Map;
 /// What a scenario file says of one workload, read and written.
 final class WorkloadText {
 
-    private static final long GB = 1L << 30;
-    private static final long MOST = 16L << 50;
-
     private WorkloadText() {}
 
     static Workload read(YamlNode node) {
-        node.onlyKeys("name", "kind", "writes", "memory", "needs");
+        node.onlyKeys("name", "kind", "writes", "memory", "vms", "applicationReplication", "needs");
         return new Workload(
                 node.required("name").text(),
                 node.optional("kind")
@@ -23,7 +20,9 @@ final class WorkloadText {
                         .orElse(Workload.Kind.OTHER),
                 node.optional("needs").map(ScenarioReader::demands).orElse(Map.of()),
                 ScenarioReader.answer(node.optional("writes"), YamlNode::bytesPerSecond),
-                ScenarioReader.answer(node.optional("memory"), size -> size.bytes(GB, MOST)));
+                ScenarioReader.answer(node.optional("memory"), ScenarioField.VM_MEMORY.type().reader()),
+                ScenarioReader.answer(node.optional("vms"), ScenarioField.VM_COUNT.type().reader()),
+                ScenarioReader.told(node.optional("applicationReplication")));
     }
 
     static String write(Workload one) {
@@ -31,10 +30,16 @@ final class WorkloadText {
         parts.add("name: " + ScenarioText.quoted(one.name()));
         parts.add("kind: " + ScenarioText.camel(one.kind()));
         if (one.writes() instanceof Answer.Known<Long>(Long bytes)) {
-            parts.add("writes: " + bytes + "B/s");
+            parts.add("writes: " + FieldType.WRITE_RATE.writer().apply(bytes));
         }
         if (one.memory() instanceof Answer.Known<Long>(Long bytes)) {
             parts.add("memory: " + Quantity.print(bytes));
+        }
+        if (one.vms() instanceof Answer.Known<Integer>(Integer count)) {
+            parts.add("vms: " + count);
+        }
+        if (one.applicationReplication() != Told.UNKNOWN) {
+            parts.add("applicationReplication: " + one.applicationReplication().words());
         }
         List<String> needs = ScenarioText.needs(one.demands());
         if (!needs.isEmpty()) {

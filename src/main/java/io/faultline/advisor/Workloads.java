@@ -19,40 +19,22 @@ final class Workloads {
         }
         Map<Need, Demand> demands = new EnumMap<>(scenario.demands());
         for (Workload one : all) {
-            one.demands().forEach((need, demand) -> demands.merge(need, demand, Workloads::stricter));
+            one.demands().forEach((need, demand) -> demands.merge(need, demand, Demand::stricter));
         }
-        Scenario whole = scenario.withDemands(demands);
-        if (sum(scenario.have().writes(), all, Workload::writes) instanceof Answer.Known<Long>(Long bytes)) {
-            whole = whole.with("writes", bytes + "B/s");
+        Holdings have = scenario.have();
+        have = have.with(ScenarioField.WRITES, sum(have.writes(), all, Workload::writes))
+                .with(ScenarioField.VM_MEMORY, sum(have.means().vmMemory(), all, Workload::memory));
+        if (all.stream().anyMatch(one -> one.kind() == Workload.Kind.GUEST_CLUSTER)) {
+            have = have.with(ScenarioField.GUEST_CLUSTERS, true);
         }
-        if (sum(scenario.have().means().vmMemory(), all, Workload::memory) instanceof Answer.Known<Long>(Long bytes)) {
-            whole = whole.with("vmMemory", Quantity.print(bytes));
-        }
-        return all.stream().anyMatch(one -> one.kind() == Workload.Kind.GUEST_CLUSTER)
-                ? whole.with("guestClusters", "yes")
-                : whole;
+        return new Scenario(scenario.name(), demands, have, all, scenario.off());
     }
 
     /// The scenario as if this were all that runs there.
     static Scenario alone(Scenario scenario, Workload one) {
         Map<Need, Demand> demands = new EnumMap<>(scenario.demands());
-        one.demands().forEach((need, demand) -> demands.merge(need, demand, Workloads::stricter));
+        one.demands().forEach((need, demand) -> demands.merge(need, demand, Demand::stricter));
         return together(scenario).withDemands(demands);
-    }
-
-    private static Demand stricter(Demand one, Demand other) {
-        if (other.wanted() != Told.YES || one.wanted() != Told.YES) {
-            return other.wanted() == Told.YES ? other : one;
-        }
-        return new Demand(one.need(), Told.YES, shorter(one.rpo(), other.rpo()), shorter(one.rto(), other.rto()));
-    }
-
-    private static Answer<Duration> shorter(Answer<Duration> one, Answer<Duration> other) {
-        if (one instanceof Answer.Known<Duration>(Duration left)
-                && other instanceof Answer.Known<Duration>(Duration right)) {
-            return left.compareTo(right) <= 0 ? one : other;
-        }
-        return one.isKnown() ? one : other;
     }
 
     /// What was told of all, or the sum of what was told of each.

@@ -1,0 +1,140 @@
+package io.faultline.advisor;
+
+import io.faultline.fabric.WindowsVersion;
+import io.faultline.source.Quantity;
+import io.faultline.source.YamlNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// How the value of a [ScenarioField] is read from a scenario file, written to one, and displayed.
+///
+/// @param choices every permitted value of a `YES_NO` or `CHOICE` field; otherwise empty
+public record FieldType<T>(
+        Kind kind, Function<YamlNode, T> reader, Function<T, String> writer, Function<T, String> formatter, List<T> choices) {
+
+    /// What a form must offer for the value.
+    public enum Kind {
+        YES_NO,
+        CHOICE,
+        COUNT,
+        SIZE,
+        BANDWIDTH,
+        WRITE_RATE,
+        DURATION,
+        PROCESSOR,
+        PROCESSOR_LIST,
+        PURCHASE_LIST
+    }
+
+    private static final long GB = 1L << 30;
+    private static final String NOTHING = "nothing";
+    private static final Function<Boolean, String> YES_OR_NO = yes -> yes ? "yes" : "no";
+
+    public static final FieldType<Boolean> YES_NO =
+            new FieldType<>(Kind.YES_NO, FieldType::readYesOrNo, YES_OR_NO, YES_OR_NO, List.of(true, false));
+    public static final FieldType<Long> BANDWIDTH =
+            new FieldType<>(Kind.BANDWIDTH, YamlNode::bitsPerSecond, Quantity::printBits, Rates::bits, List.of());
+    public static final FieldType<Long> WRITE_RATE = new FieldType<>(
+            Kind.WRITE_RATE, YamlNode::bytesPerSecond, rate -> Quantity.print(rate) + "/s", Rates::bytes, List.of());
+    public static final FieldType<Duration> DURATION = duration(YamlNode::duration);
+
+    static final FieldType<WindowsVersion> WINDOWS = new FieldType<>(
+            Kind.CHOICE,
+            ScenarioReader::windows,
+            WindowsVersion::toString,
+            WindowsVersion::toString,
+            List.of(WindowsVersion.values()));
+    static final FieldType<ProcessorName> PROCESSOR = new FieldType<>(
+            Kind.PROCESSOR, ProcessorName::read, ProcessorName::write, ProcessorName::display, List.of());
+    static final FieldType<List<ProcessorName>> PROCESSOR_LIST = new FieldType<>(
+            Kind.PROCESSOR_LIST,
+            node -> (node.isText() ? List.of(node) : node.list())
+                    .stream().map(ProcessorName::read).toList(),
+            names -> "[" + join(names, ProcessorName::write) + "]",
+            names -> join(names, ProcessorName::display),
+            List.of());
+    static final FieldType<List<Piece>> PURCHASE_LIST = new FieldType<>(
+            Kind.PURCHASE_LIST,
+            FieldType::readPurchases,
+            pieces -> pieces.isEmpty() ? NOTHING : "[" + join(pieces, Piece::key) + "]",
+            pieces -> pieces.isEmpty() ? NOTHING : join(pieces, Piece::title),
+            List.of());
+
+    static FieldType<Integer> count(int least, int most) {
+        return new FieldType<>(
+                Kind.COUNT, node -> (int) node.number(least, most), String::valueOf, String::valueOf, List.of());
+    }
+
+    /// Returns the type of a size from 1 GB to the given number of bytes.
+    static FieldType<Long> size(long most) {
+        return new FieldType<>(
+                Kind.SIZE, node -> node.bytes(GB, most), bytes -> Quantity.print(bytes), Sizes::words, List.of());
+    }
+
+    static FieldType<Duration> duration(Duration most, String suggestion) {
+        return duration(node -> {
+            Duration value = node.duration();
+            if (value.compareTo(most) > 0) {
+                node.report(
+                        node.path() + " (" + node.text() + ") is longer than " + Quantity.print(most) + ".", suggestion);
+            }
+            return value;
+        });
+    }
+
+    private static FieldType<Duration> duration(Function<YamlNode, Duration> reader) {
+        return new FieldType<>(Kind.DURATION, reader, time -> Quantity.print(time), time -> Times.words(time), List.of());
+    }
+
+    static FieldType<Duration> oneOf(List<Duration> permitted) {
+        Function<YamlNode, Duration> reader = node -> {
+            Duration value = node.duration();
+            if (!permitted.contains(value)) {
+                node.report(
+                        node.path() + " (" + node.text() + ") is not a supported value.",
+                        "one of these is meant: " + join(permitted, time -> Quantity.print(time)) + ".");
+            }
+            return value;
+        };
+        return new FieldType<>(Kind.CHOICE, reader, time -> Quantity.print(time), time -> Times.words(time), permitted);
+    }
+
+    static <E extends Enum<E>> FieldType<E> oneOf(Class<E> type) {
+        return new FieldType<>(
+                Kind.CHOICE,
+                node -> node.oneOf(type),
+                ScenarioText::camel,
+                Enum::toString,
+                List.of(type.getEnumConstants()));
+    }
+
+    private static boolean readYesOrNo(YamlNode node) {
+        String text = node.text().toLowerCase(Locale.ROOT);
+        if (node.isText() && !List.of("yes", "no", "true", "false").contains(text)) {
+            node.reportUnknown("The answer", List.of("yes", "no", "unknown"));
+        }
+        return text.equals("yes") || text.equals("true");
+    }
+
+    private static List<Piece> readPurchases(YamlNode node) {
+        if (node.isText() && node.text().equals(NOTHING)) {
+            return List.of();
+        }
+        List<YamlNode> items = node.list();
+        items.stream()
+                .filter(item -> Piece.of(item.text()).isEmpty())
+                .forEach(item -> item.reportUnknown("What may be bought", Piece.keys()));
+        return items.stream()
+                .flatMap(item -> Piece.of(item.text()).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static <V> String join(List<V> values, Function<V, String> text) {
+        return values.stream().map(text).collect(Collectors.joining(", "));
+    }
+}

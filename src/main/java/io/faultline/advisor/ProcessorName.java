@@ -1,0 +1,85 @@
+package io.faultline.advisor;
+
+import io.faultline.fabric.CpuVendor;
+import io.faultline.processor.CpuCompatibility;
+import io.faultline.processor.ProcessorModel;
+import io.faultline.processor.ProcessorNames;
+import io.faultline.source.YamlNode;
+import java.util.Locale;
+import java.util.Optional;
+
+/// A processor as the scenario names it.
+///
+/// @param text the name as Windows or RVTools prints it; empty when vendor and generation were given instead
+public record ProcessorName(String text, Processor processor) {
+
+    private static final int LONGEST_TEXT = 200;
+
+    public static ProcessorName of(Processor processor) {
+        return new ProcessorName("", processor);
+    }
+
+    /// Identifies a model or generation name; empty when not even the vendor can be recognized.
+    public static Optional<ProcessorName> parse(String name) {
+        String text = name.replaceAll("[\\s\\p{Z}\\p{Cntrl}]+", " ").strip();
+        if (text.length() > LONGEST_TEXT) {
+            return Optional.empty();
+        }
+        return ProcessorNames.identify(text).map(model -> named(text, model));
+    }
+
+    private static ProcessorName named(String text, ProcessorModel model) {
+        Processor processor = new Processor(model.vendor(), model.generation());
+        boolean isPlain = text.equalsIgnoreCase(processor.words()) || text.equalsIgnoreCase(model.generation());
+        return new ProcessorName(isPlain ? "" : text, processor);
+    }
+
+    /// Reads a name, or a map of `maker` and `generation`.
+    static ProcessorName read(YamlNode node) {
+        if (node.isText()) {
+            return parse(node.text()).orElseGet(() -> {
+                node.report(
+                        "The processor (" + node.text() + ") is not recognized as Intel or AMD.",
+                        "use the name that Windows shows, such as Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz.");
+                return of(new Processor(CpuVendor.INTEL, ""));
+            });
+        }
+        CpuVendor vendor = node.onlyKeys("maker", "generation").required("maker").oneOf(CpuVendor.class);
+        Optional<YamlNode> generation = node.optional("generation").filter(given -> !ScenarioReader.isUnknown(given));
+        Optional<ProcessorName> named = generation
+                .flatMap(given -> parse(given.text()))
+                .filter(name -> name.processor().maker() == vendor);
+        if (named.isEmpty()) {
+            generation
+                    .filter(YamlNode::isText)
+                    .ifPresent(given ->
+                            given.reportUnknown("The " + vendor + " generation", CpuCompatibility.generations(vendor)));
+        }
+        return named.orElseGet(() -> of(new Processor(vendor, "")));
+    }
+
+    String write() {
+        if (!text.isEmpty()) {
+            return ScenarioText.quoted(text);
+        }
+        String generation = processor.generation();
+        return "{ maker: " + processor.maker().name().toLowerCase(Locale.ROOT)
+                + (generation.isEmpty() ? "" : ", generation: " + ScenarioText.quoted(generation)) + " }";
+    }
+
+    /// Returns a warning when a model was named and only its vendor was recognized.
+    public Optional<String> warning() {
+        return text.isEmpty() || !processor.generation().isEmpty()
+                ? Optional.empty()
+                : Optional.of("The processor model \"" + text + "\" is not recognized. It is treated as an "
+                        + processor.maker() + " processor of unknown generation.");
+    }
+
+    /// Returns the name with the generation that was recognized: `AMD EPYC 7543 (Milan)`.
+    public String display() {
+        if (text.isEmpty()) {
+            return processor.words();
+        }
+        return text + " (" + (processor.generation().isEmpty() ? "generation unknown" : processor.generation()) + ")";
+    }
+}
