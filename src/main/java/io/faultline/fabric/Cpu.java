@@ -5,7 +5,7 @@ import java.util.List;
 
 /// A processor as far as moving VMs goes.
 ///
-/// @param generation rises with age within one maker, 1 is the oldest
+/// @param generation higher is newer within one vendor; Haswell and Naples are 1, and contemporaries share a number
 /// @param name       "Ice Lake", "Milan"
 /// @param features   what this host offers; microcode and firmware settings may keep some of its generation back
 ///                   (`07_cpu_compat/microcode, BIOS and speculation settings can make equal CPUs differ`)

@@ -25,11 +25,9 @@ public final class Processors {
             List<String> names =
                     List.of(DATA.getString(vendor.toString()).strip().split(", *"));
             GENERATIONS.put(vendor, names);
-            FeatureSet features = FeatureSet.of(vendor, words("Minimum")).with(speculation(vendor));
-            MINIMUM.put(vendor, features);
+            MINIMUM.put(vendor, FeatureSet.of(vendor, words("Minimum")).with(speculation(vendor)));
             for (String name : names) {
-                features = words(name).isEmpty() ? features : features.with(words(name));
-                KNOWN.put(name, new Cpu(vendor, names.indexOf(name) + 1, name, 0, features));
+                KNOWN.put(name, readGeneration(vendor, name));
             }
         }
     }
@@ -54,9 +52,22 @@ public final class Processors {
         return Optional.ofNullable(KNOWN.get(name));
     }
 
+    /// Reads the entry `name = number, parent, added features`.
+    private static Cpu readGeneration(CpuVendor vendor, String name) {
+        String[] entry = DATA.getString(name).split(", *", 3);
+        FeatureSet inherited = entry[1].equals("Minimum")
+                ? minimum(vendor)
+                : named(entry[1]).orElseThrow().features();
+        List<String> added = split(entry[2]);
+        FeatureSet features = added.isEmpty() ? inherited : inherited.with(added);
+        return new Cpu(vendor, Integer.parseInt(entry[0]), name, 0, features);
+    }
+
     private static List<String> words(String key) {
-        return Arrays.stream(DATA.getString(key).split(" "))
-                .filter(word -> !word.isBlank())
-                .toList();
+        return split(DATA.getString(key));
+    }
+
+    private static List<String> split(String text) {
+        return Arrays.stream(text.split(" ")).filter(word -> !word.isBlank()).toList();
     }
 }

@@ -26,6 +26,14 @@ public final class CpuCompatibility {
         return Processors.generations(vendor);
     }
 
+    /// Returns the generation that is simulated when only the vendor of a processor is known.
+    public static String standIn(CpuVendor vendor) {
+        return switch (vendor) {
+            case INTEL -> "Ice Lake";
+            case AMD -> "Milan";
+        };
+    }
+
     public static Optional<Cpu> cpu(String name, int cores) {
         return Processors.named(name).map(cpu -> cpu.withCores(cores));
     }

@@ -58,7 +58,8 @@ final class BlueprintSchemaTest {
         assertThat(words(defined("windows"))).containsAll(labels(WindowsVersion.values()));
         List<String> processors = new ArrayList<>(CpuCompatibility.generations(CpuVendor.INTEL));
         processors.addAll(CpuCompatibility.generations(CpuVendor.AMD));
-        assertThat(words(defined("processor"))).isEqualTo(processors);
+        assertThat(defined("processor").get("examples").valueStream().map(JsonNode::asString))
+                .containsExactlyElementsOf(processors);
         for (ClusterProperty property : ClusterProperty.values()) {
             JsonNode range = defined("settings").get("properties").get(property.toString());
             assertThat(range.get("minimum").asInt()).as(property + " from").isEqualTo(property.least());
