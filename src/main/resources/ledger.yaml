@@ -748,7 +748,7 @@ behaviours:
     versions: [2012R2, 2016, 2019, 2022, 2025]
     fact: "07_cpu_compat/feature set is fixed when the VM starts; older to newer works without the mode, newer to older does not"
     test: io.faultline.simulation.CpuCompatibilityTest#aVmGoesWhereNothingIsMissingThatItsGuestSees
-    note: Feature sets are marks of each generation from the public models of libvirt; a live host may hide more.
+    note: Feature sets are marks of each generation from the public models of libvirt, Nehalem to Granite Rapids and Naples to Turin; a live host may hide more. An unknown model is simulated as Ice Lake (Intel) or Milan (AMD), with a warning.
 
   - id: cpu.firmware
     behaviour: Microcode and settings of the firmware make hosts of one generation differ.

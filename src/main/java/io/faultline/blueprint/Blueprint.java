@@ -2,6 +2,7 @@ package io.faultline.blueprint;
 
 import io.faultline.fabric.FabricState;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.source.Problem;
 import io.faultline.source.Replacement;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
@@ -15,7 +16,23 @@ import java.util.List;
 /// @param seed     for all chance in a run that names no other
 /// @param startsAt what the clocks on the wall show at time zero
 /// @param windows  version of Windows Server on the hosts
-public record Blueprint(String title, FabricState state, long seed, LocalTime startsAt, WindowsVersion windows) {
+/// @param warnings values that were accepted but are not simulated as written, in line order
+public record Blueprint(
+        String title,
+        FabricState state,
+        long seed,
+        LocalTime startsAt,
+        WindowsVersion windows,
+        List<Problem> warnings) {
+
+    public Blueprint {
+        warnings = List.copyOf(warnings);
+    }
+
+    /// Creates a blueprint without warnings.
+    public Blueprint(String title, FabricState state, long seed, LocalTime startsAt, WindowsVersion windows) {
+        this(title, state, seed, startsAt, windows, List.of());
+    }
 
     /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line
     public static Blueprint read(String file, String text) {

@@ -72,7 +72,8 @@ final class BlueprintReader {
         }
         state = new ReplicaGroundReader(draft).read(state);
         state = new ReplicationReader(draft).read(state);
-        return new Blueprint(title, state, seed, startsAt, draft.windows);
+        return new Blueprint(
+                title, state, seed, startsAt, draft.windows, ProcessorReader.warnings(draft.hostFields.values()));
     }
 
     private void sites() {

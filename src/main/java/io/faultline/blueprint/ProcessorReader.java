@@ -4,16 +4,27 @@ import io.faultline.fabric.Cpu;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.fabric.Processors;
 import io.faultline.processor.CpuCompatibility;
+import io.faultline.processor.ProcessorModel;
+import io.faultline.processor.ProcessorNames;
+import io.faultline.source.Nearest;
 import io.faultline.source.Problem;
+import io.faultline.source.Problems;
 import io.faultline.source.YamlNode;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /// Reads `cpu: Ice Lake`, or `cpu: { generation: Ice Lake, without: [avx512f] }` for a host whose microcode or firmware
-/// settings keep something back.
+/// settings keep something back. The name may be anything that [ProcessorNames] recognizes.
 final class ProcessorReader {
     private static final String USUAL = "Ice Lake";
+    private static final List<String> GENERATIONS = Arrays.stream(CpuVendor.values())
+            .flatMap(vendor -> CpuCompatibility.generations(vendor).stream())
+            .toList();
+    private static final String ACCEPTED = "a generation such as Ice Lake or Milan, a model such as Xeon Gold 6338 or"
+            + " EPYC 7543, or only Intel or AMD.";
 
     private ProcessorReader() {}
 
@@ -56,17 +67,56 @@ final class ProcessorReader {
     }
 
     private static Cpu named(YamlNode node, Cpu usual) {
-        List<String> known = new ArrayList<>();
-        for (CpuVendor vendor : CpuVendor.values()) {
-            known.addAll(CpuCompatibility.generations(vendor));
+        String text = node.text();
+        Optional<ProcessorModel> model = ProcessorNames.identify(text);
+        if (model.isEmpty()) {
+            if (node.isText()) {
+                node.report(
+                        "The processor (" + text + ") is not known.",
+                        Nearest.to(text, GENERATIONS)
+                                .map(nearest -> "it is spelled " + nearest + ".")
+                                .orElse(ACCEPTED));
+            }
+            return usual;
         }
-        Optional<Cpu> found = known.stream()
-                .filter(name -> Fields.plain(name).equals(Fields.plain(node.text())))
-                .findFirst()
-                .flatMap(name -> CpuCompatibility.cpu(name, usual.cores()));
-        if (found.isEmpty() && node.isText()) {
-            node.report(Problem.unknown(node.file(), node.line(), "The processor", node.text(), known));
+        String generation = model.get().generation();
+        if (generation.isEmpty()) {
+            // "Intel Ice Lak" is a typing error. A name with a model number is a model that is not listed.
+            String rest = ProcessorNames.withoutBrand(text);
+            if (rest.chars().noneMatch(Character::isDigit)) {
+                Nearest.to(rest, GENERATIONS)
+                        .ifPresent(nearest -> node.report(
+                                "The processor (" + text + ") is not known.", "it is spelled " + nearest + "."));
+            }
+            generation = CpuCompatibility.standIn(model.get().vendor());
         }
-        return found.orElse(usual);
+        return CpuCompatibility.cpu(generation, usual.cores()).orElseThrow();
+    }
+
+    /// Returns a warning for each processor name of these hosts that is simulated as a stand-in generation.
+    static List<Problem> warnings(Collection<Fields> hosts) {
+        Problems warnings = new Problems();
+        for (Fields host : hosts) {
+            host.find("cpu")
+                    .flatMap(cpu -> cpu.isMap() ? cpu.optional("generation") : Optional.of(cpu))
+                    .filter(YamlNode::isText)
+                    .flatMap(ProcessorReader::warning)
+                    .ifPresent(warnings::add);
+        }
+        return warnings.inOrder();
+    }
+
+    private static Optional<Problem> warning(YamlNode name) {
+        return ProcessorNames.identify(name.text())
+                .filter(model -> model.generation().isEmpty())
+                .map(model -> new Problem(
+                        name.file(),
+                        name.line(),
+                        name.text(),
+                        "The generation of the processor (" + name.text() + ") is not known. It is simulated as "
+                                + model.vendor() + " " + CpuCompatibility.standIn(model.vendor())
+                                + ", so live migration compatibility may differ on the real host.",
+                        "name the generation instead: "
+                                + String.join(", ", CpuCompatibility.generations(model.vendor())) + "."));
     }
 }

@@ -36,6 +36,18 @@ final class SimulateCommandTest {
     }
 
     @Test
+    void anUnknownProcessorGivesAWarningOnStandardError() throws IOException {
+        Path hosts = Files.writeString(folder.resolve("hosts.yaml"), "hosts: [{ name: HV01, cpu: Xeon E-2288G }]");
+        Path script = Files.writeString(folder.resolve("run.yaml"), "blueprint: hosts.yaml\nscript: [settle]");
+        Ran answer = Ran.by("simulate", script.toString());
+        assertThat(answer.code()).isZero();
+        assertThat(answer.err())
+                .startsWith("Warning: " + hosts + ":1: ")
+                .contains("(Xeon E-2288G)", "simulated as Intel Ice Lake");
+        assertThat(answer.out().lines()).isNotEmpty().allMatch(line -> line.startsWith("{"));
+    }
+
+    @Test
     void twoProcessesPrintTheSameBytes() throws Exception {
         assertThat(java(List.of(), "simulate", EXAMPLE, "--seed", "5").out())
                 .isEqualTo(java(List.of(), "simulate", EXAMPLE, "--seed=5").out())
