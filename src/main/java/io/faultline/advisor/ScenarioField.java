@@ -1,6 +1,6 @@
 package io.faultline.advisor;
 
-import io.faultline.fabric.MediaType;
+import io.faultline.spaces.MediaType;
 import io.faultline.fabric.MigrationAuthentication;
 import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.ReplicationSettings;

@@ -137,7 +137,7 @@ class AdvicePropertiesTest {
     void namesAndTheOrderOfListsChangeNothing() {
         reviewed.forEach(advice -> {
             Scenario other = have(
-                    renamed(advice.scenario()), have -> Goods.with(have, "processors", shuffled(have.processors())));
+                    renamed(advice.scenario()), have -> have.with(ScenarioField.PROCESSORS, shuffled(have.answer(ScenarioField.PROCESSORS))));
             assertThat(words(advisor.review(other))).isEqualTo(words(advice));
         });
     }
@@ -255,11 +255,11 @@ class AdvicePropertiesTest {
         return new Scenario("Zebra", scenario.demands(), scenario.have(), scenario.workloads(), scenario.off());
     }
 
-    private static Answer<List<Processor>> shuffled(Answer<List<Processor>> processors) {
+    private static Answer<List<ProcessorName>> shuffled(Answer<List<ProcessorName>> processors) {
         if (!processors.isKnown()) {
             return processors;
         }
-        List<Processor> turned = new ArrayList<>(processors.or(List.of()));
+        List<ProcessorName> turned = new ArrayList<>(processors.or(List.of()));
         Collections.reverse(turned);
         turned.addAll(List.copyOf(turned));
         return Answer.of(turned);

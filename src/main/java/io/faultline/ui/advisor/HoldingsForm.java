@@ -3,7 +3,10 @@ package io.faultline.ui.advisor;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
+import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import java.time.Duration;
@@ -40,8 +43,10 @@ final class HoldingsForm extends Div {
     private final PoolForm pool;
     private final ElsewhereForm elsewhere;
     private final MeansForm means;
+    private final Holdings before;
 
     HoldingsForm(Holdings have) {
+        before = have;
         addClassName("holdings");
         windows = new Pick<>(
                 "windows",
@@ -112,34 +117,64 @@ final class HoldingsForm extends Div {
     }
 
     Holdings told() {
-        return new Holdings(
-                windows.getValue(),
-                datacenter.getValue(),
-                hosts.getValue(),
-                processors.told(),
-                mode.getValue(),
-                spareMemory.getValue(),
-                apart.getValue(),
-                sharedStorage.getValue(),
-                localDrives.getValue(),
-                sharedVolumes.getValue(),
-                refs.getValue(),
-                storageNetwork.getValue(),
-                clusterNetworks.getValue(),
-                secondVolume.getValue(),
-                witness.getValue(),
-                witnessKind.getValue(),
-                witnessApart.getValue(),
-                secondSite.getValue(),
-                stretched.getValue(),
-                azure.getValue(),
-                betweenSites.getValue(),
-                writes.getValue(),
-                guestBoot.getValue(),
-                decision.getValue(),
-                moves.told(),
-                pool.told(),
-                elsewhere.told(),
-                means.told());
+        Holdings have = before
+                .with(ScenarioField.DATACENTER_EDITION, datacenter.getValue())
+                .with(ScenarioField.COMPATIBILITY_MODE, mode.getValue())
+                .with(ScenarioField.SPARE_MEMORY_FOR_ONE_HOST, spareMemory.getValue())
+                .with(ScenarioField.MACHINES_APART, apart.getValue())
+                .with(ScenarioField.WINDOWS, windows.getValue())
+                .with(ScenarioField.HOSTS, hosts.getValue())
+                .with(ScenarioField.SHARED_STORAGE, sharedStorage.getValue())
+                .with(ScenarioField.LOCAL_DRIVES, localDrives.getValue())
+                .with(ScenarioField.SHARED_VOLUMES, sharedVolumes.getValue())
+                .with(ScenarioField.REFS, refs.getValue())
+                .with(ScenarioField.STORAGE_NETWORK, storageNetwork.getValue())
+                .with(ScenarioField.CLUSTER_NETWORKS, clusterNetworks.getValue())
+                .with(ScenarioField.SECOND_VOLUME, secondVolume.getValue())
+                .with(ScenarioField.WITNESS, witness.getValue())
+                .with(ScenarioField.WITNESS_KIND, witnessKind.getValue())
+                .with(ScenarioField.WITNESS_APART, witnessApart.getValue())
+                .with(ScenarioField.SECOND_SITE, secondSite.getValue())
+                .with(ScenarioField.STRETCHED, stretched.getValue())
+                .with(ScenarioField.AZURE, azure.getValue())
+                .with(ScenarioField.BETWEEN_SITES, betweenSites.getValue())
+                .with(ScenarioField.WRITES, writes.getValue())
+                .with(ScenarioField.GUEST_BOOT, guestBoot.getValue())
+                .with(ScenarioField.DECISION, decision.getValue())
+                .with(ScenarioField.ONE_CLUSTER, moves.told().oneCluster())
+                .with(ScenarioField.AUTHENTICATION, moves.told().authentication())
+                .with(ScenarioField.PERFORMANCE_OPTION, moves.told().performance())
+                .with(ScenarioField.RDMA, moves.told().rdma())
+                .with(ScenarioField.OWN_MIGRATION_NETWORK, moves.told().ownNetwork())
+                .with(ScenarioField.MEMORY_WRITES, moves.told().memoryWrites())
+                .with(ScenarioField.GUEST_CLUSTERS, moves.told().guestClusters())
+                .with(ScenarioField.CAPACITY_DRIVES, pool.told().capacityDrives())
+                .with(ScenarioField.CAPACITY_DRIVE_SIZE, pool.told().capacityDriveSize())
+                .with(ScenarioField.CAPACITY_MEDIA, pool.told().capacityMedia())
+                .with(ScenarioField.CACHE_DRIVES, pool.told().cacheDrives())
+                .with(ScenarioField.CACHE_DRIVE_SIZE, pool.told().cacheDriveSize())
+                .with(ScenarioField.RESILIENCY, pool.told().resiliency())
+                .with(ScenarioField.USABLE_CAPACITY, pool.told().usableCapacity())
+                .with(ScenarioField.ROUND_TRIP, elsewhere.told().roundTrip())
+                .with(ScenarioField.RECOVERY_POINTS, elsewhere.told().recoveryPoints())
+                .with(ScenarioField.SECOND_SITE_HOSTS, elsewhere.told().otherHosts())
+                .with(ScenarioField.SECOND_SITE_WINDOWS, elsewhere.told().otherWindows())
+                .with(ScenarioField.LARGEST_DISK, elsewhere.told().largestDisk())
+                .with(ScenarioField.TO_AZURE, elsewhere.told().toAzure())
+                .with(ScenarioField.COPIED_DISKS, elsewhere.told().copiedDisks())
+                .with(ScenarioField.DOMAIN, means.told().domain())
+                .with(ScenarioField.HOST_MEMORY, means.told().hostMemory())
+                .with(ScenarioField.VM_MEMORY, means.told().vmMemory())
+                .with(ScenarioField.LARGEST_VM, means.told().largestVm())
+                .with(ScenarioField.BUY, means.told().buy());
+        if (!processors.told().equals(before.processors())) {
+            have = have.with(ScenarioField.PROCESSORS, processors.told().optional()
+                    .map(all -> Answer.of(all.stream().map(ProcessorName::of).toList())).orElseGet(Answer::unknown));
+        }
+        if (!means.told().newHosts().equals(before.means().newHosts())) {
+            have = have.with(ScenarioField.NEW_HOSTS, means.told().newHosts().optional()
+                    .map(one -> Answer.of(ProcessorName.of(one))).orElseGet(Answer::unknown));
+        }
+        return have;
     }
 }
