@@ -1,18 +1,22 @@
 rule: AZ-051
 reports:
-  - case: just below 5 min
-    needs: { siteDisaster: { rpo: 299s } }
+  - case: just below the loss at 5 min
+    needs: { siteDisaster: { rpo: 530s } }
     have: { azure: yes }
-    says: 'at most 4 min 59 s'
-  - case: just 30 s
-    needs: { siteDisaster: { rpo: 30s } }
+    says: 'RPO of 8 min 50 s'
+  - case: just above 30 s
+    needs: { siteDisaster: { rpo: 31s } }
     have: { azure: yes }
+  - case: the link to Azure counts
+    needs: { siteDisaster: { rpo: 6m } }
+    have: { azure: yes, betweenSites: 1Gbit/s, toAzure: 110Mbit/s, writes: 10MB/s }
+    says: 'transfer time: 53 s.'
 silent:
-  - case: 5 min
-    needs: { siteDisaster: { rpo: 5m } }
+  - case: the loss at 5 min
+    needs: { siteDisaster: { rpo: 531s } }
     have: { azure: yes }
   - case: less than anybody offers
-    needs: { siteDisaster: { rpo: 29s } }
+    needs: { siteDisaster: { rpo: 30s } }
     have: { azure: yes }
   - case: no Azure
     needs: { siteDisaster: { rpo: 1m } }
@@ -26,3 +30,6 @@ silent:
   - case: a host
     needs: { siteDisaster: yes, unplannedHostFailure: { rpo: 1m } }
     have: { azure: yes }
+  - case: a fast link to Azure
+    needs: { siteDisaster: { rpo: 6m } }
+    have: { azure: yes, betweenSites: 110Mbit/s, toAzure: 1Gbit/s, writes: 10MB/s }

@@ -2,6 +2,10 @@ rule: AZ-030
 reports:
   - case: a site disaster must be survived
     needs: { siteDisaster: yes }
+  - case: a fast link
+    needs: { siteDisaster: yes }
+    have: { toAzure: 1Gbit/s, writes: 10MB/s }
+    says: 'It loses 33 s or more'
 silent:
   - case: only other things are wanted
     needs: { plannedHostMaintenance: yes, unplannedHostFailure: yes, noExternalSan: yes, storageMoveWithoutDowntime: yes }

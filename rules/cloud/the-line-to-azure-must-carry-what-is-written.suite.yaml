@@ -2,13 +2,13 @@ rule: AZ-011
 reports:
   - case: it does
     needs: { siteDisaster: yes }
-    have: { toAzure: 16.8Mbit/s, writes: 2MB/s }
+    have: { toAzure: 22Mbit/s, writes: 2MB/s }
     state: met
   - case: it does not
     needs: { siteDisaster: yes }
     have: { toAzure: 4Mbit/s, writes: 1MB/s }
     state: missing
-    says: ': 8 Mbit/s'
+    says: ': 11 Mbit/s'
   - case: the only line that was told is too thin
     needs: { siteDisaster: yes }
     have: { betweenSites: 4Mbit/s, writes: 1MB/s }
@@ -21,6 +21,15 @@ reports:
     needs: { siteDisaster: yes }
     have: { azure: yes }
     state: unknown
+  - case: exactly the required bandwidth
+    needs: { siteDisaster: yes }
+    have: { toAzure: 110Mbit/s, writes: 10MB/s }
+    state: met
+    says: ': 110 Mbit/s'
+  - case: enough for the writes but not for the headroom
+    needs: { siteDisaster: yes }
+    have: { toAzure: 109Mbit/s, writes: 10MB/s }
+    state: missing
 silent:
   - case: only other things are wanted
     needs: { plannedHostMaintenance: yes, unplannedHostFailure: yes, noExternalSan: yes, storageMoveWithoutDowntime: yes }

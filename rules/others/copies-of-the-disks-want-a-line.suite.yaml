@@ -13,6 +13,15 @@ reports:
     needs: { siteDisaster: yes }
     have: { azure: yes }
     state: unknown
+  - case: exactly the required bandwidth
+    needs: { siteDisaster: yes }
+    have: { betweenSites: 110Mbit/s, writes: 10MB/s }
+    state: met
+    says: ': 110 Mbit/s'
+  - case: enough for the writes but not for the headroom
+    needs: { siteDisaster: yes }
+    have: { betweenSites: 109Mbit/s, writes: 10MB/s }
+    state: missing
 silent:
   - case: only other things are wanted
     needs: { plannedHostMaintenance: yes, unplannedHostFailure: yes, noExternalSan: yes, storageMoveWithoutDowntime: yes, plannedSiteMove: yes }

@@ -4,6 +4,10 @@ reports:
     needs: { siteDisaster: yes }
     have: { roundTrip: 2ms }
     says: 'The rooms are 2 ms apart'
+  - case: just above the limit
+    needs: { siteDisaster: yes }
+    have: { roundTrip: 1.5ms }
+    says: '1.5 ms apart, there and back; 1 ms is the most'
 silent:
   - case: two rooms
     needs: { siteDisaster: yes }

@@ -21,3 +21,6 @@ silent:
   - case: no disaster
     needs: { plannedHostMaintenance: yes }
     have: { recoveryPoints: 4 }
+  - case: more than Windows Server 2012 keeps
+    needs: { siteDisaster: yes }
+    have: { windows: 2012, recoveryPoints: 17 }

@@ -4,20 +4,20 @@ reports:
     needs: { siteDisaster: { rpo: 1m } }
     have: { windows: 2012, secondSite: yes }
     state: missing
-  - case: the shortest interval
-    needs: { siteDisaster: { rpo: 30s } }
+  - case: just above the shortest frequency
+    needs: { siteDisaster: { rpo: 31s } }
     have: { windows: 2012, secondSite: yes }
     state: missing
-  - case: just below five minutes
-    needs: { siteDisaster: { rpo: 299s } }
+  - case: five minutes leave no time for the transfer
+    needs: { siteDisaster: { rpo: 300s } }
     have: { windows: 2012, secondSite: yes }
     state: missing
 silent:
-  - case: less than any interval
-    needs: { siteDisaster: { rpo: 29s } }
+  - case: no version meets it
+    needs: { siteDisaster: { rpo: 30s } }
     have: { windows: 2012, secondSite: yes }
-  - case: five minutes
-    needs: { siteDisaster: { rpo: 5m } }
+  - case: just above five minutes
+    needs: { siteDisaster: { rpo: 301s } }
     have: { windows: 2012, secondSite: yes }
   - case: 2012 R2
     needs: { siteDisaster: { rpo: 1m } }

@@ -3,6 +3,10 @@ reports:
   - case: 25 points
     needs: { siteDisaster: yes }
     have: { recoveryPoints: 25 }
+  - case: Windows Server 2012 keeps fewer
+    needs: { siteDisaster: yes }
+    have: { windows: 2012, recoveryPoints: 17 }
+    says: 'it keeps 16 hourly'
 silent:
   - case: 24 points
     needs: { siteDisaster: yes }

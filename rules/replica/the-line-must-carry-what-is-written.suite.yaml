@@ -16,11 +16,20 @@ reports:
     needs: { siteDisaster: yes }
     have: { toAzure: 1Gbit/s, betweenSites: 4Mbit/s, writes: 1MB/s }
     state: missing
-    says: ': 8 Mbit/s'
+    says: 'plus 30% headroom: 11 Mbit/s'
   - case: wide enough beside a thin one
     needs: { siteDisaster: yes }
     have: { toAzure: 4Mbit/s, betweenSites: 1Gbit/s, writes: 1MB/s }
     state: met
+  - case: exactly the required bandwidth
+    needs: { siteDisaster: yes }
+    have: { betweenSites: 110Mbit/s, writes: 10MB/s }
+    state: met
+    says: ': 110 Mbit/s'
+  - case: enough for the writes but not for the headroom
+    needs: { siteDisaster: yes }
+    have: { betweenSites: 109Mbit/s, writes: 10MB/s }
+    state: missing
 silent:
   - case: only other things are wanted
     needs: { plannedHostMaintenance: yes, unplannedHostFailure: yes, noExternalSan: yes, storageMoveWithoutDowntime: yes }

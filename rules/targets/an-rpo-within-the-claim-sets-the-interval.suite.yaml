@@ -1,13 +1,29 @@
 rule: TG-002
 reports:
-  - case: a minute is asked
+  - case: one minute
     needs: { siteDisaster: { rpo: 60s } }
-  - case: just the best
-    needs: { siteDisaster: { rpo: 30s } }
+    says: 'replicate every 30 s'
+  - case: five minutes
+    needs: { unplannedHostFailure: { rpo: 5m } }
+    says: 'replicate every 30 s'
+  - case: ten minutes
+    needs: { unplannedHostFailure: { rpo: 10m } }
+    says: 'replicate every 5 min and let no backlog grow. Expected data loss, including transfer time: 8 min 51 s.'
+  - case: just above the shortest frequency
+    needs: { unplannedHostFailure: { rpo: 31s } }
+    says: '54 s. That exceeds the RPO'
+  - case: just below the loss at the longest frequency
+    needs: { unplannedHostFailure: { rpo: 1592s } }
+  - case: a cluster that is stretched too far for synchronous replication
+    needs: { siteDisaster: { rpo: 10s } }
+    have: { stretched: yes, roundTrip: 12ms }
+    says: 'Expected data loss is 1 s or more'
 silent:
-  - case: less than the best
-    needs: { unplannedHostFailure: { rpo: 29s } }
-  - case: nothing is asked
+  - case: no time for the transfer
+    needs: { unplannedHostFailure: { rpo: 30s } }
+  - case: no target
     needs: { siteDisaster: yes }
-  - case: "a cluster loses nothing, and the replica at most what is asked"
-    needs: { unplannedHostFailure: { rpo: 15m } }
+  - case: every frequency meets the RPO
+    needs: { unplannedHostFailure: { rpo: 1593s } }
+  - case: an RTO and no RPO
+    needs: { unplannedHostFailure: { rto: 5m } }

@@ -131,7 +131,7 @@ public final class Advisor {
         synchronized (compiling) {
             RuleBase again = base;
             if (again == null) {
-                again = RuleBase.of(library.texts(), library::source);
+                again = RuleCompiler.compile(library);
                 base = again;
             }
             return again;

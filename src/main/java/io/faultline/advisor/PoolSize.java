@@ -28,15 +28,18 @@ public record PoolSize(
     /// Of a volume with mirror-accelerated parity, as the documentation advises.
     private static final double MIRRORED = 0.2;
 
-    private static final int MOST_SERVERS = 16;
+    /// Returns the sizes under the shipped limits.
+    public static List<PoolSize> of(Holdings have) {
+        return of(have, ProductLimits.shipped());
+    }
 
     /// One for each resiliency that is advised on so many hosts, and for the one that is planned; none while hosts or
     /// drives are not told, or are too few or too many for a pool.
-    public static List<PoolSize> of(Holdings have) {
+    public static List<PoolSize> of(Holdings have, ProductLimits limits) {
         int servers = have.nodes().or(0);
         PoolPlan plan = have.pool();
-        if (servers < 2
-                || servers > MOST_SERVERS
+        if (servers < limits.get(ProductLimit.S2D_MINIMUM_NODES)
+                || servers > limits.get(ProductLimit.S2D_MAXIMUM_NODES)
                 || !plan.capacityDrives().isKnown()
                 || !plan.capacityDriveSize().isKnown()) {
             return List.of();

@@ -6,30 +6,32 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// The name and type of one entry in `rules/limits.yaml`. The values are in [ProductLimits].
 public final class ProductLimit<T> {
 
     private static final List<ProductLimit<?>> ALL = new ArrayList<>();
+    private static final Duration LONGEST_TIME = Duration.ofDays(365);
 
-    public static final ProductLimit<Integer> CLUSTER_NODES = count("clusterNodes");
-    public static final ProductLimit<Integer> CLUSTER_VMS = count("clusterVms");
-    public static final ProductLimit<Integer> HOST_VMS = count("hostVms");
-    public static final ProductLimit<Long> HOST_MEMORY_RESERVE = size("hostMemoryReserve");
+    public static final ProductLimit<Integer> CLUSTER_NODES = count("clusterNodes", 2, 1_000);
+    public static final ProductLimit<Integer> CLUSTER_VMS = count("clusterVms", 1, 1_000_000);
+    public static final ProductLimit<Integer> HOST_VMS = count("hostVms", 1, 1_000_000);
+    public static final ProductLimit<Long> HOST_MEMORY_RESERVE = size("hostMemoryReserve", 0, 1L << 40);
 
-    public static final ProductLimit<Integer> S2D_MINIMUM_NODES = count("s2dMinimumNodes");
-    public static final ProductLimit<Integer> S2D_MAXIMUM_NODES = count("s2dMaximumNodes");
+    public static final ProductLimit<Integer> S2D_MINIMUM_NODES = count("s2dMinimumNodes", 2, 1_000);
+    public static final ProductLimit<Integer> S2D_MAXIMUM_NODES = count("s2dMaximumNodes", 2, 1_000);
     public static final ProductLimit<Long> S2D_MINIMUM_NETWORK = bandwidth("s2dMinimumNetwork");
     public static final ProductLimit<WindowsVersion> S2D_MINIMUM_VERSION =
             new ProductLimit<>("s2dMinimumVersion", WindowsVersion.class, ScenarioReader::windows);
-    public static final ProductLimit<Integer> S2D_MINIMUM_CAPACITY_DRIVES = count("s2dMinimumCapacityDrives");
+    public static final ProductLimit<Integer> S2D_MINIMUM_CAPACITY_DRIVES = count("s2dMinimumCapacityDrives", 1, 400);
 
-    public static final ProductLimit<Duration> REPLICA_SHORTEST_FREQUENCY = time("replicaShortestFrequency");
-    public static final ProductLimit<Duration> REPLICA_DEFAULT_FREQUENCY = time("replicaDefaultFrequency");
-    public static final ProductLimit<Duration> REPLICA_LONGEST_FREQUENCY = time("replicaLongestFrequency");
-    public static final ProductLimit<Integer> REPLICA_RECOVERY_POINTS = count("replicaRecoveryPoints");
-    public static final ProductLimit<Integer> REPLICA_RECOVERY_POINTS_2012 = count("replicaRecoveryPoints2012");
-    public static final ProductLimit<Integer> LINK_HEADROOM_PERCENT = count("linkHeadroomPercent");
+    public static final ProductLimit<Duration> REPLICA_SHORTEST_FREQUENCY = frequency("replicaShortestFrequency");
+    public static final ProductLimit<Duration> REPLICA_DEFAULT_FREQUENCY = frequency("replicaDefaultFrequency");
+    public static final ProductLimit<Duration> REPLICA_LONGEST_FREQUENCY = frequency("replicaLongestFrequency");
+    public static final ProductLimit<Integer> REPLICA_RECOVERY_POINTS = count("replicaRecoveryPoints", 1, 1_000);
+    public static final ProductLimit<Integer> REPLICA_RECOVERY_POINTS_2012 = count("replicaRecoveryPoints2012", 1, 1_000);
+    public static final ProductLimit<Integer> LINK_HEADROOM_PERCENT = count("linkHeadroomPercent", 0, 1_000);
 
     public static final ProductLimit<Long> AZURE_STANDARD_CHURN = rate("azureStandardChurn");
     public static final ProductLimit<Long> AZURE_PREMIUM_CHURN = rate("azurePremiumChurn");
@@ -37,7 +39,7 @@ public final class ProductLimit<T> {
 
     public static final ProductLimit<Duration> SYNCHRONOUS_ROUND_TRIP = time("synchronousRoundTrip");
     public static final ProductLimit<Long> STORAGE_REPLICA_MINIMUM_LINK = bandwidth("storageReplicaMinimumLink");
-    public static final ProductLimit<Long> STORAGE_REPLICA_STANDARD_VOLUME = size("storageReplicaStandardVolume");
+    public static final ProductLimit<Long> STORAGE_REPLICA_STANDARD_VOLUME = size("storageReplicaStandardVolume", 1L << 30, 1L << 54);
     public static final ProductLimit<Duration> ASYNCHRONOUS_LAG = time("asynchronousLag");
     public static final ProductLimit<Duration> CAMPUS_ROUND_TRIP = time("campusRoundTrip");
 
@@ -83,23 +85,52 @@ public final class ProductLimit<T> {
         return type.cast(value);
     }
 
-    private static ProductLimit<Integer> count(String key) {
-        return new ProductLimit<>(key, Integer.class, node -> (int) node.number(0, 1_000_000));
+    private static ProductLimit<Integer> count(String key, int minimum, int maximum) {
+        return new ProductLimit<>(key, Integer.class, node -> (int) node.number(minimum, maximum));
     }
 
-    private static ProductLimit<Long> size(String key) {
-        return new ProductLimit<>(key, Long.class, YamlNode::bytes);
+    private static ProductLimit<Long> size(String key, long minimum, long maximum) {
+        return new ProductLimit<>(key, Long.class, node -> node.bytes(minimum, maximum));
     }
 
     private static ProductLimit<Long> rate(String key) {
-        return new ProductLimit<>(key, Long.class, YamlNode::bytesPerSecond);
+        return new ProductLimit<>(key, Long.class, checked(YamlNode::bytesPerSecond, rate -> rate > 0, "above 0"));
     }
 
     private static ProductLimit<Long> bandwidth(String key) {
-        return new ProductLimit<>(key, Long.class, YamlNode::bitsPerSecond);
+        return new ProductLimit<>(key, Long.class, checked(YamlNode::bitsPerSecond, bits -> bits > 0, "above 0"));
     }
 
     private static ProductLimit<Duration> time(String key) {
-        return new ProductLimit<>(key, Duration.class, YamlNode::duration);
+        return new ProductLimit<>(
+                key, Duration.class, checked(YamlNode::duration, ProductLimit::isInRange, "above 0 and at most 365d"));
+    }
+
+    private static ProductLimit<Duration> frequency(String key) {
+        return new ProductLimit<>(
+                key,
+                Duration.class,
+                checked(
+                        YamlNode::duration,
+                        time -> isInRange(time) && time.toNanosPart() == 0,
+                        "whole seconds from 1s to 365d"));
+    }
+
+    private static boolean isInRange(Duration time) {
+        return time.isPositive() && time.compareTo(LONGEST_TIME) <= 0;
+    }
+
+    /// Adds a range check to a parser. A value that does not parse is reported once, by the parser.
+    private static <V> Function<YamlNode, V> checked(Function<YamlNode, V> parser, Predicate<V> valid, String range) {
+        return node -> {
+            int problemsBefore = node.problems().size();
+            V value = parser.apply(node);
+            if (node.isText() && node.problems().size() == problemsBefore && !valid.test(value)) {
+                node.report(
+                        node.path() + " (" + node.text() + ") must be " + range + ".",
+                        "the entry can be removed to use the shipped value.");
+            }
+            return value;
+        };
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// The product limits and planning values of a rule library, read from its `limits.yaml`.
 public final class ProductLimits {
@@ -14,12 +15,16 @@ public final class ProductLimits {
 
     private static final String FORMAT = "faultline/limits/1";
 
-    private record LimitValue(Object value, String source) {}
+    private record LimitValue(Object value, String text, String source) {}
 
     private final Map<String, LimitValue> values;
+    private final String canonicalText;
 
     private ProductLimits(Map<String, LimitValue> values) {
-        this.values = values;
+        this.values = Map.copyOf(values);
+        canonicalText = new TreeMap<>(values).entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + entry.getValue().value())
+                .collect(Collectors.joining("\n"));
     }
 
     /// Returns the limits that ship with the program.
@@ -47,20 +52,53 @@ public final class ProductLimits {
             for (ProductLimit<?> limit : ProductLimit.all()) {
                 entries.optional(limit.key()).ifPresent(entry -> merged.put(limit.key(), read(limit, entry)));
             }
-            return new ProductLimits(merged);
+            root.check();
+            ProductLimits limits = new ProductLimits(merged);
+            limits.checkOrder(entries);
+            return limits;
         });
+    }
+
+    private void checkOrder(YamlNode entries) {
+        checkOrder(entries, ProductLimit.S2D_MINIMUM_NODES, ProductLimit.S2D_MAXIMUM_NODES, true);
+        checkOrder(entries, ProductLimit.S2D_MAXIMUM_NODES, ProductLimit.CLUSTER_NODES, true);
+        checkOrder(entries, ProductLimit.REPLICA_SHORTEST_FREQUENCY, ProductLimit.REPLICA_DEFAULT_FREQUENCY, false);
+        checkOrder(entries, ProductLimit.REPLICA_DEFAULT_FREQUENCY, ProductLimit.REPLICA_LONGEST_FREQUENCY, false);
+        checkOrder(entries, ProductLimit.AZURE_STANDARD_CHURN, ProductLimit.AZURE_PREMIUM_CHURN, true);
+        checkOrder(entries, ProductLimit.FASTEST_GUEST_BOOT, ProductLimit.GUEST_BOOT, true);
+        checkOrder(entries, ProductLimit.FASTEST_FAILOVER_DECISION, ProductLimit.FAILOVER_DECISION, true);
+        checkOrder(entries, ProductLimit.FASTEST_APPLICATION_FAILOVER, ProductLimit.APPLICATION_FAILOVER, true);
+        checkOrder(entries, ProductLimit.FASTEST_RESTORE, ProductLimit.RESTORE_TO_SECOND_SITE, true);
+        checkOrder(entries, ProductLimit.RESTORE_TO_SECOND_SITE, ProductLimit.RESTORE_TO_NEW_HARDWARE, true);
+    }
+
+    private <T extends Comparable<T>> void checkOrder(
+            YamlNode entries, ProductLimit<T> lower, ProductLimit<T> upper, boolean mayBeEqual) {
+        int order = get(lower).compareTo(get(upper));
+        if (order > 0 || (order == 0 && !mayBeEqual)) {
+            entries.required(entries.has(lower.key()) ? lower.key() : upper.key())
+                    .report(
+                            lower.key() + " (" + entry(lower).text() + ") must be "
+                                    + (mayBeEqual ? "at most " : "less than ") + upper.key() + " ("
+                                    + entry(upper).text() + ").",
+                            "both limits must be changed.");
+        }
     }
 
     private static LimitValue read(ProductLimit<?> limit, YamlNode entry) {
         entry.onlyKeys("value", "source", "chosen");
-        if (entry.isMap() && !entry.has("source") && !entry.has("chosen")) {
+        String source = entry.optional("source").map(YamlNode::text).orElse("");
+        if (!source.isEmpty() && !source.startsWith("https://")) {
+            entry.required("source")
+                    .report("The source (" + source + ") is not an https link.", "chosen: is meant, which takes a reason.");
+        }
+        if (entry.isMap() && source.isEmpty() && entry.optional("chosen").isEmpty()) {
             entry.report(
                     "The limit (" + limit.key() + ") has no source.",
-                    "add source: with a link, or chosen: with the reason.");
+                    "it needs source: with a link, or chosen: with the reason.");
         }
-        return new LimitValue(
-                limit.read(entry.required("value")),
-                entry.optional("source").map(YamlNode::text).orElse(""));
+        YamlNode value = entry.required("value");
+        return new LimitValue(limit.read(value), value.isText() ? value.text() : "", source);
     }
 
     public <T> T get(ProductLimit<T> limit) {
@@ -70,6 +108,15 @@ public final class ProductLimits {
     /// Returns the link that documents a limit, or an empty string for a chosen planning value.
     public String source(ProductLimit<?> limit) {
         return entry(limit).source();
+    }
+
+    /// Returns all values as text that is equal for equal values, however the file writes them.
+    String canonicalText() {
+        return canonicalText;
+    }
+
+    boolean hasShippedValues() {
+        return canonicalText.equals(shipped().canonicalText);
     }
 
     private LimitValue entry(ProductLimit<?> limit) {

@@ -3,10 +3,16 @@ package io.faultline.advisor;
 import io.faultline.source.Problem;
 
 /// Something that is wrong with a rule, by a code that `rules/README.md` explains.
-public record RuleFinding(String code, Problem problem) {
+///
+/// @param warning whether the library is sound in spite of it
+public record RuleFinding(String code, Problem problem, boolean warning) {
+
+    public RuleFinding(String code, Problem problem) {
+        this(code, problem, false);
+    }
 
     @Override
     public String toString() {
-        return code + " " + problem;
+        return code + (warning ? " warning " : " ") + problem;
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.advisor;
 
+import io.faultline.advisor.drools.FactModel;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.SavedText;
@@ -26,17 +27,26 @@ public final class RuleLibrary {
     private static final String INDEX = "index.txt";
 
     private final Map<String, RuleFile> rules;
+    private final Map<String, FactModel> declaredModels;
     private final ProductLimits limits;
     private final String revision;
 
-    private RuleLibrary(Map<String, RuleFile> rules, ProductLimits limits) {
+    private RuleLibrary(Map<String, RuleFile> rules, Map<String, FactModel> declaredModels, ProductLimits limits) {
         this.limits = limits;
         this.rules = Collections.unmodifiableMap(rules);
-        revision = Fingerprint.of(rules.values().stream().map(RuleFile::rule).toList());
+        this.declaredModels = Collections.unmodifiableMap(new TreeMap<>(declaredModels));
+        revision = Fingerprint.of(Stream.concat(
+                        rules.values().stream().map(RuleFile::rule),
+                        Stream.of(limits.canonicalText(), this.declaredModels.toString()))
+                .toList());
     }
 
     public static RuleLibrary shipped() {
-        return new RuleLibrary(read("rules", lines(resource(INDEX)), RuleLibrary::resource), ProductLimits.shipped());
+        Map<String, RuleFile> rules = read("rules", lines(resource(INDEX)), RuleLibrary::resource);
+        FactModel model = RuleManifest.readFactModel("rules/" + RuleManifest.FILE, resource(RuleManifest.FILE));
+        Map<String, FactModel> models = new TreeMap<>();
+        rules.keySet().forEach(id -> models.put(id, model));
+        return new RuleLibrary(rules, models, ProductLimits.shipped());
     }
 
     /// A folder of rules. With an `index.txt` it is a whole library and stands alone; without one its rules join those
@@ -49,12 +59,23 @@ public final class RuleLibrary {
                 ? ProductLimits.shipped()
                         .overriddenBy(shown(folder.resolve(ProductLimits.FILE)), reader.apply(ProductLimits.FILE))
                 : ProductLimits.shipped();
-        if (Files.isRegularFile(folder.resolve(INDEX))) {
-            return new RuleLibrary(read(shown(folder), lines(reader.apply(INDEX)), reader), limits);
+        boolean standsAlone = Files.isRegularFile(folder.resolve(INDEX));
+        Map<String, RuleFile> own = read(shown(folder), standsAlone ? lines(reader.apply(INDEX)) : names(folder), reader);
+        Map<String, RuleFile> all = new TreeMap<>();
+        Map<String, FactModel> models = new TreeMap<>();
+        if (!standsAlone) {
+            RuleLibrary shipped = shipped();
+            all.putAll(shipped.rules);
+            models.putAll(shipped.declaredModels);
+            models.keySet().removeAll(own.keySet());
         }
-        Map<String, RuleFile> all = new TreeMap<>(shipped().rules);
-        all.putAll(read(shown(folder), names(folder), reader));
-        return new RuleLibrary(all, limits);
+        all.putAll(own);
+        Path manifest = folder.resolve(RuleManifest.FILE);
+        if (Files.isRegularFile(manifest)) {
+            FactModel model = RuleManifest.readFactModel(shown(manifest), reader.apply(RuleManifest.FILE));
+            own.keySet().forEach(id -> models.put(id, model));
+        }
+        return new RuleLibrary(all, models, limits);
     }
 
     /// `topic/name` of every rule that lies in a folder, sorted.
@@ -88,9 +109,14 @@ public final class RuleLibrary {
         return Optional.ofNullable(rules.get(id)).map(RuleFile::card);
     }
 
-    /// Changes when any rule does: a short hash of all their texts.
+    /// Changes when any rule, limit or declared fact model does: a short hash of them all.
     public String revision() {
         return revision;
+    }
+
+    /// Returns the fact model by rule id, without the rules of a folder that has no `library.yaml`.
+    Map<String, FactModel> declaredModels() {
+        return declaredModels;
     }
 
     /// The rule files, text by path.

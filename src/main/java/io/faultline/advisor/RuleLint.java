@@ -25,7 +25,7 @@ public final class RuleLint {
         library = advisor.library();
     }
 
-    /// Everything that is wrong; nothing when the library is sound.
+    /// Everything that is wrong; at most warnings when the library is sound.
     public static List<RuleFinding> check(RuleLibrary library) {
         RuleLint lint = new RuleLint(Advisor.of(library));
         if (lint.oneByOne()) {
@@ -60,7 +60,7 @@ public final class RuleLint {
             return false;
         }
         for (RuleFile file : library.rules()) {
-            findings.addAll(RuleMutants.survivors(file));
+            findings.addAll(RuleMutants.survivors(file, advisor.compiled()));
         }
         return true;
     }

@@ -37,13 +37,15 @@ final class RuleMutants {
 
     private RuleMutants() {}
 
-    static List<RuleFinding> survivors(RuleFile file) {
+    static List<RuleFinding> survivors(RuleFile file, RuleBase library) {
         List<Mutant> mutants = of(file.rule());
         Map<String, String> texts = new HashMap<>();
         for (int i = 0; i < mutants.size(); i++) {
             texts.put(id(file, i), named(mutants.get(i).text(), file.id(), i));
         }
-        Set<String> survivors = file.cases().agreeing(compiled(texts), texts.keySet());
+        RuleSuite suite = file.cases();
+        RuleBase mutated = compiled(texts).withModel(library.model(file.id())).withLimits(suite.assumedLimits(library));
+        Set<String> survivors = suite.agreeing(mutated, texts.keySet());
         return IntStream.range(0, mutants.size())
                 .filter(i -> survivors.contains(id(file, i)))
                 .mapToObj(i -> finding(file, mutants.get(i)))

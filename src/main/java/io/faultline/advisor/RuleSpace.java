@@ -2,8 +2,11 @@ package io.faultline.advisor;
 
 import io.faultline.advisor.Finding.About;
 import io.faultline.advisor.drools.Conclusion;
+import io.faultline.advisor.drools.FactModel;
 import io.faultline.advisor.drools.FactText;
+import io.faultline.advisor.drools.RuleBase;
 import io.faultline.source.Problem;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,11 +20,27 @@ final class RuleSpace {
     private static final int SCENARIOS = 4_000;
 
     private final Advisor advisor;
+    private final FactModel model;
+    private final Set<Need> unknownNeeds = EnumSet.noneOf(Need.class);
     private final Set<String> spoke = new TreeSet<>();
     private final Map<String, RuleFinding> found = new TreeMap<>();
 
     private RuleSpace(Advisor advisor) {
         this.advisor = advisor;
+        model = advisor.compiled().oldestModel();
+        for (Need need : Need.values()) {
+            if (!model.knows(need) || isNewToUndeclaredLibrary(need)) {
+                unknownNeeds.add(need);
+            }
+        }
+    }
+
+    /// The suites of a small folder may pass with model 2 although it was written for model 1.
+    private boolean isNewToUndeclaredLibrary(Need need) {
+        RuleLibrary library = advisor.library();
+        return !FactModel.V1.knows(need)
+                && library.declaredModels().isEmpty()
+                && library.rules().stream().noneMatch(file -> file.rule().contains(need.name()));
     }
 
     static List<RuleFinding> check(Advisor advisor) {
@@ -45,7 +64,7 @@ final class RuleSpace {
         for (Need need : wanted) {
             for (Option option : advice.options()) {
                 if (option.cell(need).isEmpty()) {
-                    silent(scenario, option.technology().title() + " for " + need.key());
+                    silent(scenario, option.technology().title() + " for " + need.key(), unknownNeeds.contains(need));
                 }
                 contradictory(option, need);
             }
@@ -60,22 +79,38 @@ final class RuleSpace {
 
     private void verdict(Advice advice, About about, boolean asked) {
         if (asked && advice.findings(about).isEmpty()) {
-            silent(advice.scenario(), "a verdict on " + about.name().toLowerCase(Locale.ROOT));
+            silent(advice.scenario(), "a verdict on " + about.name().toLowerCase(Locale.ROOT), false);
         }
     }
 
-    private void silent(Scenario scenario, String what) {
-        found.computeIfAbsent(
-                "R051" + what,
-                key -> new RuleFinding(
-                        "R051",
-                        Problem.at(
-                                        "rules",
-                                        0,
-                                        "",
-                                        "No rule says anything of " + what + " in this scenario:\n"
-                                                + ScenarioText.of(scenario))
-                                .maybe("a rule asks for an answer that nobody has to give.")));
+    /// A gap is a warning if it occurs only with a need or a CPU generation that is newer than the library.
+    private void silent(Scenario scenario, String what, boolean newNeed) {
+        boolean warning = newNeed || hasNewProcessor(scenario.have());
+        RuleFinding earlier = found.get("R051" + what);
+        if (earlier != null && (warning || !earlier.warning())) {
+            return;
+        }
+        Problem problem = warning
+                ? Problem.at(
+                                "rules",
+                                0,
+                                "",
+                                "No rule says anything of " + what
+                                        + (newNeed ? ": the need" : " with a CPU generation that")
+                                        + " is newer than this library.")
+                        .maybe("the shipped rules for it can be copied into the folder.")
+                : Problem.at(
+                                "rules",
+                                0,
+                                "",
+                                "No rule says anything of " + what + " in this scenario:\n" + ScenarioText.of(scenario))
+                        .maybe("a rule asks for an answer that nobody has to give.");
+        found.put("R051" + what, new RuleFinding("R051", problem, warning));
+    }
+
+    private boolean hasNewProcessor(Holdings have) {
+        return !have.processors().or(List.of()).stream().allMatch(model::knows)
+                || have.means().newHosts().holds(model::knows) == Told.NO;
     }
 
     /// Two rules that say the opposite of one technology and one need.
@@ -102,21 +137,29 @@ final class RuleSpace {
         }
     }
 
-    /// A rule about a running fabric speaks in its own suite, or nowhere.
+    /// A rule about a running fabric speaks in its own suite, or nowhere. The scenarios are drawn for the current model
+    /// and the shipped limits, so they may miss a rule of another library that does report in its suite.
     private void idle() {
+        RuleBase base = advisor.compiled();
+        boolean drawnForLibrary = model == FactModel.CURRENT && base.limits().hasShippedValues();
         for (RuleFile file : advisor.library().rules()) {
-            boolean suite = file.cases().cases().stream()
-                    .filter(one -> one.facts().stream().allMatch(FactText::isOfFabric))
-                    .flatMap(one -> advisor.compiled().judge(one.facts(), Set.of()).conclusions().stream())
+            if (spoke.contains(file.id())) {
+                continue;
+            }
+            RuleSuite suite = file.cases();
+            boolean aboutFabric = suite.cases().stream()
+                    .filter(one -> one.scenario().isEmpty() && one.facts().stream().allMatch(FactText::isOfFabric))
+                    .flatMap(one -> base.judge(one.facts(), Set.of()).conclusions().stream())
                     .map(Conclusion::rule)
                     .anyMatch(file.id()::equals);
-            if (!suite && !spoke.contains(file.id())) {
-                found.put(
-                        "R050" + file.id(),
-                        new RuleFinding(
-                                "R050",
-                                Problem.at(file.path(), 0, file.id(), file.id() + " never speaks, whatever is asked.")
-                                        .maybe("two of its conditions exclude each other.")));
+            if (!aboutFabric) {
+                boolean warning = !drawnForLibrary && suite.failures(base).isEmpty();
+                Problem problem = warning
+                        ? Problem.at(file.path(), 0, file.id(), file.id() + " reports in its suite, but in no drawn scenario.")
+                                .maybe("the scenarios do not reach its limit, or its conditions are rare.")
+                        : Problem.at(file.path(), 0, file.id(), file.id() + " never speaks, whatever is asked.")
+                                .maybe("two of its conditions exclude each other.");
+                found.put("R050" + file.id(), new RuleFinding("R050", problem, warning));
             }
         }
     }

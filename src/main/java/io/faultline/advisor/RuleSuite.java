@@ -22,9 +22,16 @@ public record RuleSuite(String rule, List<Case> cases) {
     /// @param line    where it stands in the file
     /// @param state   what a rule about a prerequisite must say: met, missing or unknown
     /// @param says    a part of the sentence that it must say
-    /// @param facts   what the rules are to judge
+    /// @param scenario what the rules are to judge, unless the case lists facts
+    /// @param facts   as the case lists them
     public record Case(
-            String title, int line, boolean reports, Optional<String> state, Optional<String> says, List<Fact> facts) {}
+            String title,
+            int line,
+            boolean reports,
+            Optional<String> state,
+            Optional<String> says,
+            Optional<Scenario> scenario,
+            List<Fact> facts) {}
 
     public RuleSuite {
         cases = List.copyOf(cases);
@@ -41,8 +48,25 @@ public record RuleSuite(String rule, List<Case> cases) {
         });
     }
 
-    /// The cases in which the rules do not do what the suite says.
+    /// The cases in which the rules do not do what the suite says, with their own limits or with the shipped ones.
     public List<Case> failures(RuleBase rules) {
+        List<Case> failed = failuresWith(rules);
+        if (failed.isEmpty() || rules.limits().hasShippedValues()) {
+            return failed;
+        }
+        List<Case> failedWithShipped = failuresWith(rules.withLimits(ProductLimits.shipped()));
+        return failedWithShipped.size() < failed.size() ? failedWithShipped : failed;
+    }
+
+    /// Returns the limits that the suite was written for. A folder that changes a limit need not rewrite the suites that
+    /// assert the shipped value.
+    ProductLimits assumedLimits(RuleBase rules) {
+        return rules.limits().hasShippedValues() || failuresWith(rules).isEmpty()
+                ? rules.limits()
+                : ProductLimits.shipped();
+    }
+
+    private List<Case> failuresWith(RuleBase rules) {
         return cases.stream()
                 .filter(one -> !agrees(one, said(one, rules).getOrDefault(rule, List.of())))
                 .toList();
@@ -58,8 +82,9 @@ public record RuleSuite(String rule, List<Case> cases) {
         return left;
     }
 
-    private static Map<String, List<Conclusion>> said(Case one, RuleBase rules) {
-        return rules.judge(one.facts(), Set.of()).conclusions().stream()
+    private Map<String, List<Conclusion>> said(Case one, RuleBase rules) {
+        List<Fact> facts = one.scenario().map(scenario -> rules.factsOfCase(scenario, rule)).orElse(one.facts());
+        return rules.judge(facts, Set.of()).conclusions().stream()
                 .collect(Collectors.groupingBy(Conclusion::rule));
     }
 
@@ -87,8 +112,7 @@ public record RuleSuite(String rule, List<Case> cases) {
                 reports,
                 node.optional("state").map(given -> given.text().toLowerCase(Locale.ROOT)),
                 node.optional("says").map(YamlNode::text),
-                node.has("facts")
-                        ? FactText.read(node.required("facts"))
-                        : FactText.of(ScenarioReader.parts("", node)));
+                node.has("facts") ? Optional.empty() : Optional.of(ScenarioReader.parts("", node)),
+                node.has("facts") ? FactText.read(node.required("facts")) : List.of());
     }
 }

@@ -15,9 +15,6 @@ import java.util.Objects;
 public record Scenario(
         String name, Map<Need, Demand> demands, Holdings have, List<Workload> workloads, List<String> off) {
 
-    private static final int NODES = 64;
-    private static final int POOL_NODES = 16;
-
     public Scenario {
         workloads = List.copyOf(workloads);
         off = off.stream().distinct().sorted().toList();
@@ -89,7 +86,13 @@ public record Scenario(
 
     /// Nodes that one cluster takes (`02_heartbeat_failover/limits`): fewer where it is to have a pool of local drives
     /// (`04_s2d/servers`).
+    public int mostNodes(ProductLimits limits) {
+        boolean pool = demand(Need.NO_EXTERNAL_SAN).wanted() == Told.YES;
+        return limits.get(pool ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES);
+    }
+
+    /// Returns the node limit under the shipped limits.
     public int mostNodes() {
-        return demand(Need.NO_EXTERNAL_SAN).wanted() == Told.YES ? POOL_NODES : NODES;
+        return mostNodes(ProductLimits.shipped());
     }
 }

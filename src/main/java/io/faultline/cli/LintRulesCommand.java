@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Proves the rules by their cards, their suites and a space of scenarios. Code 1 when there are findings.
+/// Proves the rules by their cards, their suites and a space of scenarios. Code 1 when there are findings other than
+/// warnings.
 @Command(name = "rules", description = "Prove the rules of the advisor.", mixinStandardHelpOptions = true)
 final class LintRulesCommand implements Callable<Integer> {
 
@@ -38,10 +39,12 @@ final class LintRulesCommand implements Callable<Integer> {
         RuleLibrary rules = library();
         List<RuleFinding> findings = RuleLint.check(rules);
         findings.forEach(out::println);
-        int count = findings.size();
+        int warnings = (int) findings.stream().filter(RuleFinding::warning).count();
+        int count = findings.size() - warnings;
         int all = rules.cards().size();
         out.println((all == 1 ? "1 rule: " : all + " rules: ")
-                + (count == 0 ? "sound" : count == 1 ? "1 finding" : count + " findings"));
+                + (count == 0 ? "sound" : count == 1 ? "1 finding" : count + " findings")
+                + (warnings == 0 ? "" : warnings == 1 ? ", 1 warning" : ", " + warnings + " warnings"));
         return count;
     }
 

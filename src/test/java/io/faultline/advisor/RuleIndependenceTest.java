@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.drools.Conclusion;
 import io.faultline.advisor.drools.Fact;
-import io.faultline.advisor.drools.FactText;
 import io.faultline.advisor.drools.RuleBase;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +59,7 @@ class RuleIndependenceTest {
         for (RuleFile file : some.subList(0, 4)) {
             Map<String, String> rest = new TreeMap<>(texts);
             rest.remove(file.path());
-            List<Fact> facts = FactText.of(EVERYTHING);
+            List<Fact> facts = ALL.facts(EVERYTHING);
             assertThat(ALL.judge(facts, Set.of(file.id())).conclusions())
                     .as(file.id())
                     .isEqualTo(
@@ -70,7 +69,7 @@ class RuleIndependenceTest {
 
     @Test
     void neitherTheOrderOfRulesNorThatOfFactsShows() {
-        List<Fact> facts = new ArrayList<>(FactText.of(EVERYTHING));
+        List<Fact> facts = new ArrayList<>(ALL.facts(EVERYTHING));
         List<Conclusion> usual = ALL.judge(facts, Set.of()).conclusions();
         List<String> paths = new ArrayList<>(LIBRARY.texts().keySet());
         for (long seed = 1; seed <= 2; seed++) {
@@ -87,7 +86,7 @@ class RuleIndependenceTest {
     private static List<String> answers(RuleBase base, RuleFile file) {
         List<String> said = new ArrayList<>();
         for (RuleSuite.Case one : file.cases().cases()) {
-            base.judge(one.facts(), Set.of()).conclusions().stream()
+            base.judge(one.scenario().map(base::facts).orElse(one.facts()), Set.of()).conclusions().stream()
                     .filter(conclusion -> conclusion.rule().equals(file.id()))
                     .forEach(conclusion -> said.add(one.title() + ": " + conclusion));
         }

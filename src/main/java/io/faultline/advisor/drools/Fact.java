@@ -4,6 +4,7 @@ package io.faultline.advisor.drools;
 /// a scenario, the second of a running fabric.
 public sealed interface Fact
         permits Wanted,
+                LibraryLimits,
                 Given,
                 Version,
                 Hosts,

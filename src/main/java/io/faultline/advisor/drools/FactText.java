@@ -1,6 +1,5 @@
 package io.faultline.advisor.drools;
 
-import io.faultline.advisor.Scenario;
 import io.faultline.source.Problem;
 import io.faultline.source.YamlEntry;
 import io.faultline.source.YamlNode;
@@ -36,10 +35,6 @@ public final class FactText {
             case Receiver _, Listener _, Identity _, Broker _, PointsRoom _ -> true;
             default -> false;
         };
-    }
-
-    public static List<Fact> of(Scenario scenario) {
-        return FactsOf.scenario(scenario);
     }
 
     public static List<Fact> read(YamlNode list) {

@@ -4,11 +4,14 @@ import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Elsewhere;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.MemoryPlan;
 import io.faultline.advisor.Moves;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.PoolPlan;
 import io.faultline.advisor.PoolSize;
 import io.faultline.advisor.Processor;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
@@ -28,16 +31,21 @@ final class FactsOf {
     private static final Given.Condition[] CONDITIONS = Given.Condition.values();
 
     private final List<Fact> facts = new ArrayList<>(64);
+    private final ProductLimits limits;
 
-    private FactsOf() {}
+    private FactsOf(ProductLimits limits) {
+        this.limits = limits;
+    }
 
-    static List<Fact> scenario(Scenario scenario) {
-        FactsOf all = new FactsOf();
+    /// @param nodes of the cluster; 0 if unknown
+    static List<Fact> scenario(Scenario scenario, int nodes, ProductLimits limits) {
+        FactsOf all = new FactsOf(limits);
+        all.facts.add(new LibraryLimits(limits));
         all.wanted(scenario);
-        all.have(scenario.have(), scenario.mostNodes());
+        all.have(scenario.have(), nodes, scenario.mostNodes(limits));
         scenario.workloads().forEach(one -> all.facts.add(new Load(one.name(), one.kind())));
         all.facts.add(OwnCopies.of(scenario.workloads()));
-        Offers.add(scenario, all.facts);
+        Offers.add(scenario, limits, all.facts);
         return all.facts;
     }
 
@@ -59,11 +67,10 @@ final class FactsOf {
         }
     }
 
-    private void have(Holdings have, int mostNodes) {
+    private void have(Holdings have, int hosts, int mostNodes) {
         for (Given.Condition condition : CONDITIONS) {
             facts.add(new Given(condition, told(condition, have)));
         }
-        int hosts = have.nodes().or(0);
         facts.add(new Version(have.windows()));
         facts.add(new Hosts(hosts));
         facts.add(Votes.of(hosts, mostNodes, have.witness(), have.windows().or(WindowsVersion.WS2025)));
@@ -71,15 +78,11 @@ final class FactsOf {
         facts.add(new ClusterNetworks(have.clusterNetworks().or(0)));
         facts.add(new SharedVolumes(have.sharedVolumes().or(0), hosts));
         processors(have.processors().or(List.of()), have.means().newHosts());
-        facts.add(new Link(
-                Link.Kind.BETWEEN_SITES,
-                have.betweenSites().or(0L),
-                have.writes().or(0L) * BITS));
-        facts.add(new Link(
-                Link.Kind.TO_AZURE,
-                have.elsewhere().toAzure().or(have.betweenSites().or(0L)),
-                have.writes().or(0L) * BITS));
-        facts.add(new Link(Link.Kind.STORAGE, have.storageNetwork().or(0L), 0));
+        long writes = have.writes().or(0L);
+        long betweenSites = have.betweenSites().or(0L);
+        facts.add(Link.of(Link.Kind.BETWEEN_SITES, betweenSites, writes, limits));
+        facts.add(Link.of(Link.Kind.TO_AZURE, have.elsewhere().toAzure().or(betweenSites), writes, limits));
+        facts.add(Link.of(Link.Kind.STORAGE, have.storageNetwork().or(0L), 0, limits));
         Moves moves = have.moves();
         facts.add(new MemoryWrites(
                 have.storageNetwork().or(0L), moves.memoryWrites().or(0L) * BITS));
@@ -95,7 +98,8 @@ final class FactsOf {
             facts.add(new RoundTrip(SimTime.micros(time)));
         }
         if (there.recoveryPoints() instanceof Answer.Known<Integer>(Integer count)) {
-            facts.add(new WantedPoints(count));
+            boolean ws2012 = have.windows().or(WindowsVersion.WS2025) == WindowsVersion.WS2012;
+            facts.add(new WantedPoints(count, limits.get(ws2012 ? ProductLimit.REPLICA_RECOVERY_POINTS_2012 : ProductLimit.REPLICA_RECOVERY_POINTS)));
         }
         if (there.otherHosts() instanceof Answer.Known<Integer>(Integer count)) {
             facts.add(new OtherHosts(count, have.hosts().or(0)));
@@ -117,12 +121,12 @@ final class FactsOf {
         PoolPlan plan = have.pool();
         facts.add(PoolLimits.of(have.windows()));
         facts.add(PlannedDrives.of(plan));
-        facts.add(OwnPool.of(have));
+        facts.add(OwnPool.of(have, limits));
         if (plan.resiliency() instanceof Answer.Known<Resiliency>(Resiliency told)) {
             facts.add(new PlannedResiliency(told.toString(), told.minimumServers(), told.maximumServers(), hosts));
         }
         long wanted = plan.usableCapacity().or(0L);
-        List<PoolSize> sizes = PoolSize.of(have);
+        List<PoolSize> sizes = PoolSize.of(have, limits);
         sizes.forEach(size -> facts.add(Room.of(size, wanted)));
         facts.add(WantedRoom.of(
                 wanted,
@@ -179,7 +183,7 @@ final class FactsOf {
         return step == Pair.Step.TO_NEWER || step == Pair.Step.EQUAL;
     }
 
-    private static Told told(Given.Condition condition, Holdings have) {
+    private Told told(Given.Condition condition, Holdings have) {
         return switch (condition) {
             case DATACENTER_EDITION -> have.datacenterEdition();
             case COMPATIBILITY_MODE -> have.compatibilityMode();
@@ -187,7 +191,7 @@ final class FactsOf {
             case RDMA -> have.moves().rdma();
             case OWN_MIGRATION_NETWORK -> have.moves().ownNetwork();
             case GUEST_CLUSTERS -> have.moves().guestClusters();
-            case SPARE_MEMORY -> have.memoryForOneHost();
+            case SPARE_MEMORY -> MemoryPlan.hasSpareMemory(have, limits);
             case MACHINES_APART -> have.machinesApart();
             case SHARED_STORAGE -> have.sharedStorage();
             case LOCAL_DRIVES -> have.localDrives();

@@ -1,9 +1,14 @@
 package io.faultline.advisor.drools;
 
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Told;
 
 /// A rate that is there against one that is needed, both in bits a second; 0 means that nobody knows.
-public record Link(Kind kind, long bitsPerSecond, long neededBits) implements Fact {
+///
+/// @param neededBits   the write rate
+/// @param requiredBits the write rate with headroom, from [LinkSizing#requiredBitsPerSecond]
+public record Link(Kind kind, long bitsPerSecond, long neededBits, long requiredBits) implements Fact {
 
     /// In bits.
     private static final long MEGABYTE = 8L << 20;
@@ -21,17 +26,43 @@ public record Link(Kind kind, long bitsPerSecond, long neededBits) implements Fa
         }
     }
 
+    static Link of(Kind kind, long bitsPerSecond, long writeBytesPerSecond, ProductLimits limits) {
+        return new Link(
+                kind,
+                bitsPerSecond,
+                writeBytesPerSecond * Byte.SIZE,
+                LinkSizing.requiredBitsPerSecond(writeBytesPerSecond, limits));
+    }
+
+    /// Returns whether the link has the required bandwidth, including headroom.
+    public Told sufficient() {
+        return requiredBits == 0 ? Told.UNKNOWN : atLeastBits(requiredBits);
+    }
+
+    /// Returns the required bandwidth as the end of a sentence, `: 11 Mbit/s`, or nothing if the write rate is unknown.
+    public String required() {
+        return requiredBits == 0 ? "" : ": " + LinkSizing.format(requiredBits);
+    }
+
+    public Told atLeastBits(long minimum) {
+        return bitsPerSecond == 0 ? Told.UNKNOWN : Told.of(bitsPerSecond >= minimum);
+    }
+
     public Told carries() {
         return bitsPerSecond == 0 || neededBits == 0 ? Told.UNKNOWN : Told.of(bitsPerSecond >= neededBits);
     }
 
     public Told atLeastGbit(long gigabits) {
-        return bitsPerSecond == 0 ? Told.UNKNOWN : Told.of(bitsPerSecond >= gigabits * 1_000_000_000L);
+        return atLeastBits(gigabits * 1_000_000_000L);
     }
 
     /// Whether the VMs together write more than that; said of the line between the sites alone, and so once.
     public boolean writesOver(int megabytes) {
-        return kind == Kind.BETWEEN_SITES && neededBits > megabytes * MEGABYTE;
+        return writesOverBytes(megabytes * MEGABYTE / Byte.SIZE);
+    }
+
+    public boolean writesOverBytes(long bytesPerSecond) {
+        return kind == Kind.BETWEEN_SITES && neededBits / Byte.SIZE > bytesPerSecond;
     }
 
     public String written() {

@@ -5,6 +5,8 @@ import io.faultline.advisor.Claim.Part;
 import io.faultline.advisor.Elsewhere;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Range;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
@@ -15,37 +17,17 @@ import io.faultline.fabric.WindowsVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// What each technology can claim for each need that is wanted, in parts. Silence and wait are those of
-/// [ClusterSettings], the intervals are of `05_replica/interval`; the boot of a guest and the time in which a person
+/// [ClusterSettings], all other figures those of [ProductLimits]; the boot of a guest and the time in which a person
 /// decides are assumed unless the scenario tells them (`03_csv/guest OS boot until its service answers`,
 /// `03_csv/an administrator notices and decides (disaster)`).
 final class Offers {
 
     static final String DECIDE = "notice and decide";
+    static final String BOOT = "boot";
 
-    private static final Duration BOOT = Duration.ofSeconds(45);
-    private static final Duration DECISION = Duration.ofMinutes(15);
-    static final int SHORTEST_INTERVAL = 30;
-
-    private static final Range INTERVALS = Range.of(Duration.ofSeconds(SHORTEST_INTERVAL), Duration.ofSeconds(900));
-    /// What was written in one interval is on its way for up to another one.
-    private static final Range INTERVAL_2012 = Range.of(Duration.ofSeconds(300), Duration.ofSeconds(600));
-    /// Chosen: no source says how long a guest takes.
-    private static final Part SHUTDOWN = new Part("shut down", Duration.ofMinutes(1), false);
-    /// `14_site_recovery/simulate`: its VMs are made before they start.
-    private static final Part MADE_IN_AZURE = new Part("start in Azure", Duration.ofMinutes(10), false);
-    private static final Duration SAVED = Duration.ofSeconds(10);
-    /// `16_sizing_and_cost/SQL availability group, automatic`
-    private static final Claim SECONDS =
-            new Claim(Range.NOTHING, Range.of(Duration.ofSeconds(10), Duration.ofSeconds(40)), List.of());
-    private static final Claim RESTORED =
-            new Claim(Range.from(Duration.ofHours(1)), Range.from(Duration.ofHours(1)), List.of());
-    /// Of a small Linux; chosen.
-    private static final Duration QUICKEST_BOOT = Duration.ofSeconds(20);
-    /// Chosen: nobody notices a disaster, asks whether it is one and decides in less.
-    private static final Duration QUICKEST_DECISION = Duration.ofMinutes(2);
-    private static final Duration SYNCHRONOUS = Duration.ofMillis(5);
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
     private static final Claim NO_INTERRUPTION = new Claim(Range.NOTHING, Range.NOTHING, List.of());
 
@@ -54,27 +36,28 @@ final class Offers {
     private final Duration silence;
     private final Duration silenceOfASite;
     private final Duration wait;
-    private final Range intervals;
+    private final ProductLimits limits;
+    private final WindowsVersion version;
     private final Part boot;
     private final Part decision;
 
-    private Offers(Scenario scenario, List<Fact> facts) {
+    private Offers(Scenario scenario, ProductLimits limits, List<Fact> facts) {
         this.scenario = scenario;
+        this.limits = limits;
         this.facts = facts;
         Holdings have = scenario.have();
-        WindowsVersion version = have.windows().or(WindowsVersion.WS2025);
+        version = have.windows().or(WindowsVersion.WS2025);
         ClusterSettings defaults = ClusterSettings.defaultsOf(version);
         silence = defaults.detection(Route.SAME_SUBNET);
         silenceOfASite = defaults.detection(Route.CROSS_SUBNET);
         wait = defaults.resiliency(version);
-        intervals = version == WindowsVersion.WS2012 ? INTERVAL_2012 : INTERVALS;
-        boot = new Part("boot", have.guestBoot().or(BOOT), !have.guestBoot().isKnown());
+        boot = new Part(BOOT, have.guestBoot().or(limits.get(ProductLimit.GUEST_BOOT)), !have.guestBoot().isKnown());
         decision =
-                new Part(DECIDE, have.decision().or(DECISION), !have.decision().isKnown());
+                new Part(DECIDE, have.decision().or(limits.get(ProductLimit.FAILOVER_DECISION)), !have.decision().isKnown());
     }
 
-    static void add(Scenario scenario, List<Fact> facts) {
-        Offers offers = new Offers(scenario, facts);
+    static void add(Scenario scenario, ProductLimits limits, List<Fact> facts) {
+        Offers offers = new Offers(scenario, limits, facts);
         scenario.wanted().forEach(offers::add);
         offers.add(new Span(Span.Kind.BOOT, offers.boot.length().toSeconds(), offers.boot.chosen()));
         offers.add(new Span(Span.Kind.DECISION, offers.decision.length().toSeconds(), offers.decision.chosen()));
@@ -89,25 +72,25 @@ final class Offers {
             case PLANNED_HOST_MAINTENANCE -> {
                 offer(Technology.LIVE_MIGRATION, need, NO_INTERRUPTION);
                 offer(Technology.SHARED_NOTHING_LIVE_MIGRATION, need, NO_INTERRUPTION);
-                offer(Technology.QUICK_MIGRATION, need, new Claim(Range.NOTHING, Range.from(SAVED), List.of()));
+                offer(Technology.QUICK_MIGRATION, need, new Claim(Range.NOTHING, atLeast(ProductLimit.QUICK_MIGRATION_PAUSE), List.of()));
                 planned(Technology.COLD_MOVE, need);
             }
             case UNPLANNED_HOST_FAILURE -> {
                 restart(Technology.FAILOVER_CLUSTERING, need, silence, Range.NOTHING);
-                byHand(Technology.HYPER_V_REPLICA, need, intervals);
-                offer(Technology.APPLICATION_AVAILABILITY, need, SECONDS);
+                replica(need);
+                offer(Technology.APPLICATION_AVAILABILITY, need, applicationFailover());
             }
             case SITE_DISASTER -> {
                 if (scenario.have().stretched() == Told.YES) {
                     restart(Technology.FAILOVER_CLUSTERING, need, silenceOfASite, synchronous);
                 }
-                byHand(Technology.HYPER_V_REPLICA, need, intervals);
-                byHand(Technology.AZURE_SITE_RECOVERY, need, Range.from(INTERVALS.least()), MADE_IN_AZURE);
+                replica(need);
+                siteRecovery(need);
                 restart(Technology.STRETCHED_CLUSTER, need, silenceOfASite, synchronous);
                 restart(Technology.CAMPUS_CLUSTER, need, silenceOfASite, Range.NOTHING);
-                byHand(Technology.STORAGE_REPLICA, need, synchronous);
-                offer(Technology.APPLICATION_AVAILABILITY, need, SECONDS);
-                offer(Technology.BACKUP, need, RESTORED);
+                byHand(Technology.STORAGE_REPLICA, need, synchronous, boot, Optional.empty());
+                offer(Technology.APPLICATION_AVAILABILITY, need, applicationFailover());
+                offer(Technology.BACKUP, need, new Claim(atLeast(ProductLimit.SHORTEST_BACKUP_INTERVAL), atLeast(ProductLimit.FASTEST_RESTORE), List.of()));
             }
             case NO_EXTERNAL_SAN -> {}
             case STORAGE_MOVE_WITHOUT_DOWNTIME -> offer(Technology.STORAGE_LIVE_MIGRATION, need, NO_INTERRUPTION);
@@ -125,14 +108,14 @@ final class Offers {
 
     /// Disks are copied as they are written, unless the other site is too far for that
     /// (`08_decision_guidance/site loss, zero loss, under 5 ms RTT`).
-    private static Range copies(Elsewhere there) {
-        return there.roundTrip().or(Duration.ZERO).compareTo(SYNCHRONOUS) < 0
+    private Range copies(Elsewhere there) {
+        return there.roundTrip().or(Duration.ZERO).compareTo(limits.get(ProductLimit.SYNCHRONOUS_ROUND_TRIP)) < 0
                 ? Range.NOTHING
                 : Range.from(Duration.ofSeconds(1));
     }
 
     private void offer(Technology technology, Need need, Claim claim) {
-        add(new Offer(technology, need, claim));
+        add(new Offer(technology, need, claim, Optional.empty()));
     }
 
     private void add(Fact fact) {
@@ -153,17 +136,59 @@ final class Offers {
 
     /// The VM shuts down, its last changes are sent, and it boots there: nothing is lost.
     private void planned(Technology technology, Need need) {
-        List<Part> parts = withinTarget(technology, need, List.of(SHUTDOWN, boot));
+        Part shutdown = new Part("shut down", limits.get(ProductLimit.GUEST_SHUTDOWN), false);
+        List<Part> parts = withinTarget(technology, need, List.of(shutdown, boot));
         offer(technology, need, new Claim(Range.NOTHING, Range.from(length(parts)), parts));
     }
 
-    private void byHand(Technology technology, Need need, Range loss) {
-        byHand(technology, need, loss, boot);
+    /// Windows Server 2012 has one frequency, and its claim allows a second cycle for the transfer.
+    private void replica(Need need) {
+        Duration shortest = limits.get(ProductLimit.REPLICA_SHORTEST_FREQUENCY);
+        Duration usual = limits.get(ProductLimit.REPLICA_DEFAULT_FREQUENCY);
+        Duration longest = limits.get(ProductLimit.REPLICA_LONGEST_FREQUENCY);
+        boolean fixed = version == WindowsVersion.WS2012;
+        byHand(
+                Technology.HYPER_V_REPLICA,
+                need,
+                fixed ? Range.of(usual, usual.multipliedBy(2)) : Range.of(shortest, longest),
+                boot,
+                cycle(
+                        fixed ? List.of(usual) : List.of(shortest, usual, longest),
+                        scenario.have().betweenSites().or(0L)));
     }
 
-    private void byHand(Technology technology, Need need, Range loss, Part start) {
+    /// `14_site_recovery/simulate`: its VMs are created before they start.
+    private void siteRecovery(Need need) {
+        Holdings have = scenario.have();
+        Duration shortest = limits.get(ProductLimit.REPLICA_SHORTEST_FREQUENCY);
+        byHand(
+                Technology.AZURE_SITE_RECOVERY,
+                need,
+                Range.from(shortest),
+                new Part("start in Azure", limits.get(ProductLimit.AZURE_VM_START), false),
+                cycle(
+                        List.of(shortest, limits.get(ProductLimit.REPLICA_DEFAULT_FREQUENCY)),
+                        have.elsewhere().toAzure().or(have.betweenSites().or(0L))));
+    }
+
+    private Optional<ReplicationCycle> cycle(List<Duration> frequencies, long linkBitsPerSecond) {
+        return Optional.of(new ReplicationCycle(frequencies, scenario.have().writes().or(0L), linkBitsPerSecond, limits));
+    }
+
+    /// `16_sizing_and_cost/SQL availability group, automatic`
+    private Claim applicationFailover() {
+        Range rto = Range.of(
+                limits.get(ProductLimit.FASTEST_APPLICATION_FAILOVER), limits.get(ProductLimit.APPLICATION_FAILOVER));
+        return new Claim(Range.NOTHING, rto, List.of());
+    }
+
+    private Range atLeast(ProductLimit<Duration> limit) {
+        return Range.from(limits.get(limit));
+    }
+
+    private void byHand(Technology technology, Need need, Range loss, Part start, Optional<ReplicationCycle> cycle) {
         List<Part> parts = withinTarget(technology, need, List.of(decision, start));
-        offer(technology, need, new Claim(loss, Range.from(length(parts)), parts));
+        add(new Offer(technology, need, new Claim(loss, Range.from(length(parts)), parts), cycle));
     }
 
     /// A time that nobody told breaks no target: it becomes what the target leaves for it, and a rule says so. Only
@@ -181,7 +206,7 @@ final class Offers {
             if (part.chosen()) {
                 open = open.minus(part.length());
                 Duration most = left.compareTo(open) > 0 ? left.minus(open) : left.dividedBy(2);
-                if (most.compareTo(part.equals(boot) ? QUICKEST_BOOT : QUICKEST_DECISION) < 0) {
+                if (most.compareTo(limits.get(part.equals(boot) ? ProductLimit.FASTEST_GUEST_BOOT : ProductLimit.FASTEST_FAILOVER_DECISION)) < 0) {
                     return usual;
                 }
                 if (part.length().compareTo(most) > 0) {

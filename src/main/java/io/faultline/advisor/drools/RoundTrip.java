@@ -1,6 +1,7 @@
 package io.faultline.advisor.drools;
 
 import io.faultline.advisor.Times;
+import java.math.BigDecimal;
 import java.time.Duration;
 
 /// How long a word takes to the second site and back.
@@ -16,8 +17,17 @@ public record RoundTrip(long micros) implements Fact {
         return micros < MILLI ? "less than 1 ms" : Times.words(Duration.ofMillis(micros / MILLI));
     }
 
+    /// Returns the time in milliseconds without rounding it: `1.5 ms`.
+    public String exactTime() {
+        return format(micros);
+    }
+
+    static String format(long micros) {
+        return BigDecimal.valueOf(micros, 3).stripTrailingZeros().toPlainString() + " ms";
+    }
+
     @Override
     public String words() {
-        return "Round trip to the second site: " + time();
+        return "Round trip to the second site: " + exactTime();
     }
 }

@@ -1,7 +1,9 @@
 package io.faultline.advisor.drools;
 
 import io.faultline.advisor.Finding;
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Line;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
 import io.faultline.fabric.FabricState;
@@ -9,12 +11,18 @@ import io.faultline.kernel.SimTime;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.drools.core.impl.RuleBaseFactory;
 import org.drools.kiesession.rulebase.InternalKnowledgeBase;
 import org.drools.kiesession.rulebase.KnowledgeBaseFactory;
@@ -42,12 +50,25 @@ public final class RuleBase {
 
     private final KieBase base;
     private final UnaryOperator<String> sources;
+    private final LibraryLimits limits;
+    private final Function<String, FactModel> modelByRule;
+    private final Set<FactModel> models;
 
-    private RuleBase(KieBase base, UnaryOperator<String> sources) {
+    private RuleBase(
+            KieBase base,
+            UnaryOperator<String> sources,
+            LibraryLimits limits,
+            Function<String, FactModel> modelByRule,
+            Set<FactModel> models) {
         this.base = base;
         this.sources = sources;
+        this.limits = limits;
+        this.modelByRule = modelByRule;
+        this.models = models;
     }
 
+    /// Compiles rules for the current fact model and the shipped limits.
+    ///
     /// @param files   the text of each rule file by its path
     /// @param sources from the id of a rule to the page that its card names
     /// @throws ProblemException with file and line of each rule that does not compile
@@ -70,7 +91,54 @@ public final class RuleBase {
         InternalKnowledgeBase base =
                 KnowledgeBaseFactory.newKnowledgeBase(RuleBaseFactory.newKnowledgeBaseConfiguration(null, CLASSES));
         base.addPackages(builder.getKnowledgePackages());
-        return new RuleBase(base, sources);
+        return new RuleBase(
+                base,
+                sources,
+                new LibraryLimits(ProductLimits.shipped()),
+                _ -> FactModel.CURRENT,
+                Set.of(FactModel.CURRENT));
+    }
+
+    /// Returns the same compiled rules with other limits.
+    public RuleBase withLimits(ProductLimits other) {
+        return new RuleBase(base, sources, new LibraryLimits(other), modelByRule, models);
+    }
+
+    /// Returns the same compiled rules with one fact model for all of them.
+    public RuleBase withModel(FactModel model) {
+        return new RuleBase(base, sources, limits, _ -> model, Set.of(model));
+    }
+
+    /// Returns the same compiled rules with a fact model for each rule id.
+    public RuleBase withModels(Map<String, FactModel> byRule) {
+        Map<String, FactModel> copy = Map.copyOf(byRule);
+        return new RuleBase(
+                base, sources, limits, id -> copy.getOrDefault(id, FactModel.CURRENT), Set.copyOf(copy.values()));
+    }
+
+    public ProductLimits limits() {
+        return limits.values();
+    }
+
+    public FactModel model(String ruleId) {
+        return modelByRule.apply(ruleId);
+    }
+
+    public FactModel oldestModel() {
+        return models.stream().min(Comparator.naturalOrder()).orElse(FactModel.CURRENT);
+    }
+
+    /// Returns the facts of a scenario in the current model, as a new list that the caller may extend.
+    public List<Fact> facts(Scenario scenario) {
+        return FactsOf.scenario(scenario, scenario.have().nodes().or(0), limits());
+    }
+
+    /// Returns the facts of a case in the suite of a rule. In model 1, `hosts` counts both sites of a stretched cluster.
+    public List<Fact> factsOfCase(Scenario scenario, String ruleId) {
+        Holdings have = scenario.have();
+        return model(ruleId) == FactModel.V1 && !have.elsewhere().otherHosts().isKnown()
+                ? FactsOf.scenario(scenario, have.hosts().or(0), limits())
+                : facts(scenario);
     }
 
     KieBase kie() {
@@ -78,14 +146,49 @@ public final class RuleBase {
     }
 
     public Judgement judge(Scenario scenario) {
-        return judge(FactsOf.scenario(scenario), Set.copyOf(scenario.off()));
+        return judge(facts(scenario), Set.copyOf(scenario.off()));
     }
 
     public Judgement judge(FabricState state, SimTime now) {
         return judge(FabricFacts.of(state, now), Set.of());
     }
 
+    /// Runs the rules on facts of the current model, adding [LibraryLimits] if it is missing. Each rule sees them in its
+    /// own model.
     public Judgement judge(Collection<? extends Fact> facts, Set<String> off) {
+        Collection<? extends Fact> current = withLimitsFact(facts);
+        if (!models.contains(FactModel.V1)) {
+            return execute(current, off);
+        }
+        Judgement ofV1 = execute(V1Facts.translate(current, limits()), off);
+        return models.size() == 1 ? ofV1 : merge(ofV1, execute(current, off));
+    }
+
+    private Collection<? extends Fact> withLimitsFact(Collection<? extends Fact> facts) {
+        for (Fact fact : facts) {
+            if (fact instanceof LibraryLimits) {
+                return facts;
+            }
+        }
+        List<Fact> all = new ArrayList<>(facts);
+        all.add(limits);
+        return all;
+    }
+
+    /// Rules do not depend on each other, so each one can be taken from the session that had its model.
+    private Judgement merge(Judgement ofV1, Judgement ofCurrent) {
+        Predicate<String> isV1 = id -> model(id) == FactModel.V1;
+        return new Judgement(
+                Stream.concat(
+                                ofV1.conclusions().stream().filter(one -> isV1.test(one.rule())),
+                                ofCurrent.conclusions().stream().filter(one -> !isV1.test(one.rule())))
+                        .sorted(ORDER)
+                        .toList(),
+                Stream.concat(ofV1.muted().stream().filter(isV1), ofCurrent.muted().stream().filter(isV1.negate()))
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    private Judgement execute(Collection<? extends Fact> facts, Set<String> off) {
         Report report = new Report(off, sources);
         StatelessKieSession session = base.newStatelessKieSession();
         session.setGlobal("advice", report);

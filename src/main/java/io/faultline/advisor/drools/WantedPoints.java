@@ -1,7 +1,9 @@
 package io.faultline.advisor.drools;
 
 /// How many hourly recovery points are to be kept of each VM, besides the newest.
-public record WantedPoints(int count) implements Fact {
+///
+/// @param maximum how many Hyper-V Replica keeps on the Windows Server version of the scenario
+public record WantedPoints(int count, int maximum) implements Fact {
 
     @Override
     public String words() {

@@ -13,7 +13,7 @@ public final class BareReview {
 
     public BareReview(RuleBase rules, Scenario scenario) {
         this.base = rules.kie();
-        this.facts = FactsOf.scenario(scenario);
+        this.facts = rules.facts(scenario);
     }
 
     /// @return how many conclusions the rules came to

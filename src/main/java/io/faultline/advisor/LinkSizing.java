@@ -1,0 +1,62 @@
+package io.faultline.advisor;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+
+/// The bandwidth that replication requires, and the data loss to expect on a link. Compression is not counted.
+public final class LinkSizing {
+
+    private static final BigDecimal BITS_PER_BYTE = BigDecimal.valueOf(8);
+    private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final MathContext TWO_DIGITS_UP = new MathContext(2, RoundingMode.CEILING);
+
+    private LinkSizing() {}
+
+    /// Returns the bandwidth needed to replicate a write rate, including headroom, rounded up to two significant digits.
+    ///
+    /// @param writeBytesPerSecond summed over all replicated VMs; 0 gives 0
+    public static long requiredBitsPerSecond(long writeBytesPerSecond, ProductLimits limits) {
+        return bits(writeBytesPerSecond)
+                .multiply(headroomFactor(limits))
+                .round(TWO_DIGITS_UP)
+                .setScale(0, RoundingMode.CEILING)
+                .min(LONG_MAX)
+                .longValueExact();
+    }
+
+    /// Returns the worst data loss of periodic replication, rounded up to whole seconds: one replication cycle plus the
+    /// time to transfer what was written in it. If a rate is unknown or the link is too slow, the result is that of a
+    /// link with exactly the headroom.
+    ///
+    /// @param writeBytesPerSecond 0 if unknown
+    /// @param linkBitsPerSecond   0 if unknown
+    public static Duration dataLoss(
+            Duration frequency, long writeBytesPerSecond, long linkBitsPerSecond, ProductLimits limits) {
+        BigDecimal cycle = BigDecimal.valueOf(frequency.toSeconds());
+        BigDecimal transfer = cycle.divide(headroomFactor(limits), 0, RoundingMode.CEILING);
+        if (writeBytesPerSecond > 0 && linkBitsPerSecond > 0) {
+            transfer = transfer.min(cycle.multiply(bits(writeBytesPerSecond))
+                    .divide(BigDecimal.valueOf(linkBitsPerSecond), 0, RoundingMode.CEILING));
+        }
+        return frequency.plusSeconds(transfer.longValueExact());
+    }
+
+    /// Formats a bandwidth without rounding it: `110 Mbit/s`, `1.1 Gbit/s`.
+    public static String format(long bitsPerSecond) {
+        boolean gigabits = bitsPerSecond >= 1_000_000_000L;
+        return BigDecimal.valueOf(bitsPerSecond, gigabits ? 9 : 6)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + (gigabits ? " Gbit/s" : " Mbit/s");
+    }
+
+    private static BigDecimal bits(long bytes) {
+        return BigDecimal.valueOf(bytes).multiply(BITS_PER_BYTE);
+    }
+
+    private static BigDecimal headroomFactor(ProductLimits limits) {
+        return BigDecimal.valueOf(100L + limits.get(ProductLimit.LINK_HEADROOM_PERCENT), 2);
+    }
+}

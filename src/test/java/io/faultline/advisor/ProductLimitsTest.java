@@ -1,0 +1,154 @@
+package io.faultline.advisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.advisor.drools.Conclusion;
+import io.faultline.advisor.drools.RuleBase;
+import io.faultline.source.ProblemException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A folder's `limits.yaml` is validated, and changes both the conditions and the sentences of the shipped rules.
+class ProductLimitsTest {
+
+    private static final String HEADER = "format: faultline/limits/1\nlimits:\n";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock = """
+            clusterNodes              | 32       | unplannedHostFailure: yes  | hosts: 33                       | takes 32 nodes at most
+            clusterNodes              | 32       | unplannedHostFailure: yes  | hosts: 33                       | one cluster of 32 nodes
+            s2dMaximumNodes           | 8        | noExternalSan: yes         | hosts: 9                        | takes 8 servers at most
+            s2dMinimumNodes           | 3        | noExternalSan: yes         | hosts: 2                        | missing: At least 3 servers
+            s2dMinimumNetwork         | 25Gbit/s | noExternalSan: yes         | storageNetwork: 10Gbit/s        | missing: A storage network of 25 Gbit/s
+            s2dMinimumNetwork         | 25Gbit/s | unplannedHostFailure: yes  | storageNetwork: 10Gbit/s, sharedStorage: no | missing: Storage that every node reaches
+            s2dMinimumVersion         | 2019     | noExternalSan: yes         | windows: 2016                   | older than 2019
+            hostMemoryReserve         | 64GB     | unplannedHostFailure: yes  | hosts: 2, hostMemory: 128GB, vmMemory: 100GB | missing:
+            replicaShortestFrequency  | 10s      | siteDisaster: { rpo: 20s } | hosts: 2                        | must send every 10 s
+            replicaDefaultFrequency   | 2m       | siteDisaster: { rpo: 5m }  | hosts: 2                        | frequency of 2 min meets the RPO
+            replicaLongestFrequency   | 8m       | siteDisaster: { rpo: 15m } | hosts: 2                        | 30 s, 5 min or 8 min
+            replicaRecoveryPoints     | 12       | siteDisaster: yes          | recoveryPoints: 13              | it keeps 12 hourly
+            replicaRecoveryPoints2012 | 12       | siteDisaster: yes          | recoveryPoints: 13, windows: 2012 | it keeps 12 hourly
+            linkHeadroomPercent       | 100      | siteDisaster: yes          | writes: 10MB/s                  | plus 100% headroom: 170 Mbit/s
+            linkHeadroomPercent       | 100      | siteDisaster: yes          | hosts: 2                        | It loses 45 s or more
+            azureStandardChurn        | 512KB/s  | siteDisaster: yes          | azure: yes, writes: 1MB/s       | may write 0.5 MB/s
+            azurePremiumChurn         | 50MB/s   | siteDisaster: yes          | azure: yes, writes: 3MB/s       | up to 50 MB/s
+            synchronousRoundTrip      | 2ms      | siteDisaster: { rpo: 0s }  | roundTrip: 3ms                  | want less than 2 ms
+            synchronousRoundTrip      | 2ms      | siteDisaster: { rpo: 0s }  | roundTrip: 3ms                  | it loses up to 1 s
+            campusRoundTrip           | 0.5ms    | siteDisaster: yes          | roundTrip: 1ms                  | 0.5 ms is the most
+            failoverDecision          | 40m      | siteDisaster: { rto: 2h }  | hosts: 2                        | the decision takes 40 min
+            guestBoot                 | 3m       | siteDisaster: { rto: 2h }  | hosts: 2                        | the boot 3 min
+            """)
+    void aChangedLimitChangesTheAdvice(String key, String value, String needs, String have, String expected) {
+        Scenario scenario = scenario(needs, have);
+        RuleBase shipped = Advisor.shipped().compiled();
+        RuleBase changed = shipped.withLimits(ProductLimits.shipped().overriddenBy("limits.yaml", file(key, value)));
+
+        assertThat(sentences(shipped, scenario)).noneMatch(text -> text.contains(expected));
+        assertThat(sentences(changed, scenario)).anyMatch(text -> text.contains(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock = """
+            replicaShortestFrequency | 0s      | (0s) must be whole seconds
+            replicaShortestFrequency | 1.5s    | (1.5s) must be whole seconds
+            replicaShortestFrequency | often   | (often) is not a duration
+            replicaShortestFrequency | 5m      | (5m) must be less than replicaDefaultFrequency (5m)
+            synchronousRoundTrip     | 0ms     | (0ms) must be above 0
+            guestBoot                | 400d    | at most 365d
+            guestBoot                | 5s      | fastestGuestBoot (20s) must be at most guestBoot (5s)
+            s2dMinimumNetwork        | 0Gbit/s | must be above 0
+            azureStandardChurn       | 0MB/s   | must be above 0
+            s2dMinimumNodes          | 17      | must be at most s2dMaximumNodes (16)
+            s2dMinimumVersion        | 2017    | (2017)
+            clusterNodes             | 0       | (0) is not between 2 and
+            linkHeadroomPercent      | -1      | (-1) is not between 0 and
+            clusterNode              | 64      | (clusterNode)
+            """)
+    void anInvalidLimitIsRefusedWithFileAndLine(String key, String value, String message) throws IOException {
+        Files.writeString(folder.resolve("limits.yaml"), file(key, value));
+
+        assertThatThrownBy(() -> RuleLibrary.in(folder))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        refused -> assertThat(refused.problems())
+                                .singleElement()
+                                .asString()
+                                .contains("limits.yaml:3", message, "Maybe "));
+    }
+
+    @Test
+    void aLimitNeedsASourceOrAReason() {
+        assertThatThrownBy(() -> ProductLimits.shipped().overriddenBy("x", HEADER + "  clusterNodes: { value: 32 }"))
+                .hasMessageContaining("has no source");
+        assertThatThrownBy(() -> ProductLimits.shipped()
+                        .overriddenBy("x", HEADER + "  clusterNodes: { value: 32, source: our handbook }"))
+                .hasMessageContaining("is not an https link");
+    }
+
+    @Test
+    void theRevisionDependsOnTheValuesOfTheLimits() throws IOException {
+        Files.writeString(folder.resolve("index.txt"), "");
+        String withoutFile = RuleLibrary.in(folder).revision();
+
+        Files.writeString(folder.resolve("limits.yaml"), file("replicaDefaultFrequency", "300s"));
+        assertThat(RuleLibrary.in(folder).revision()).isEqualTo(withoutFile);
+
+        Files.writeString(folder.resolve("limits.yaml"), file("replicaDefaultFrequency", "4m"));
+        RuleLibrary changed = RuleLibrary.in(folder);
+        assertThat(changed.revision()).isNotEqualTo(withoutFile);
+        assertThat(changed.limits().get(ProductLimit.REPLICA_DEFAULT_FREQUENCY)).isEqualTo(Duration.ofMinutes(4));
+        assertThat(changed.limits().get(ProductLimit.CLUSTER_NODES)).isEqualTo(64);
+    }
+
+    @Test
+    void aSuiteMayAssertTheShippedLimitOrTheChangedOne() {
+        RuleBase rules = Advisor.shipped()
+                .compiled()
+                .withLimits(ProductLimits.shipped().overriddenBy("limits.yaml", file("campusRoundTrip", "2ms")));
+
+        assertThat(campusSuite("1 ms is the most").failures(rules)).isEmpty();
+        assertThat(campusSuite("2 ms is the most").failures(rules)).isEmpty();
+        assertThat(campusSuite("3 ms is the most").failures(rules)).hasSize(1);
+    }
+
+    private static RuleSuite campusSuite(String says) {
+        return RuleSuite.read("suite.yaml", """
+                rule: FA-029
+                silent: []
+                reports:
+                  - case: two towns
+                    needs: { siteDisaster: yes }
+                    have: { roundTrip: 12ms }
+                    says:\s""" + says);
+    }
+
+    private static String file(String key, String value) {
+        return HEADER + "  " + key + ": { value: " + value + ", chosen: For a test. }\n";
+    }
+
+    private static Scenario scenario(String needs, String have) {
+        return Scenario.of("test", "format: faultline/scenario/1\nneeds: { " + needs + " }\nhave: { " + have + " }\n");
+    }
+
+    private static List<String> sentences(RuleBase rules, Scenario scenario) {
+        return rules.judge(scenario).conclusions().stream()
+                .map(one -> (one instanceof Conclusion.Needs needs ? needs.prerequisite().state() + ": " : "")
+                        + one.sentence().text())
+                .toList();
+    }
+}
