@@ -5,6 +5,7 @@ limits:
   clusterNodes: { value: 64, source: 'https://learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits' }
   clusterVms: { value: 8000, source: 'https://learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits' }
   hostVms: { value: 1024, source: 'https://learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits' }
+  liveMigrationMinimumNetwork: { value: 1Gbit/s, source: 'https://learn.microsoft.com/virtualization/community/team-blog/2013/20131001-hyper-v-replica-bpa-rules' }
   hostMemoryReserve: { value: 8GB, chosen: Memory that each host keeps for the management operating system. }
 
   s2dMinimumNodes: { value: 2, source: 'https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-direct-hardware-requirements' }

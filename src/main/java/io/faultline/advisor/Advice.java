@@ -1,13 +1,14 @@
 package io.faultline.advisor;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The answer to a scenario: every technology, ranked, alone and together; what was found about the scenario itself;
 /// and the rules that were switched off.
 ///
 /// @param further   answers beside the founding table, ranked, that have anything to say for themselves
-/// @param workloads what carries each of them
 /// @param findings  the verdicts on processors, votes, times and capacity, and contradictions
 /// @param crossings which processor may follow which, one for each ordered pair of kinds
 /// @param revision  of the rules, a short hash
@@ -16,7 +17,6 @@ public record Advice(
         List<Option> options,
         List<Option> further,
         Design design,
-        List<Served> workloads,
         List<Finding> findings,
         List<Crossing> crossings,
         List<Silenced> silenced,
@@ -25,7 +25,6 @@ public record Advice(
     public Advice {
         options = List.copyOf(options);
         further = List.copyOf(further);
-        workloads = List.copyOf(workloads);
         findings = List.copyOf(findings);
         crossings = List.copyOf(crossings);
         silenced = List.copyOf(silenced);
@@ -33,7 +32,7 @@ public record Advice(
 
     /// The same answer about another design.
     public Advice with(Design other) {
-        return new Advice(scenario, options, further, other, workloads, findings, crossings, silenced, revision);
+        return new Advice(scenario, options, further, other, findings, crossings, silenced, revision);
     }
 
     /// Those that meet something that was asked and can be built, alone or together, best first.
@@ -72,6 +71,20 @@ public record Advice(
     /// Why it is not one of the others.
     public List<Option> others() {
         return options.stream().filter(option -> !isAnswer(option)).toList();
+    }
+
+    /// Returns the same answer about the technologies that a finished design uses.
+    ///
+    /// @param wanted   the needs that the design is about
+    /// @param carriers the technology for each need that is covered
+    /// @param others   further technologies that cover single workloads
+    public Advice with(List<Need> wanted, Map<Need, Technology> carriers, Set<Technology> others) {
+        List<Option> all = Stream.concat(options.stream(), further.stream()).toList();
+        return with(Design.ofCarriers(wanted, all, carriers, others));
+    }
+
+    public Advice withFindings(List<Finding> others) {
+        return new Advice(scenario, options, further, design, others, crossings, silenced, revision);
     }
 
     public Option option(Technology technology) {

@@ -23,20 +23,14 @@ public final class AdviceJson {
         root.put("scenario", advice.scenario().name());
         root.put("rules", advice.revision());
         ArrayNode recommended = root.putArray("recommended");
-        Stream.concat(advice.recommended().stream(), advice.beyond().stream())
+        Stream.concat(advice.options().stream(), advice.further().stream())
+                .filter(option -> advice.design().core().contains(option) || advice.design().spare().contains(option))
                 .forEach(option -> recommended.add(option.technology().name()));
         ArrayNode options = root.putArray("technologies");
         advice.options().forEach(option -> options.add(option(option)));
         ArrayNode further = root.putArray("furtherAnswers");
         advice.further().forEach(option -> further.add(option(option)));
         root.set("design", design(advice.design()));
-        ArrayNode workloads = root.putArray("workloads");
-        advice.workloads()
-                .forEach(one -> workloads
-                        .addObject()
-                        .put("name", one.workload().name())
-                        .put("kind", word(one.workload().kind()))
-                        .set("design", design(one.design())));
         root.set("verdicts", findings(advice.findings()));
         ArrayNode pool = root.putArray("pool");
         advice.pool().forEach(size -> pool.add(pool(size)));
@@ -69,7 +63,7 @@ public final class AdviceJson {
         return node;
     }
 
-    static ObjectNode pool(PoolSize size) {
+    public static ObjectNode pool(PoolSize size) {
         ObjectNode node = JSON.objectNode();
         node.put("resiliency", word(size.resiliency()));
         node.put("planned", size.planned());
@@ -81,7 +75,7 @@ public final class AdviceJson {
     }
 
     /// Who is chosen together, who carries each need, and what nobody carries.
-    static ObjectNode design(Design design) {
+    public static ObjectNode design(Design design) {
         ObjectNode node = JSON.objectNode();
         ArrayNode core = node.putArray("technologies");
         design.core().forEach(option -> core.add(option.technology().name()));
@@ -107,7 +101,7 @@ public final class AdviceJson {
         missing.pieces().forEach(one -> pieces.add(prerequisite(one)));
     }
 
-    static ObjectNode prerequisite(Prerequisite one) {
+    private static ObjectNode prerequisite(Prerequisite one) {
         ObjectNode node = line(one.line());
         node.put("state", one.state());
         node.put("piece", one.piece().key());
@@ -135,7 +129,7 @@ public final class AdviceJson {
         return node;
     }
 
-    static ArrayNode lines(List<Line> lines) {
+    public static ArrayNode lines(List<Line> lines) {
         ArrayNode array = JSON.arrayNode();
         lines.forEach(line -> array.add(line(line)));
         return array;
@@ -156,7 +150,7 @@ public final class AdviceJson {
         node.put("source", sentence.source());
     }
 
-    static ObjectNode claim(Promise promise) {
+    public static ObjectNode claim(Promise promise) {
         ObjectNode node = line(promise.line());
         node.set("rpo", range(promise.claim().rpo()));
         node.set("rto", range(promise.claim().rto()));
@@ -182,7 +176,7 @@ public final class AdviceJson {
         return node;
     }
 
-    static String word(Enum<?> name) {
+    public static String word(Enum<?> name) {
         return name.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -1,6 +1,8 @@
 package io.faultline.advisor;
 
 import io.faultline.advisor.drools.Conclusion;
+import io.faultline.advisor.drools.DesignChoice;
+import io.faultline.advisor.drools.Fact;
 import io.faultline.advisor.drools.Judgement;
 import io.faultline.advisor.drools.RuleBase;
 import io.faultline.fabric.FabricState;
@@ -8,6 +10,9 @@ import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Judges scenarios and running fabrics by a library of rules. Compiling the rules takes about a second and happens
@@ -20,11 +25,13 @@ public final class Advisor {
             .thenComparing(Finding::text);
 
     private final RuleLibrary library;
+    private final boolean hasDesignRules;
     private final Object compiling = new Object();
     private volatile @Nullable RuleBase base;
 
     private Advisor(RuleLibrary library) {
         this.library = library;
+        hasDesignRules = library.rules().stream().anyMatch(Advisor::isDesignRule);
     }
 
     public static Advisor of(RuleLibrary library) {
@@ -62,29 +69,48 @@ public final class Advisor {
                 options,
                 all.stream().filter(Advisor::isFurther).toList(),
                 Design.of(whole.wanted(), options),
-                scenario.workloads().stream()
-                        .map(one -> new Served(one, design(Workloads.alone(scenario, one))))
-                        .toList(),
                 findings,
                 crossings,
                 silenced(scenario, judgement),
                 library.revision());
     }
 
-    /// Two or three whole designs for all that is asked, with what must be got for each.
-    public List<Proposal> proposals(Scenario scenario) {
-        return Proposals.of(this, scenario);
+    /// Runs the rules on a finished design. A library without rules about designs is joined by the shipped ones.
+    ///
+    /// @param built      the design's values as a scenario, with one kind of workload
+    /// @param selections the technologies that the design uses for that workload
+    public DesignReview reviewDesign(Scenario built, List<DesignReview.Selection> selections) {
+        List<Fact> facts = compiled().facts(built);
+        selections.forEach(one ->
+                facts.add(new DesignChoice(one.need(), one.technology(), one.kind(), one.applicationReplicated())));
+        Set<String> off = Set.copyOf(built.off());
+        List<Conclusion> conclusions = new ArrayList<>(compiled().judge(facts, off).conclusions());
+        if (!hasDesignRules) {
+            conclusions.addAll(ShippedDesignRules.BASE.judge(facts, off).conclusions());
+        }
+        List<Finding> findings = new ArrayList<>();
+        List<DesignReview.Correction> corrections = new ArrayList<>();
+        for (Conclusion conclusion : conclusions) {
+            if (conclusion instanceof Conclusion.Found(Finding finding)) {
+                findings.add(finding);
+            } else if (conclusion instanceof Conclusion.Corrects(DesignReview.Correction correction)) {
+                corrections.add(correction);
+            }
+        }
+        return new DesignReview(Ranking.of(built, conclusions), findings, corrections);
     }
 
-    private Design design(Scenario scenario) {
-        return Design.of(scenario.wanted(), options(scenario));
+    private static boolean isDesignRule(RuleFile file) {
+        return file.rule().contains(DesignChoice.class.getSimpleName());
     }
 
-    /// Those of the founding table, and nothing else of an answer.
-    List<Option> options(Scenario scenario) {
-        return Ranking.of(scenario, compiled().judge(scenario).conclusions()).stream()
-                .filter(one -> one.technology().isFounding())
-                .toList();
+    private static final class ShippedDesignRules {
+        private static final RuleLibrary LIBRARY = shipped().library;
+        private static final RuleBase BASE = RuleBase.of(
+                LIBRARY.rules().stream()
+                        .filter(Advisor::isDesignRule)
+                        .collect(Collectors.toMap(RuleFile::path, RuleFile::rule, (first, _) -> first, TreeMap::new)),
+                LIBRARY::source);
     }
 
     private static boolean isFurther(Option option) {

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /// The technologies that together answer what was asked, with what is there: for each need the one that fits it best.
 /// Another one that would meet a need as well is `spare`.
@@ -26,36 +26,44 @@ public record Design(
     }
 
     static Design of(List<Need> wanted, List<Option> options) {
-        return of(wanted, options, Map.of());
+        Map<Need, Technology> carriers = new EnumMap<>(Need.class);
+        for (Need need : wanted) {
+            options.stream()
+                    .filter(option -> option.meets(need))
+                    .min(Comparator.<Option, Option.Fit>comparing(option -> atLeastLikely(option.fitTo(need)))
+                            .thenComparing(option -> option.dearest(need))
+                            .thenComparing(Option::technology))
+                    .ifPresent(best -> carriers.put(need, best.technology()));
+        }
+        return ofCarriers(wanted, options, carriers, Set.of());
     }
 
-    /// @param way who is to carry a need, where it can
-    static Design of(List<Need> wanted, List<Option> options, Map<Need, Technology> way) {
+    /// @param carriers the technology for each need that is covered
+    /// @param others   further technologies that are part of the design
+    static Design ofCarriers(
+            List<Need> wanted, List<Option> options, Map<Need, Technology> carriers, Set<Technology> others) {
         Map<Need, Cell> carried = new EnumMap<>(Need.class);
-        List<Need> unmet = new ArrayList<>();
-        List<Missing> missing = new ArrayList<>();
-        for (Need need : wanted) {
-            Optional<Option> best = options.stream()
-                    .filter(option -> option.meets(need))
-                    .min(Comparator.<Option>comparingInt(option -> option.technology() == way.get(need) ? 0 : 1)
-                            .thenComparing(option -> atLeastLikely(option.fitTo(need)))
-                            .thenComparing(option -> option.dearest(need))
-                            .thenComparing(Option::technology));
-            if (best.isPresent()) {
-                carried.put(need, Cell.of(best.get(), need));
-            } else {
-                unmet.add(need);
-                options.stream()
-                        .flatMap(option -> Missing.of(option, need).stream())
-                        .min(Missing.CHEAPEST)
-                        .ifPresent(missing::add);
+        List<Option> core = new ArrayList<>();
+        List<Option> spare = new ArrayList<>();
+        for (Option option : options) {
+            carriers.forEach((need, technology) -> {
+                if (technology == option.technology()) {
+                    carried.put(need, Cell.of(option, need));
+                }
+            });
+            if (carriers.containsValue(option.technology()) || others.contains(option.technology())) {
+                core.add(option);
+            } else if (option.technology().isFounding() && carriers.keySet().stream().anyMatch(option::meets)) {
+                spare.add(option);
             }
         }
-        List<Option> core = options.stream()
-                .filter(option -> carried.values().stream().anyMatch(cell -> cell.option() == option))
-                .toList();
-        List<Option> spare = options.stream()
-                .filter(option -> !core.contains(option) && wanted.stream().anyMatch(option::meets))
+        List<Need> unmet = wanted.stream().filter(need -> !carried.containsKey(need)).toList();
+        List<Missing> missing = unmet.stream()
+                .flatMap(need -> options.stream()
+                        .filter(option -> option.technology().isFounding())
+                        .flatMap(option -> Missing.of(option, need).stream())
+                        .min(Missing.CHEAPEST)
+                        .stream())
                 .toList();
         return new Design(core, spare, carried, unmet, missing);
     }

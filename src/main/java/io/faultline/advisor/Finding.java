@@ -3,7 +3,9 @@ package io.faultline.advisor;
 import java.util.List;
 
 /// Something that a rule found about the scenario or a running fabric as a whole, rather than about one technology.
-public record Finding(About about, Weight weight, String text, String rule, List<String> inputs, String source)
+///
+/// @param needs those that the rule matched; none if it applies whatever is required
+public record Finding(About about, Weight weight, String text, String rule, List<String> inputs, String source, List<Need> needs)
         implements Sentence {
 
     /// What it is about.
@@ -32,5 +34,6 @@ public record Finding(About about, Weight weight, String text, String rule, List
 
     public Finding {
         inputs = List.copyOf(inputs);
+        needs = List.copyOf(needs);
     }
 }

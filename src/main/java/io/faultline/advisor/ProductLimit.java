@@ -43,6 +43,7 @@ public final class ProductLimit<T> {
     public static final ProductLimit<Duration> ASYNCHRONOUS_LAG = time("asynchronousLag");
     public static final ProductLimit<Duration> CAMPUS_ROUND_TRIP = time("campusRoundTrip");
 
+    public static final ProductLimit<Long> LIVE_MIGRATION_MINIMUM_NETWORK = bandwidth("liveMigrationMinimumNetwork");
     public static final ProductLimit<Duration> GUEST_BOOT = time("guestBoot");
     public static final ProductLimit<Duration> FASTEST_GUEST_BOOT = time("fastestGuestBoot");
     public static final ProductLimit<Duration> GUEST_SHUTDOWN = time("guestShutdown");

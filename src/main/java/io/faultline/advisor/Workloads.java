@@ -30,13 +30,6 @@ final class Workloads {
         return new Scenario(scenario.name(), demands, have, all, scenario.off());
     }
 
-    /// The scenario as if this were all that runs there.
-    static Scenario alone(Scenario scenario, Workload one) {
-        Map<Need, Demand> demands = new EnumMap<>(scenario.demands());
-        one.demands().forEach((need, demand) -> demands.merge(need, demand, Demand::stricter));
-        return together(scenario).withDemands(demands);
-    }
-
     /// What was told of all, or the sum of what was told of each.
     private static Answer<Long> sum(Answer<Long> whole, List<Workload> all, Function<Workload, Answer<Long>> part) {
         return whole.isKnown() || !all.stream().allMatch(one -> part.apply(one).isKnown())

@@ -49,27 +49,38 @@ final class AdviseCommand implements Callable<Integer> {
 
     @Option(
             names = "--prove",
-            description = "try the design in the simulation: 20 seeded accidents for each need that it carries")
+            description = "simulate each design: up to 20 seeded failures for each requirement")
     private boolean prove;
 
-    @Option(names = "--seed", paramLabel = "N", description = "for these accidents; default: ${DEFAULT-VALUE}")
-    private long seed = 1;
+    @Option(names = "--seed", paramLabel = "N", description = "for these failures; default: ${DEFAULT-VALUE}")
+    private long seed = Proof.SEED;
 
     @Override
     public Integer call() {
         return Answers.orProblems(() -> {
             Scenario scenario = ScenarioReader.read(file.toString(), Answers.text(file));
             Advisor advisor = rules == null ? Advisor.shipped() : Advisor.of(RuleLibrary.in(rules));
-            Advice advice = advisor.review(without(scenario, advisor.library()));
-            ObjectNode answer = AdviceJson.of(advice);
-            List<Proposal> designs = advisor.proposals(advice.scenario());
-            answer.set("designs", ProposalJson.of(designs));
-            if (prove) {
-                ArrayNode proofs = answer.putArray("proofs");
-                designs.forEach(one -> proofs.add(ProofJson.of(one.scenario(), one.design(), seed)));
-            }
+            Assessor assessor = new Assessor(advisor);
+            Assessment assessment = assessor.assess(without(scenario, advisor.library()));
+            ProductLimits limits = advisor.library().limits();
+            scenario.warnings().forEach(warning -> Answers.warn(file + ": " + warning));
+            ObjectNode answer = prove ? simulated(assessment, assessor, limits) : AssessmentJson.of(assessment, limits);
             Answers.print(Stream.of(answer));
         });
+    }
+
+    private ObjectNode simulated(Assessment assessment, Assessor assessor, ProductLimits limits) {
+        List<DesignProof> proofs = assessment.designs().stream()
+                .map(design -> DesignProof.run(design, limits, seed))
+                .toList();
+        ObjectNode answer = AssessmentJson.of(
+                assessment.withSimulated(proofs.stream().map(DesignProof::design).toList()), limits);
+        ArrayNode array = answer.putArray("proofs");
+        for (DesignProof proof : proofs) {
+            array.add(ProofJson.of(proof)
+                    .set("thresholds", AssessmentJson.thresholds(assessor.thresholds(proof.design()).finish())));
+        }
+        return answer;
     }
 
     /// Off by the file or by the command line; a rule that is not there cannot be.

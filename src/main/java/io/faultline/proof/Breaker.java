@@ -45,7 +45,8 @@ public final class Breaker {
     public record Struck(Blow blow, Outcome outcome, boolean broken) {}
 
     /// @param left how many of the blows that broke the fabric still do
-    public record Mended(Mend mend, int left) {}
+    /// @param fixesWorst whether it withstands the first of them, which is the one that is shown
+    public record Mended(Mend mend, int left, boolean fixesWorst) {}
 
     /// @param struck all that was tried
     /// @param broken the least that breaks it, the worst first; whatever contains one of these breaks it too
@@ -90,17 +91,27 @@ public final class Breaker {
     /// Of a design, half an hour after its start. What could be bought for it is tried, too.
     ///
     /// @throws io.faultline.source.ProblemException when no such fabric can be
-    public static Breaker of(Scenario scenario, Design design) {
-        Fabric fabric = DesignText.fabric(scenario, design, Extra.NOTHING);
+    public static Breaker of(InfrastructureDesign design) {
+        Fabric fabric = DesignBlueprint.fabric(design);
         List<Mend> bought = new ArrayList<>();
-        bought.add(Mend.bought("One host more", "a server", running(DesignText.fabric(scenario, design, Extra.HOST))));
-        if (!design.has(Technology.HYPER_V_REPLICA) && !design.has(Technology.AZURE_SITE_RECOVERY)) {
-            bought.add(Mend.bought(
-                    "A replica of each VM on another host",
-                    "a server with disks for all VMs",
-                    running(DesignText.fabric(scenario, design, Extra.REPLICA))));
+        addIfPossible(bought, "Add one host", "a server", design.withSpareHost());
+        if (design.topology().secondaryHosts() == 0 && !design.replicatesVms()) {
+            addIfPossible(
+                    bought,
+                    "Replicate every VM to a separate host",
+                    "a server with memory and disks for all VMs",
+                    design.withStandbyHost());
         }
-        return new Breaker(running(fabric), Limits.of(scenario), fabric.decision(), bought, Optional.of(fabric));
+        Limits limits = Limits.of(design.scenario().together());
+        return new Breaker(running(fabric), limits, fabric.decision(), bought, Optional.of(fabric));
+    }
+
+    private static void addIfPossible(List<Mend> mends, String title, String price, InfrastructureDesign changed) {
+        try {
+            mends.add(Mend.bought(title, price, running(DesignBlueprint.fabric(changed))));
+        } catch (ProblemException impossible) {
+            // A third node for a nested mirror, or a 65th for a cluster, is no remedy to offer.
+        }
     }
 
     private static Snapshot<FabricState> running(Fabric fabric) {
@@ -142,7 +153,7 @@ public final class Breaker {
                 broken,
                 mended.stream()
                         .filter(one -> one.left() < broken.size())
-                        .sorted(Comparator.comparingInt(Mended::left))
+                        .sorted(Comparator.comparing((Mended one) -> !one.fixesWorst()).thenComparingInt(Mended::left))
                         .toList(),
                 done,
                 done + steps.size());
@@ -210,24 +221,28 @@ public final class Breaker {
     private void mend() {
         List<Blow> blows = broken().stream().map(Struck::blow).toList();
         if (!blows.isEmpty()) {
-            mends.forEach(mend -> steps.add(() -> mended.add(new Mended(mend, left(mend, blows)))));
+            faults.stream()
+                    .filter(fault -> !fault.redundancy().isEmpty() && blows.stream().anyMatch(blow -> blow.has(fault)))
+                    .forEach(fault -> mends.add(Mend.redundant(fault)));
+            mends.forEach(mend -> steps.add(() -> {
+                List<Blow> left = left(mend, blows);
+                mended.add(new Mended(mend, left.size(), !left.contains(blows.getFirst())));
+            }));
         }
     }
 
-    private int left(Mend mend, List<Blow> blows) {
+    private List<Blow> left(Mend mend, List<Blow> blows) {
         if (mend.repair()) {
-            return (int)
-                    blows.stream().filter(blow -> blow.timing() != Timing.LATER).count();
+            return blows.stream().filter(blow -> blow.timing() != Timing.LATER).toList();
         }
-        Snapshot<FabricState> better = mend.fabric().orElse(fabric);
-        if (!mend.lines().isEmpty()) {
-            better = Trial.from(better).live(mend.lines(), decision).after();
+        if (mend.prevents().isPresent()) {
+            // The other fault of a pair is one that the fabric withstands alone.
+            return blows.stream().filter(blow -> !blow.has(mend.prevents().get())).toList();
         }
-        int left = 0;
-        for (Blow blow : blows) {
-            left += limits.of(blow).isKeptBy(outcome(better, blow, null)) ? 0 : 1;
-        }
-        return left;
+        Snapshot<FabricState> changed = mend.fabric().orElse(fabric);
+        Snapshot<FabricState> better =
+                mend.lines().isEmpty() ? changed : Trial.from(changed).live(mend.lines(), decision).after();
+        return blows.stream().filter(blow -> !limits.of(blow).isKeptBy(outcome(better, blow, null))).toList();
     }
 
     /// @param lived through the first fault alone, where that has been tried

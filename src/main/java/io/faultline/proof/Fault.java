@@ -7,7 +7,8 @@ import java.util.List;
 /// @param name  short, for the head of a table: `HV01`
 /// @param story as a sentence: `HV01 loses its power`
 /// @param lines that make it happen
-public record Fault(String name, String story, Kind kind, List<String> lines) {
+/// @param redundancy how to remove it as a single point of failure; may be empty
+public record Fault(String name, String story, Kind kind, List<String> lines, String redundancy) {
 
     public enum Kind {
         /// A part is lost.
@@ -20,5 +21,13 @@ public record Fault(String name, String story, Kind kind, List<String> lines) {
 
     public Fault {
         lines = List.copyOf(lines);
+    }
+
+    Fault(String name, String story, Kind kind, List<String> lines) {
+        this(name, story, kind, lines, "");
+    }
+
+    Fault withRedundancy(String remedy) {
+        return new Fault(name, story, kind, lines, remedy);
     }
 }

@@ -85,10 +85,12 @@ final class Faults {
                 shared.computeIfAbsent(volume.storage(), _ -> new ArrayList<>()).add(volume.id());
             }
         }
-        shared.forEach((name, volumes) -> part(
-                name,
-                "The storage " + name + " is gone",
-                volumes.stream().map(Incident.LoseVolume::new).toArray(Command[]::new)));
+        shared.remove(StorageBlueprint.STAND_IN);
+        shared.forEach((name, volumes) -> {
+            part(name, "The storage " + name + " is gone", volumes.stream().map(Incident.LoseVolume::new).toArray(Command[]::new));
+            all.add(all.removeLast()
+                    .withRedundancy("Mirror " + name + " to a second array with automatic failover, or replace it with Storage Spaces Direct"));
+        });
     }
 
     private void witness(Cluster cluster) {

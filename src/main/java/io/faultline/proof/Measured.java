@@ -1,11 +1,8 @@
-package io.faultline.proof;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-
-/// One run of a proof, and what came of it.
-public record Measured(Accident accident, Outcome outcome) {
+/// One simulated run and its outcome for the VMs whose requirement it tests.
+///
+/// @param withinEstimate whether no VM did worse than was calculated
+/// @param withinTargets  whether every VM met its RPO and RTO
+public record Measured(Accident accident, Outcome outcome, boolean withinEstimate, boolean withinTargets) {
 
     public String vm() {
         return outcome.vm();

@@ -16,12 +16,17 @@ import java.util.Optional;
 /// @param lines  typed before anything happens
 /// @param fabric to be struck in place of the first one, where something was bought
 /// @param repair nothing is left unrepaired when the next fault comes
+/// @param prevents a single point of failure that it makes redundant; this is calculated, not simulated
 public record Mend(
-        String title, String price, List<String> lines, Optional<Snapshot<FabricState>> fabric, boolean repair) {
+        String title, String price, List<String> lines, Optional<Snapshot<FabricState>> fabric, boolean repair, Optional<Fault> prevents) {
     private static final int QUICK = 10;
 
     static Mend bought(String title, String price, Snapshot<FabricState> fabric) {
-        return new Mend(title, price, List.of(), Optional.of(fabric), false);
+        return new Mend(title, price, List.of(), Optional.of(fabric), false, Optional.empty());
+    }
+
+    static Mend redundant(Fault fault) {
+        return new Mend(fault.redundancy(), "calculated, not simulated", List.of(), Optional.empty(), false, Optional.of(fault));
     }
 
     /// What can be done with what is there.
@@ -32,7 +37,8 @@ public record Mend(
                 "spare parts, and somebody who comes the same day",
                 List.of(),
                 Optional.empty(),
-                true));
+                true,
+                Optional.empty()));
         for (Cluster cluster : state.clusters()) {
             String of = " -Cluster " + cluster.id();
             if (cluster.version().compareTo(WindowsVersion.WS2016) >= 0
@@ -56,6 +62,6 @@ public record Mend(
     }
 
     private static Mend typed(String title, String price, String line) {
-        return new Mend(title, price, List.of(line), Optional.empty(), false);
+        return new Mend(title, price, List.of(line), Optional.empty(), false, Optional.empty());
     }
 }

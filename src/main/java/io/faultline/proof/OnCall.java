@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.StringJoiner;
+import java.util.stream.Gatherers;
 
 /// What people type when VMs do not answer and nothing brings them back: they force a stopped cluster whose nodes are
 /// there, let patched nodes take VMs again, and else fail over to replicas.
 final class OnCall {
+    private static final int NAMES_PER_LINE = 200;
+
     private OnCall() {}
 
     /// @param away VMs that do not answer
@@ -48,7 +50,7 @@ final class OnCall {
 
     private static List<String> failedOver(FabricState state, List<VmId> away) {
         List<String> lines = new ArrayList<>();
-        SequencedMap<HostId, StringJoiner> replicas = new LinkedHashMap<>();
+        SequencedMap<HostId, List<String>> replicas = new LinkedHashMap<>();
         for (VmId vm : away) {
             Replication one = state.replicas().from(vm).orElse(null);
             if (one == null || one.isOver() || one.failover() != null || isBroughtBack(state, state.vm(vm))) {
@@ -61,14 +63,19 @@ final class OnCall {
                     lines.add("Stop-VM -Name " + vm.title() + " -TurnOff -ComputerName "
                             + state.vm(vm).owner());
                 }
-                replicas.computeIfAbsent(there, _ -> new StringJoiner(",")).add(vm.title());
+                replicas.computeIfAbsent(there, _ -> new ArrayList<>()).add(vm.title());
             }
         }
-        replicas.forEach((there, names) -> {
+        replicas.forEach((there, all) -> nameLists(all).forEach(names -> {
             lines.add("Start-VMFailover -VMName " + names + " -ComputerName " + there);
             lines.add("Start-VM -Name " + names + " -ComputerName " + there);
-        });
+        }));
         return lines;
+    }
+
+    /// Returns comma-separated lists of VM names, each short enough for one command line.
+    static List<String> nameLists(List<String> names) {
+        return names.stream().gather(Gatherers.windowFixed(NAMES_PER_LINE)).map(some -> String.join(",", some)).toList();
     }
 
     private static String names(List<HostId> hosts) {

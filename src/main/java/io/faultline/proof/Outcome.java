@@ -20,7 +20,13 @@ public record Outcome(String vm, Optional<Duration> rto, Duration rpo, List<Line
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
 
     /// @param text a line of the console
-    public record Line(SimTime at, String text) {}
+    public record Line(SimTime at, String text) {
+
+        /// Returns the line as an entry of `script:` in a file for `simulate`.
+        public String timed() {
+            return "at " + Quantity.print(Duration.ofNanos(at.micros() * 1_000)) + " " + text;
+        }
+    }
 
     /// @param event with which it came about
     /// @param away  VMs that did not answer then
@@ -35,6 +41,19 @@ public record Outcome(String vm, Optional<Duration> rto, Duration rpo, List<Line
     static final Comparator<Outcome> WORST_FIRST = Comparator.comparing((Outcome one) -> one.rto.orElse(FOR_EVER))
             .thenComparing(Outcome::rpo)
             .reversed();
+
+    /// Returns the longest outage and the greatest data loss among some VMs.
+    static Outcome worstOf(List<Services.Service> services, List<Line> done, List<Moment> moments) {
+        Optional<Services.Service> worst = services.stream()
+                .max(Comparator.comparing((Services.Service one) -> one.outage().orElse(FOR_EVER))
+                        .thenComparing(Services.Service::lost));
+        return new Outcome(
+                worst.map(one -> one.vm().title()).orElse(""),
+                worst.map(Services.Service::outage).orElse(Optional.of(Duration.ZERO)),
+                services.stream().map(Services.Service::lost).max(Comparator.naturalOrder()).orElse(Duration.ZERO),
+                done,
+                moments);
+    }
 
     /// With what was there before: the worse of both, and all that was done.
     Outcome after(Outcome earlier) {

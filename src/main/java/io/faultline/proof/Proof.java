@@ -1,115 +1,126 @@
-package io.faultline.proof;
-
-import io.faultline.advisor.Cell;
-import io.faultline.advisor.Design;
-import io.faultline.advisor.Need;
-import io.faultline.advisor.Scenario;
-import io.faultline.fabric.Command;
-import io.faultline.fabric.Event;
-import io.faultline.fabric.FabricState;
-import io.faultline.fabric.Timer;
-import io.faultline.kernel.Simulation;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-
-/// A design that lives through many accidents, one a run, drawn by a seed for each need that it carries. Its fabric
-/// lives once, and each run goes off from it at the moment of its accident; so they come in the order of these
-/// moments. Use it from one thread.
+/// Simulates a design: for each need, a number of seeded runs in which its failure or planned work occurs. The design
+/// runs once, and each run forks from it at the moment of its failure. Not thread-safe.
 public final class Proof {
-    /// For each need, unless somebody wants more or less.
+
+    /// Runs per need, for a design of up to 500 VMs.
     public static final int RUNS = 20;
 
-    private final Scenario scenario;
-    private final Design design;
+    /// The seed of the runs on the advisor page, and the default of `advise --prove`.
+    public static final long SEED = 1;
+
+    private static final int VM_RUNS = 500 * RUNS;
+    private static final int FEWEST_RUNS = 3;
+
+    private final AssessedDesign assessed;
+    private final InfrastructureDesign design;
     private final Fabric fabric;
+
+    /// By need, then by group of VMs.
+    private final Map<Need, Map<Integer, RequirementTally>> tallies = new EnumMap<>(Need.class);
+
     private final List<Accident> accidents;
     private final Simulation<FabricState, Command, Event, Timer> life;
     private final List<Measured> done = new ArrayList<>();
+    private final Duration longestRecovery;
 
-    private Proof(Scenario scenario, Design design, Fabric fabric, List<Accident> accidents) {
-        this.scenario = scenario;
-        this.design = design;
-        this.fabric = fabric;
-        this.accidents = accidents;
-        this.life = Trial.begin(fabric);
+    /// @param runs per need
+    /// @param seed gives every design of a scenario the same failures
+    /// @throws io.faultline.source.ProblemException if the design cannot be simulated
+    public Proof(AssessedDesign assessed, ProductLimits limits, int runs, long seed) {
+        this.assessed = assessed;
+        design = assessed.design();
+        fabric = DesignBlueprint.fabric(design);
+        for (RequirementVerdict verdict : assessed.requirements()) {
+            if (SimulationCoverage.whyNotSimulated(verdict, design).isEmpty()) {
+                tallies.computeIfAbsent(verdict.need(), _ -> new TreeMap<>())
+                        .put(verdict.group(), new RequirementTally(verdict, limits.get(ProductLimit.LIVE_MIGRATION_PAUSE)));
+            }
+        }
+        accidents = tallies.keySet().stream()
+                .flatMap(need -> IntStream.range(0, runs).mapToObj(run -> Accident.draw(seed, need, run)))
+                .sorted(Comparator.comparing(Accident::at))
+                .toList();
+        longestRecovery = design.get(GUEST_BOOT).plus(design.resiliencyPeriod());
+        life = Trial.begin(fabric);
     }
 
-    /// @param runs for each need; one whose accident cannot happen in this design has none
-    /// @param seed of the accidents: the same ones for every design of a scenario
-    /// @throws io.faultline.source.ProblemException when no such fabric can be
-    public static Proof of(Scenario scenario, Design design, int runs, long seed) {
-        Fabric fabric = DesignText.fabric(scenario, design, Extra.NOTHING);
-        return new Proof(
-                scenario,
-                design,
-                fabric,
-                design.carried().keySet().stream()
-                        .flatMap(need -> IntStream.range(0, runs).mapToObj(run -> Accident.draw(seed, need, run)))
-                        .filter(one ->
-                                !Course.lines(fabric.blueprint().state(), one).isEmpty())
-                        .sorted(Comparator.comparing(Accident::at))
-                        .toList());
-    }
-
-    public Design design() {
-        return design;
+    /// Returns the runs per need: fewer above 500 VMs, where each run takes longer and more of them add little.
+    public static int runsFor(InfrastructureDesign design) {
+        return Math.clamp(VM_RUNS / design.vms().size(), FEWEST_RUNS, RUNS);
     }
 
     public Fabric fabric() {
         return fabric;
     }
 
-    /// How many runs there are in all.
+    /// Returns the number of runs in all.
     public int size() {
         return accidents.size();
     }
 
-    /// How many are done.
+    /// Returns the number of finished runs.
     public int done() {
         return done.size();
     }
 
-    /// The next run, or nothing when all are done.
+    /// Simulates the next run; returns nothing when all are done.
     public Optional<Measured> next() {
         if (done.size() == accidents.size()) {
             return Optional.empty();
         }
         Accident accident = accidents.get(done.size());
+        Map<Integer, RequirementTally> ofNeed = Objects.requireNonNull(tallies.get(accident.need()));
+        List<DesignVm> vms = design.vms();
         life.advanceTo(accident.at());
-        Trial trial = new Trial(life.at(life.snapshot()));
-        Measured measured = new Measured(
-                accident,
-                trial.live(Course.lines(life.state(), accident), fabric.decision())
-                        .outcome());
-        done.add(measured);
-        return Optional.of(measured);
+        Trial trial = new Trial(life.at(life.snapshot()), vm -> ofNeed.containsKey(vms.get(vm.index()).group()));
+        new FailureScript(design, trial, vms.stream().filter(vm -> ofNeed.containsKey(vm.group())).toList()).run(accident);
+        trial.recover(fabric.decision(), longestRecovery);
+
+        boolean withinEstimate = true;
+        boolean withinTargets = true;
+        Map<Integer, List<Services.Service>> byGroup =
+                trial.services().stream().collect(Collectors.groupingBy(service -> vms.get(service.vm().index()).group()));
+        for (Map.Entry<Integer, RequirementTally> entry : ofNeed.entrySet()) {
+            Outcome outcome = Outcome.worstOf(byGroup.getOrDefault(entry.getKey(), List.of()), List.of(), List.of());
+            RequirementTally tally = entry.getValue();
+            tally.add(outcome.rto(), outcome.rpo());
+            withinEstimate &= tally.meetsEstimate(outcome.rto(), outcome.rpo());
+            withinTargets &= tally.meetsTargets(outcome.rto(), outcome.rpo());
+        }
+        done.add(new Measured(accident, trial.outcome(), withinEstimate, withinTargets));
+        return Optional.of(done.getLast());
     }
 
-    /// All that are left.
+    /// Simulates all remaining runs.
     public Proof run() {
-        while (next().isPresent()) {
-            // each is kept
+        while (done.size() < accidents.size()) {
+            next();
         }
         return this;
     }
 
-    /// What the runs so far have shown, need by need.
+    /// Returns the runs so far, by need.
     public List<Evidence> evidence() {
-        return design.carried().keySet().stream().map(this::evidence).toList();
+        return tallies.keySet().stream()
+                .map(need -> new Evidence(
+                        need,
+                        done.stream()
+                                .filter(run -> run.accident().need() == need)
+                                .sorted(Comparator.comparingInt(run -> run.accident().run()))
+                                .toList()))
+                .toList();
     }
 
-    private Evidence evidence(Need need) {
-        return new Evidence(
-                scenario.demand(need),
-                Optional.ofNullable(design.carried().get(need))
-                        .flatMap(Cell::promise)
-                        .map(promise -> promise.claim()),
-                done.stream()
-                        .filter(run -> run.accident().need() == need)
-                        .sorted(Comparator.comparingInt(run -> run.accident().run()))
-                        .toList());
+    /// Returns the design with verdicts that take the runs so far into account.
+    public AssessedDesign simulatedDesign() {
+        return assessed.withSimulation(assessed.requirements().stream()
+                .map(verdict -> SimulationCoverage.whyNotSimulated(verdict, design)
+                        .map(SimulatedResult::notSimulated)
+                        .orElseGet(() -> tally(verdict).result()))
+                .toList());
+    }
+
+    private RequirementTally tally(RequirementVerdict verdict) {
+        return Objects.requireNonNull(tallies.getOrDefault(verdict.need(), Map.of()).get(verdict.group()));
     }
 }

@@ -1,60 +1,51 @@
-package io.faultline.proof;
-
-import io.faultline.advisor.Design;
-import io.faultline.advisor.Scenario;
-import io.faultline.source.ProblemException;
-import io.faultline.source.Quantity;
-import java.time.Duration;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-/// What designs lived through as JSON, for `advise FILE --prove`. Field names are public API.
+/// The simulation of a design as JSON, for `advise FILE --prove`. Field names are public API.
 public final class ProofJson {
+
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private ProofJson() {}
 
-    /// Tries the design; where no such fabric can be, it says why.
-    public static ObjectNode of(Scenario scenario, Design design, long seed) {
+    public static ObjectNode of(DesignProof proof) {
         ObjectNode node = JSON.objectNode();
         ArrayNode technologies = node.putArray("technologies");
-        design.core().forEach(one -> technologies.add(one.technology().name()));
-        try {
-            Proof proof = Proof.of(scenario, design, Proof.RUNS, seed).run();
-            ArrayNode assumed = node.putArray("assumed");
-            proof.fabric().assumed().forEach(assumed::add);
-            node.put("blueprint", proof.fabric().text());
-            ArrayNode needs = node.putArray("needs");
-            proof.evidence().forEach(one -> needs.add(evidence(one)));
-        } catch (ProblemException refused) {
-            node.put("problem", refused.getMessage());
+        proof.design().advice().design().core().forEach(option -> technologies.add(option.technology().name()));
+        if (proof.fabric().isEmpty()) {
+            return node.put("problem", proof.problem());
         }
+        ArrayNode assumed = node.putArray("assumed");
+        proof.fabric().get().assumed().forEach(assumed::add);
+        node.set("notSimulated", notSimulated(proof.design().design()));
+        node.put("blueprint", proof.fabric().get().text());
+        ArrayNode needs = node.putArray("needs");
+        proof.evidence().forEach(evidence -> needs.add(evidence(evidence)));
         return node;
+    }
+
+    private static ArrayNode notSimulated(InfrastructureDesign design) {
+        ArrayNode omissions = JSON.arrayNode();
+        SimulationCoverage.omissions(design).forEach(omission -> omissions
+                .addObject()
+                .put("key", omission.key())
+                .put("value", omission.value())
+                .put("reason", omission.reason()));
+        return omissions;
     }
 
     private static ObjectNode evidence(Evidence evidence) {
-        ObjectNode node = JSON.objectNode();
-        node.put("need", evidence.demand().need().key());
+        ObjectNode node = JSON.objectNode().put("need", evidence.need().key());
         ArrayNode runs = node.putArray("runs");
-        for (Measured one : evidence.runs()) {
-            ObjectNode run = runs.addObject();
-            run.put("run", one.accident().run() + 1);
-            run.put("at", Quantity.print(since(one.accident().at().micros())));
-            run.put("vm", one.vm());
-            run.put("rpo", Quantity.print(one.rpo()));
-            run.put("rto", one.rto().map(Quantity::print).orElse(null));
-            run.put("withinClaim", evidence.isWithinClaim(one));
-            run.put("withinDemand", evidence.isWithinDemand(one));
+        for (Measured measured : evidence.runs()) {
+            ObjectNode run = runs.addObject()
+                    .put("run", measured.accident().run() + 1)
+                    .put("at", Quantity.print(Duration.ofNanos(measured.accident().at().micros() * 1_000)))
+                    .put("vm", measured.vm())
+                    .put("rpo", Quantity.print(measured.rpo()))
+                    .put("rto", measured.rto().map(Quantity::print).orElse(null))
+                    .put("withinClaim", measured.withinEstimate())
+                    .put("withinDemand", measured.withinTargets());
             ArrayNode script = run.putArray("script");
-            one.done()
-                    .forEach(line ->
-                            script.add("at " + Quantity.print(since(line.at().micros())) + " " + line.text()));
+            measured.done().forEach(line -> script.add(line.timed()));
         }
         return node;
-    }
-
-    private static Duration since(long micros) {
-        return Duration.ofNanos(micros * 1_000);
     }
 }

@@ -34,12 +34,19 @@ final class Services implements Witness {
     private final long[] longest;
     private final long[] lost;
 
-    /// Those that answer now.
-    Services(FabricState state) {
+    /// By the index of a VM, primary or replica.
+    private final boolean[] responding;
+
+    private final int[] respondingCopies;
+    private int awayCount;
+    private @Nullable FabricState scanned;
+
+    /// Watches the selected VMs among those that respond now.
+    Services(FabricState state, Predicate<VmId> watched) {
         of = new int[state.vms().size()];
         Arrays.fill(of, -1);
         for (Vm vm : state.vms()) {
-            if (answers(vm)) {
+            if (answers(vm) && watched.test(vm.id())) {
                 of[vm.id().index()] = vms.size();
                 vms.add(vm.id());
             }
@@ -48,6 +55,12 @@ final class Services implements Witness {
             int service = Math.max(of[one.primary().index()], of[one.replica().index()]);
             of[one.primary().index()] = service;
             of[one.replica().index()] = service;
+        }
+        responding = new boolean[of.length];
+        respondingCopies = new int[vms.size()];
+        for (VmId vm : vms) {
+            responding[vm.index()] = true;
+            respondingCopies[of[vm.index()]] = 1;
         }
         since = new long[vms.size()];
         Arrays.fill(since, ANSWERS);
@@ -66,11 +79,23 @@ final class Services implements Witness {
             case ReplicaFailoverStarted e -> lost(e.vm(), e.lostMillis() * 1_000);
             default -> {}
         }
-        int before = away().size();
-        look(state, event.at());
-        int after = away().size();
-        if (after != before) {
-            moments.add(new Outcome.Moment(event.at(), event.event(), after));
+        int before = awayCount;
+        switch (event.event()) {
+            case VmEvent e -> look(e.vm().index(), state, event.at());
+            case ReplicationEvent _, MigrationEvent.MigrationPassStarted _ -> {}
+            default -> lookAtAll(state, event.at());
+        }
+        if (awayCount != before) {
+            addMoment(new Outcome.Moment(event.at(), event.event(), awayCount));
+        }
+    }
+
+    /// Keeps one moment per instant: its first event, with the count after its last.
+    private void addMoment(Outcome.Moment moment) {
+        if (!moments.isEmpty() && moments.getLast().at().equals(moment.at())) {
+            moments.add(new Outcome.Moment(moment.at(), moments.removeLast().event(), moment.away()));
+        } else {
+            moments.add(moment);
         }
     }
 
@@ -79,21 +104,30 @@ final class Services implements Witness {
         return moments;
     }
 
-    private void look(FabricState state, SimTime now) {
-        boolean[] up = new boolean[vms.size()];
-        List<Vm> all = state.vms();
-        for (int i = 0; i < of.length; i++) {
-            if (of[i] >= 0 && answers(all.get(i))) {
-                up[of[i]] = true;
+    /// All events of one instant are reported with the same state, which needs to be scanned only once.
+    private void lookAtAll(FabricState state, SimTime now) {
+        if (state != scanned) {
+            scanned = state;
+            for (int vm = 0; vm < of.length; vm++) {
+                look(vm, state, now);
             }
         }
-        for (int i = 0; i < up.length; i++) {
-            if (!up[i] && since[i] == ANSWERS) {
-                since[i] = now.micros();
-            } else if (up[i] && since[i] != ANSWERS) {
-                longest[i] = Math.max(longest[i], now.micros() - since[i]);
-                since[i] = ANSWERS;
-            }
+    }
+
+    private void look(int vm, FabricState state, SimTime now) {
+        int service = vm < of.length ? of[vm] : -1;
+        if (service < 0 || answers(state.vm(vm)) == responding[vm]) {
+            return;
+        }
+        responding[vm] = !responding[vm];
+        respondingCopies[service] += responding[vm] ? 1 : -1;
+        if (respondingCopies[service] == 0) {
+            since[service] = now.micros();
+            awayCount++;
+        } else if (since[service] != ANSWERS) {
+            longest[service] = Math.max(longest[service], now.micros() - since[service]);
+            since[service] = ANSWERS;
+            awayCount--;
         }
     }
 
@@ -116,7 +150,7 @@ final class Services implements Witness {
     }
 
     boolean allAnswer() {
-        return Arrays.stream(since).allMatch(one -> one == ANSWERS);
+        return awayCount == 0;
     }
 
     /// Those that do not answer now.

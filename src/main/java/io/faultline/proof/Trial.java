@@ -23,7 +23,11 @@ final class Trial {
     private static final Duration WATCHED = Duration.ofMinutes(5);
     /// People look again, so often.
     private static final Duration LOOK = Duration.ofMinutes(5);
-    private static final int LOOKS = 12;
+    /// How long they keep looking, beyond what the design needs by its own settings.
+    private static final Duration PATIENCE = Duration.ofHours(1);
+
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration LONGEST_WORK = Duration.ofDays(7);
 
     private final SimTime begun;
     private final Services services;
@@ -32,8 +36,13 @@ final class Trial {
 
     /// @param fabric as it is when it happens; nobody else goes on with it
     Trial(Simulation<FabricState, Command, Event, Timer> fabric) {
+        this(fabric, _ -> true);
+    }
+
+    /// @param watched the VMs whose outage and data loss are measured
+    Trial(Simulation<FabricState, Command, Event, Timer> fabric, Predicate<VmId> watched) {
         begun = fabric.now();
-        services = new Services(fabric.state());
+        services = new Services(fabric.state(), watched);
         run = Rehearsal.on(
                 new Stage(fabric, Optional.empty(), services), fabric.snapshot().seed());
     }
@@ -51,17 +60,48 @@ final class Trial {
     /// @param decision time until people have noticed and decided
     Trial live(List<String> lines, Duration decision) {
         lines.forEach(this::type);
-        until(later(run.now(), begun.plus(WATCHED)), false);
-        SimTime look = later(run.now(), begun.plus(decision));
-        for (int i = 0; i < LOOKS && !services.allAnswer(); i++) {
-            until(look, true);
-            OnCall.lines(run.state(), services.away()).forEach(this::type);
-            look = look.plus(LOOK);
-        }
+        recover(decision, Duration.ZERO);
         return this;
     }
 
-    private void type(String text) {
+    /// Lets time pass until all watched VMs respond. Operators step in after the decision time, and then at intervals.
+    ///
+    /// @param longestRecovery how long a VM may take by the design's own settings
+    void recover(Duration decision, Duration longestRecovery) {
+        SimTime watched = later(run.now(), begun.plus(WATCHED));
+        SimTime look = later(run.now(), begun.plus(decision));
+        SimTime end = look.plus(PATIENCE).plus(longestRecovery);
+        for (; !look.isAfter(end); look = look.plus(LOOK)) {
+            until(look.isAfter(watched) ? watched : look, false);
+            until(look, true);
+            if (services.allAnswer() && !watched.isAfter(run.now())) {
+                return;
+            }
+            OnCall.lines(run.state(), services.away()).forEach(this::type);
+        }
+    }
+
+    void pass(Duration length) {
+        until(run.now().plus(length), false);
+    }
+
+    /// Lets time pass until some work has finished, checking once a second as an operator's script would.
+    void await(Predicate<FabricState> finished) {
+        SimTime end = run.now().plus(LONGEST_WORK);
+        do {
+            pass(POLL);
+        } while (!finished.test(run.state()) && end.isAfter(run.now()));
+    }
+
+    FabricState state() {
+        return run.state();
+    }
+
+    List<Services.Service> services() {
+        return services.all();
+    }
+
+    void type(String text) {
         ScriptLine line = ScriptLine.of(text);
         if (line.hasCommand()) {
             done.add(new Outcome.Line(run.now(), text));
@@ -71,7 +111,7 @@ final class Trial {
 
     /// @param ends as soon as every VM answers
     private void until(SimTime limit, boolean ends) {
-        boolean more = true;
+        boolean more = limit.isAfter(run.now());
         while (more && !(ends && services.allAnswer())) {
             more = run.stage().advanceToNext(limit);
         }
@@ -83,21 +123,7 @@ final class Trial {
     }
 
     Outcome outcome() {
-        List<Services.Service> all = services.all();
-        Optional<Services.Service> worst = all.stream()
-                .max(Comparator.comparing((Services.Service one) -> one.outage().isEmpty())
-                        .thenComparing(one -> one.outage().orElse(Duration.ZERO))
-                        .thenComparing(Services.Service::lost));
-        Duration lost = all.stream()
-                .map(Services.Service::lost)
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
-        return new Outcome(
-                worst.map(one -> one.vm().title()).orElse(""),
-                worst.map(Services.Service::outage).orElse(Optional.of(Duration.ZERO)),
-                lost,
-                done,
-                services.moments());
+        return Outcome.worstOf(services.all(), done, services.moments());
     }
 
     private static SimTime later(SimTime one, SimTime other) {

@@ -8,6 +8,9 @@
         allowedDependencies = {
             "rehearsal",
             "advisor",
+            "assessment",
+            "design",
+            "processor",
             "blueprint",
             "console",
             "simulation",

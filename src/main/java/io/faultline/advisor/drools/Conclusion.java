@@ -1,6 +1,7 @@
 package io.faultline.advisor.drools;
 
 import io.faultline.advisor.Claim;
+import io.faultline.advisor.DesignReview;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Prerequisite;
@@ -20,6 +21,14 @@ public sealed interface Conclusion {
         @Override
         public Line sentence() {
             return prerequisite.line();
+        }
+    }
+
+    record Corrects(DesignReview.Correction correction) implements Conclusion {
+
+        @Override
+        public Line sentence() {
+            return correction.line();
         }
     }
 

@@ -29,6 +29,7 @@ public sealed interface Fact
                 Asked,
                 Offer,
                 Candidate,
+                DesignChoice,
                 Load,
                 OwnCopies,
                 RoundTrip,

@@ -1,5 +1,6 @@
 package io.faultline.advisor.drools;
 
+import io.faultline.advisor.DesignReview;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Finding.About;
 import io.faultline.advisor.Finding.Weight;
@@ -106,6 +107,13 @@ public final class Report extends DefaultAgendaEventListener {
         add(new Conclusion.Needs(new Prerequisite(met, line, wanted(), piece)));
     }
 
+    /// A finished design may use the technology only if a scenario field has another value.
+    ///
+    /// @param value as a scenario file writes it
+    public void requires(Technology technology, String key, String value, String text) {
+        add(new Conclusion.Corrects(new DesignReview.Correction(line(technology, null, Line.Kind.LACKS, text), key, value)));
+    }
+
     public void claims(Offer offer, String text) {
         add(new Conclusion.Claims(offer.claim(), line(offer.technology(), offer.need(), Line.Kind.HELPS, text)));
     }
@@ -153,7 +161,7 @@ public final class Report extends DefaultAgendaEventListener {
 
     private Finding finding(About about, Weight weight, String text) {
         String rule = rule(text);
-        return new Finding(about, weight, text, rule, inputs(), sources.apply(rule));
+        return new Finding(about, weight, text, rule, inputs(), sources.apply(rule), matchedNeeds());
     }
 
     private String rule(String text) {
@@ -168,6 +176,16 @@ public final class Report extends DefaultAgendaEventListener {
         for (Object fact : speaking == null ? List.of() : speaking.getObjects()) {
             if (fact instanceof Wanted wanted) {
                 needs.add(wanted.need());
+            }
+        }
+        return needs;
+    }
+
+    private List<Need> matchedNeeds() {
+        List<Need> needs = wanted();
+        for (Object fact : speaking == null ? List.of() : speaking.getObjects()) {
+            if (fact instanceof Asked asked && !needs.contains(asked.need())) {
+                needs.add(asked.need());
             }
         }
         return needs;

@@ -1,0 +1,57 @@
+/// A design with its required changes and a verdict on every requirement.
+///
+/// @param aims   for which no other design is better; none for the design without purchases
+/// @param sizing the calculations that passed
+/// @param advice what the rules say about the design's technologies once it is built
+public record AssessedDesign(
+        List<DesignAim> aims,
+        InfrastructureDesign design,
+        List<Change> changes,
+        List<RequirementVerdict> requirements,
+        TopicVerdict cpuCompatibility,
+        TopicVerdict quorum,
+        List<Check> sizing,
+        Cost cost,
+        Advice advice) {
+
+    /// Returns the technologies that cover at least one requirement.
+    public Set<Technology> technologies() {
+        Set<Technology> used = EnumSet.noneOf(Technology.class);
+        requirements.stream()
+                .filter(verdict -> verdict.state() != VerdictState.NOT_MET)
+                .forEach(verdict -> verdict.technology().ifPresent(used::add));
+        return used;
+    }
+
+    /// Returns the design's name, such as `Failover Clustering and Live Migration`. The wording may change.
+    public String title() {
+        return DesignTitle.of(design);
+    }
+
+    /// Returns the worst verdict.
+    public VerdictState state() {
+        return requirements.stream().map(RequirementVerdict::state).max(Comparator.naturalOrder()).orElse(VerdictState.MET);
+    }
+
+    public long count(VerdictState state) {
+        return requirements.stream().filter(verdict -> verdict.state() == state).count();
+    }
+
+    public List<Check> questions() {
+        return requirements.stream().flatMap(verdict -> verdict.questions().stream()).distinct().toList();
+    }
+
+    /// Returns the recommendation in one sentence.
+    public String recommendation() {
+        return DesignTitle.recommendation(this);
+    }
+
+    /// Returns the design with the results of its simulation, one for each requirement in order.
+    public AssessedDesign withSimulation(List<SimulatedResult> results) {
+        List<RequirementVerdict> verdicts = IntStream.range(0, requirements.size())
+                .mapToObj(index -> requirements.get(index).with(results.get(index)))
+                .toList();
+        return new AssessedDesign(
+                aims, design, changes, verdicts, cpuCompatibility, quorum, sizing, cost, VerdictBuilder.about(advice, verdicts));
+    }
+}

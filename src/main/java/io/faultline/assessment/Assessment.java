@@ -1,0 +1,27 @@
+/// The advisor's answer to a scenario.
+///
+/// @param withoutPurchases the best design that needs only settings and the purchases which `buy` lists
+/// @param designs          one to three designs, the recommended one first
+public record Assessment(Scenario scenario, AssessedDesign withoutPurchases, List<AssessedDesign> designs) {
+
+    public AssessedDesign recommended() {
+        return designs.getFirst();
+    }
+
+    /// Returns the assessment with simulated designs, in the same order. The design without purchases takes over the
+    /// results if it is one of them.
+    public Assessment withSimulated(List<AssessedDesign> simulated) {
+        AssessedDesign current = simulated.stream()
+                .filter(design -> design.design().equals(withoutPurchases.design()))
+                .findFirst()
+                .map(same -> withoutPurchases.withSimulation(same.requirements().stream()
+                        .flatMap(verdict -> verdict.simulated().stream())
+                        .toList()))
+                .orElse(withoutPurchases);
+        return new Assessment(scenario, current, simulated);
+    }
+
+    public Optional<AssessedDesign> designFor(DesignAim aim) {
+        return designs.stream().filter(design -> design.aims().contains(aim)).findFirst();
+    }
+}

@@ -1,0 +1,207 @@
+/// An assessment as JSON, for `advise FILE`. Field names are public API; `advice.schema.json` describes them.
+public final class AssessmentJson {
+
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+    private AssessmentJson() {}
+
+    public static ObjectNode of(Assessment assessment, ProductLimits limits) {
+        AssessedDesign current = assessment.withoutPurchases();
+        ObjectNode root = AdviceJson.of(current.advice());
+        root.put("recommendation", assessment.recommended().recommendation());
+        root.set("requirements", requirements(current));
+        root.set("cpuCompatibility", topic(current.cpuCompatibility()));
+        root.set("quorum", topic(current.quorum()));
+        root.set("workloads", workloads(assessment.scenario(), current));
+        ArrayNode warnings = root.putArray("warnings");
+        assessment.scenario().warnings().forEach(warnings::add);
+        ArrayNode designs = root.putArray("designs");
+        assessment.designs().forEach(design -> designs.add(design(design, limits)));
+        return root;
+    }
+
+    public static ArrayNode thresholds(List<Threshold> thresholds) {
+        ArrayNode array = JSON.arrayNode();
+        for (Threshold threshold : thresholds) {
+            ObjectNode node = array.addObject()
+                    .put("key", threshold.key())
+                    .put("label", threshold.label())
+                    .put("limit", threshold.limit())
+                    .put("reason", threshold.reason());
+            ArrayNode needs = node.putArray("needs");
+            threshold.lost().forEach(need -> needs.add(need.key()));
+        }
+        return array;
+    }
+
+    private static ArrayNode workloads(Scenario scenario, AssessedDesign design) {
+        Map<Integer, List<RequirementVerdict>> byGroup =
+                design.requirements().stream().collect(Collectors.groupingBy(RequirementVerdict::group));
+        ArrayNode array = JSON.arrayNode();
+        for (Workload workload : scenario.workloads()) {
+            List<RequirementVerdict> verdicts = byGroup.getOrDefault(array.size(), List.of());
+            array.addObject()
+                    .put("name", workload.name())
+                    .put("kind", AdviceJson.word(workload.kind()))
+                    .set("design", AdviceJson.design(VerdictBuilder.about(design.advice(), verdicts).design()));
+        }
+        return array;
+    }
+
+    private static ObjectNode design(AssessedDesign assessed, ProductLimits limits) {
+        ObjectNode node = JSON.objectNode();
+        ArrayNode aims = node.putArray("aims");
+        assessed.aims().forEach(aim -> aims.add(AdviceJson.word(aim)));
+        node.put("title", assessed.title());
+        node.put("recommendation", assessed.recommendation());
+        node.set("design", AdviceJson.design(assessed.advice().design()));
+        node.set("requirements", requirements(assessed));
+        node.set("cpuCompatibility", topic(assessed.cpuCompatibility()));
+        node.set("quorum", topic(assessed.quorum()));
+        node.set("toGet", changes(assessed.changes()));
+        node.set("toCheck", questions(assessed));
+        node.set("claims", claims(assessed));
+        node.set("doesNotProtectFrom", AdviceJson.lines(assessed.advice().design().doesNotProtect().stream().distinct().toList()));
+        ObjectNode cost = node.putObject("cost").put("class", assessed.cost().grade());
+        ArrayNode reasons = cost.putArray("reasons");
+        assessed.cost().reasons().forEach(reason ->
+                reasons.addObject().put("kind", reason.kind()).put("class", reason.grade()).put("text", reason.text()));
+        node.set("sizing", sizing(assessed.design(), limits));
+        ObjectNode values = node.putObject("values");
+        DesignValues all = assessed.design().values();
+        Holdings resolved = all.resolved();
+        for (ScenarioField<?> field : ScenarioField.all()) {
+            all.origin(field).ifPresent(origin -> values.putObject(field.key())
+                    .put("value", resolved.text(field).orElse(""))
+                    .put("origin", AdviceJson.word(origin)));
+        }
+        return node;
+    }
+
+    private static ArrayNode requirements(AssessedDesign design) {
+        ArrayNode array = JSON.arrayNode();
+        for (RequirementVerdict verdict : design.requirements()) {
+            ObjectNode node = array.addObject().put("need", verdict.need().key());
+            if (!verdict.workload().isEmpty()) {
+                node.put("workload", verdict.workload());
+            }
+            node.put("technology", verdict.technology().map(Technology::name).orElse(null));
+            node.put("verdict", AdviceJson.word(verdict.state()));
+            node.put("basis", verdict.isSimulated() ? "simulated" : "calculated");
+            times(node.putObject("target"), verdict.demand().rpo().optional(), verdict.demand().rto().optional());
+            verdict.expected().ifPresent(expected ->
+                    times(node.putObject("expected"), Optional.of(expected.rpo()), Optional.of(expected.rto())));
+            verdict.simulated().ifPresent(result -> times(
+                    node.putObject("simulated").put("runs", result.runs()).put("missed", result.missed()).put("note", result.note()),
+                    result.worstRpo(),
+                    result.worstRto()));
+            node.set("conditions", changes(verdict.conditions()));
+            node.set("questions", checks(verdict.questions()));
+            node.set("reasons", checks(verdict.reasons()));
+        }
+        return array;
+    }
+
+    private static void times(ObjectNode node, Optional<Duration> rpo, Optional<Duration> rto) {
+        node.put("rpo", rpo.map(Quantity::print).orElse(null)).put("rto", rto.map(Quantity::print).orElse(null));
+    }
+
+    private static ObjectNode topic(TopicVerdict verdict) {
+        return JSON.objectNode()
+                .put("verdict", verdict.state().map(AdviceJson::word).orElse("not-applicable"))
+                .put("text", verdict.text());
+    }
+
+    private static ArrayNode changes(List<Change> changes) {
+        ArrayNode array = JSON.arrayNode();
+        for (Change change : changes) {
+            ObjectNode node = array.addObject().put("piece", change.piece().key()).put("text", change.text()).put("reason", change.reason());
+            ObjectNode have = node.putObject("have");
+            ScenarioField.all().forEach(field -> change.values().text(field).ifPresent(value -> have.put(field.key(), value)));
+        }
+        return array;
+    }
+
+    private static ArrayNode checks(List<Check> checks) {
+        ArrayNode array = JSON.arrayNode();
+        checks.forEach(check -> array.add(check(check)));
+        return array;
+    }
+
+    private static ObjectNode check(Check check) {
+        return JSON.objectNode().put("text", check.text()).put("rule", check.rule()).put("source", check.source());
+    }
+
+    private static ArrayNode questions(AssessedDesign design) {
+        Map<Check, Set<Need>> needsByQuestion = new LinkedHashMap<>();
+        design.requirements().forEach(verdict -> verdict.questions()
+                .forEach(question -> needsByQuestion.computeIfAbsent(question, _ -> EnumSet.noneOf(Need.class)).add(verdict.need())));
+        ArrayNode array = JSON.arrayNode();
+        needsByQuestion.forEach((question, needs) -> {
+            ObjectNode node = check(question).put("state", Told.UNKNOWN.state()).put("piece", question.piece().key());
+            node.putArray("inputs");
+            ArrayNode keys = node.putArray("needs");
+            needs.forEach(need -> keys.add(need.key()));
+            array.add(node);
+        });
+        return array;
+    }
+
+    /// The sentence of a claim is the rule's; its figures are those calculated for this design.
+    private static ArrayNode claims(AssessedDesign design) {
+        ArrayNode array = JSON.arrayNode();
+        for (Promise promise : design.advice().design().promises()) {
+            design.requirements().stream()
+                    .filter(verdict -> verdict.need() == promise.need()
+                            && verdict.technology().map(VerdictBuilder::asInRules).equals(Optional.of(promise.line().technology())))
+                    .flatMap(verdict -> verdict.expected().stream())
+                    .max(Comparator.comparing(RecoveryEstimate::rto).thenComparing(RecoveryEstimate::rpo))
+                    .ifPresent(expected -> array.add(AdviceJson.claim(new Promise(promise.need(), claim(expected), promise.line()))));
+        }
+        return array;
+    }
+
+    private static Claim claim(RecoveryEstimate expected) {
+        return new Claim(
+                Range.of(Duration.ZERO, expected.rpo()),
+                Range.of(expected.rto(), expected.rto()),
+                expected.phases().stream().map(part -> new Claim.Part(part.phase().title(), part.length(), part.assumed())).toList());
+    }
+
+    private static ObjectNode sizing(InfrastructureDesign design, ProductLimits limits) {
+        ObjectNode node = JSON.objectNode();
+        DesignValues values = design.values();
+        GroupFigure.Total memory = design.memory(_ -> true);
+        boolean needsSpareHost = design.groups().stream()
+                .anyMatch(group -> group.technologies().containsValue(Technology.FAILOVER_CLUSTERING)
+                        || group.technologies().containsKey(Need.PLANNED_HOST_MAINTENANCE)
+                        || group.replicaTarget() == ReplicaTarget.LOCAL_HOST);
+        if (needsSpareHost && values.isStated(HOSTS) && values.isStated(HOST_MEMORY) && memory.complete()) {
+            long reserve = limits.get(ProductLimit.HOST_MEMORY_RESERVE);
+            node.putObject("memory")
+                    .put("hosts", design.hostIndexes(DesignHost::runsProduction).size())
+                    .put("usable", Quantity.print(MemoryChecks.usableAfterHostLoss(design, reserve)))
+                    .put("wanted", Quantity.print(memory.amount()))
+                    .put("fits", MemoryChecks.survivesHostLoss(design, reserve));
+        }
+        design.storage().pool()
+                .filter(_ -> values.isStated(CAPACITY_DRIVES) && values.isStated(CAPACITY_DRIVE_SIZE))
+                .ifPresent(pool -> node.set("pool", AdviceJson.pool(pool)));
+        Stream.of(ReplicaTarget.SECONDARY_SITE, ReplicaTarget.AZURE_REGION)
+                .filter(target -> target == ReplicaTarget.AZURE_REGION || design.groups().stream().anyMatch(VmGroup::usesSecondSite))
+                .flatMap(target -> ReplicationLink.to(target, design, limits).stream())
+                .filter(link -> link.writes().amount() > 0)
+                .findFirst()
+                .ifPresent(link -> node.putObject("line")
+                        .put("neededBitsPerSecond", link.required())
+                        .put("bitsPerSecond", link.stated() ? link.bitsPerSecond() : 0)
+                        .put("carries", link.carries().state()));
+        design.quorum().filter(_ -> values.isStated(HOSTS)).ifPresent(votes -> node.putObject("votes")
+                .put("nodes", votes.nodes())
+                .put("witness", votes.witness())
+                .put("total", votes.total())
+                .put("needed", votes.needed())
+                .put("lostAtOnce", votes.lostAtOnce()));
+        return node;
+    }
+}

@@ -1,0 +1,57 @@
+/// Plans and assesses designs with the rules and limits of an advisor. Thread-safe.
+public final class Assessor {
+
+    private final Advisor advisor;
+
+    public Assessor(Advisor advisor) {
+        this.advisor = advisor;
+    }
+
+    /// Returns the cheapest design, the one that recovers best and the one that changes least, with calculated verdicts.
+    public Assessment assess(Scenario scenario) {
+        Advice advice = advisor.review(scenario);
+        DesignEvaluator evaluator = new DesignEvaluator(advisor);
+        List<Architecture> candidates = new ArchitectureCandidates(advice, evaluator.limits()).list();
+        Optional<List<Piece>> listed = scenario.have().get(BUY);
+        DesignPlanner planner = new DesignPlanner(evaluator, scenario, piece -> listed.map(pieces -> pieces.contains(piece)).orElse(true));
+        DesignPlanner frugal = new DesignPlanner(evaluator, scenario, piece -> listed.orElse(List.of()).contains(piece));
+        List<RankedPlan> plans = new ArrayList<>();
+        List<RankedPlan> frugalPlans = new ArrayList<>();
+        for (Architecture candidate : candidates) {
+            RankedPlan plan = RankedPlan.of(planner.plan(candidate), advice);
+            plans.add(plan);
+            frugalPlans.add(plan.plan().changes().stream().allMatch(frugal::permits) ? plan : RankedPlan.of(frugal.plan(candidate), advice));
+        }
+        VerdictBuilder verdicts = verdictBuilder(evaluator, advice, plans);
+        Map<RankedPlan, List<DesignAim>> winners = new LinkedHashMap<>();
+        for (DesignAim aim : DesignAim.values()) {
+            winners.computeIfAbsent(Collections.min(plans, RankedPlan.orderFor(aim)), _ -> new ArrayList<>()).add(aim);
+        }
+        RankedPlan withoutPurchases = Collections.min(frugalPlans, RankedPlan.orderFor(DesignAim.LEAST_COST));
+        return new Assessment(
+                scenario,
+                verdictBuilder(evaluator, advice, frugalPlans).build(withoutPurchases, List.of(), true),
+                winners.entrySet().stream()
+                        .map(winner -> verdicts.build(winner.getKey(), List.copyOf(winner.getValue()), false))
+                        .toList());
+    }
+
+    /// Assesses one architecture, with whatever changes it requires within the scenario's budget.
+    public AssessedDesign assess(Scenario scenario, Architecture architecture) {
+        Advice advice = advisor.review(scenario);
+        DesignEvaluator evaluator = new DesignEvaluator(advisor);
+        DesignPlanner planner = new DesignPlanner(
+                evaluator, scenario, piece -> scenario.have().get(BUY).map(pieces -> pieces.contains(piece)).orElse(true));
+        RankedPlan plan = RankedPlan.of(planner.plan(architecture), advice);
+        return verdictBuilder(evaluator, advice, List.of(plan)).build(plan, List.of(), false);
+    }
+
+    /// Starts the search for the values at which a design stops meeting a requirement.
+    public ThresholdSearch thresholds(AssessedDesign design) {
+        return new ThresholdSearch(new DesignEvaluator(advisor), design.design());
+    }
+
+    private VerdictBuilder verdictBuilder(DesignEvaluator evaluator, Advice advice, List<RankedPlan> plans) {
+        return new VerdictBuilder(advisor, evaluator, advice, plans.stream().map(RankedPlan::plan).toList());
+    }
+}

@@ -1,0 +1,28 @@
+/// Builds and checks designs for one scenario, running the rules once for each distinct input. Not thread-safe.
+final class DesignEvaluator {
+
+    private record ReviewInput(Scenario built, List<DesignReview.Selection> selections) {}
+
+    private final Advisor advisor;
+    private final Map<ReviewInput, DesignReview> reviews = new HashMap<>();
+
+    DesignEvaluator(Advisor advisor) {
+        this.advisor = advisor;
+    }
+
+    ProductLimits limits() {
+        return advisor.library().limits();
+    }
+
+    DesignEvaluation evaluate(Scenario given, Architecture architecture, Collection<Change> changes) {
+        return evaluate(given.have(), Change.applyAll(given, changes), architecture);
+    }
+
+    DesignEvaluation evaluate(Holdings given, Scenario changed, Architecture architecture) {
+        return new DesignEvaluation(
+                InfrastructureDesign.build(given, changed, architecture, limits()),
+                limits(),
+                (built, selections) -> reviews.computeIfAbsent(
+                        new ReviewInput(built, selections), _ -> advisor.reviewDesign(built, selections)));
+    }
+}

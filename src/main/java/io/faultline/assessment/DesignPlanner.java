@@ -1,0 +1,131 @@
+/// Makes an architecture work: applies the remedy of each failed check and builds the design again, until nothing more
+/// can be resolved within the budget. Not thread-safe.
+final class DesignPlanner {
+
+    /// More than there are topics of changes, so that only a cycle of remedies could reach it.
+    private static final int MOST_CHANGES = 60;
+
+    private static final Comparator<RequirementResult> STRICTEST_FIRST = Comparator.<RequirementResult, Boolean>comparing(
+                    result -> !result.requirement().spansSites())
+            .thenComparing(result -> result.requirement().demand().rto().or(ChronoUnit.FOREVER.getDuration()))
+            .thenComparing(result -> result.requirement().demand().rpo().or(ChronoUnit.FOREVER.getDuration()));
+
+    private final DesignEvaluator evaluator;
+    private final Scenario scenario;
+    private final Predicate<Piece> mayBuy;
+    private final Map<Architecture, DesignPlan> plans = new HashMap<>();
+
+    /// @param mayBuy which purchases are permitted; settings always are
+    DesignPlanner(DesignEvaluator evaluator, Scenario scenario, Predicate<Piece> mayBuy) {
+        this.evaluator = evaluator;
+        this.scenario = scenario;
+        this.mayBuy = mayBuy;
+    }
+
+    boolean permits(Change change) {
+        return change.piece().isFree() || mayBuy.test(change.piece());
+    }
+
+    DesignPlan plan(Architecture architecture) {
+        DesignPlan plan = plans.get(architecture);
+        if (plan == null) {
+            plan = withoutUncoveredNeeds(withApplicationFallback(resolve(architecture)));
+            plans.put(architecture, plan);
+        }
+        return plan;
+    }
+
+    /// Lets an application replicate itself where the architecture fails it, if that meets more requirements.
+    private DesignPlan withApplicationFallback(DesignPlan plan) {
+        Map<Architecture.WorkloadNeed, Technology> fallbacks = new LinkedHashMap<>();
+        for (RequirementResult result : plan.evaluation().results()) {
+            Requirement requirement = result.requirement();
+            boolean failure = requirement.need() == Need.UNPLANNED_HOST_FAILURE || requirement.need() == Need.SITE_DISASTER;
+            if (failure
+                    && requirement.group().kind().copiesItself()
+                    && !requirement.uses(Technology.APPLICATION_AVAILABILITY)
+                    && result.state() == VerdictState.NOT_MET) {
+                fallbacks.put(
+                        new Architecture.WorkloadNeed(requirement.group().index(), requirement.need()),
+                        Technology.APPLICATION_AVAILABILITY);
+            }
+        }
+        if (fallbacks.isEmpty()) {
+            return plan;
+        }
+        DesignPlan other = withApplicationFallback(resolve(plan.design().architecture().withExceptions(fallbacks)));
+        return other.unmetCount() < plan.unmetCount() ? other : plan;
+    }
+
+    /// Leaves out a need that is met for no workload, so that nothing is bought or built for it.
+    private DesignPlan withoutUncoveredNeeds(DesignPlan plan) {
+        Set<Need> uncovered = EnumSet.noneOf(Need.class);
+        List<RequirementResult> results = plan.evaluation().results();
+        results.forEach(result -> uncovered.add(result.requirement().need()));
+        results.stream()
+                .filter(result -> result.state() != VerdictState.NOT_MET)
+                .forEach(result -> uncovered.remove(result.requirement().need()));
+        if (uncovered.isEmpty()) {
+            return plan;
+        }
+        Architecture rest = plan.design().architecture();
+        for (Need need : uncovered) {
+            rest = rest.without(need);
+        }
+        return plan(rest)
+                .withRejected(results.stream()
+                        .filter(result -> uncovered.contains(result.requirement().need()))
+                        .toList());
+    }
+
+    private DesignPlan resolve(Architecture architecture) {
+        Map<String, Change> changes = new LinkedHashMap<>();
+        Map<String, Set<Need>> needsByTopic = new HashMap<>();
+        Set<Change> tried = new HashSet<>();
+        DesignEvaluation evaluation = evaluator.evaluate(scenario, architecture, List.of());
+        while (tried.size() < MOST_CHANGES) {
+            Scenario built = evaluation.design().scenario();
+            Predicate<Change> usable = change -> permits(change) && !tried.contains(change) && alters(change, built);
+            Map<Change, Set<Need>> offered = offers(evaluation.calculatedResults(), RequirementResult::calculated, usable);
+            if (offered.isEmpty()) {
+                offered = offers(evaluation.results(), RequirementResult::reported, usable);
+            }
+            if (offered.isEmpty()) {
+                break;
+            }
+            Change next = offered.keySet().iterator().next();
+            tried.add(next);
+            changes.merge(next.topic(), next, (earlier, later) -> later.replacing(earlier));
+            Set<Need> needs = needsByTopic.computeIfAbsent(next.topic(), _ -> EnumSet.noneOf(Need.class));
+            offered.forEach((change, its) -> needs.addAll(change.topic().equals(next.topic()) ? its : Set.of()));
+            evaluation = evaluator.evaluate(scenario, architecture, changes.values());
+        }
+        return new DesignPlan(evaluation, List.copyOf(changes.values()), needsByTopic, List.of());
+    }
+
+    private static boolean alters(Change change, Scenario built) {
+        return !change.replicatedWorkloads().isEmpty()
+                || !built.have().overriddenBy(change.values()).equals(built.have());
+    }
+
+    /// Returns the first remedy of each requirement that can still be met, those of the strictest targets first, since
+    /// a setting that satisfies these satisfies the others too.
+    private static Map<Change, Set<Need>> offers(
+            List<RequirementResult> results, Function<RequirementResult, List<RemediableCheck>> checks, Predicate<Change> usable) {
+        Map<RemediableCheck, Optional<Change>> remedies = new IdentityHashMap<>();
+        Function<RemediableCheck, Optional<Change>> remedy =
+                check -> remedies.computeIfAbsent(check, _ -> check.remedies().stream().filter(usable).findFirst());
+        Map<Change, Set<Need>> offered = new LinkedHashMap<>();
+        for (RequirementResult result : results.stream().sorted(STRICTEST_FIRST).toList()) {
+            boolean hopeless = result.calculated().stream()
+                    .anyMatch(check -> check.is(Check.Result.FAILED) && remedy.apply(check).isEmpty());
+            if (!hopeless) {
+                checks.apply(result).stream()
+                        .flatMap(check -> remedy.apply(check).stream())
+                        .forEach(change -> offered.computeIfAbsent(change, _ -> EnumSet.noneOf(Need.class))
+                                .add(result.requirement().need()));
+            }
+        }
+        return offered;
+    }
+}

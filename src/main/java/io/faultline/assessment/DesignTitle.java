@@ -1,0 +1,66 @@
+/// Names a design, and states the recommendation in one sentence.
+final class DesignTitle {
+
+    private DesignTitle() {}
+
+    static String of(InfrastructureDesign design) {
+        List<String> parts = parts(design);
+        if (parts.isEmpty()) {
+            return "No suitable design";
+        }
+        String title = Phrases.list(parts);
+        return Character.toUpperCase(title.charAt(0)) + title.substring(1);
+    }
+
+    private static List<String> parts(InfrastructureDesign design) {
+        Set<Technology> used = design.technologies();
+        List<String> parts = new ArrayList<>();
+        boolean pooled = design.topology().storage() == StorageLayout.Kind.POOL;
+        String storage = pooled ? " on Storage Spaces Direct" : "";
+        if (used.contains(Technology.CAMPUS_CLUSTER)) {
+            parts.add("a campus cluster" + storage);
+        } else if (used.contains(Technology.STRETCHED_CLUSTER)) {
+            parts.add("Failover Clustering as a stretch cluster" + storage);
+        } else if (used.contains(Technology.FAILOVER_CLUSTERING)) {
+            parts.add("Failover Clustering" + storage);
+        } else if (pooled) {
+            parts.add("Storage Spaces Direct");
+        }
+        Stream.of(Technology.LIVE_MIGRATION, Technology.STORAGE_LIVE_MIGRATION).filter(used::contains).forEach(one -> parts.add(one.title()));
+        if (used.contains(Technology.HYPER_V_REPLICA)) {
+            parts.add("Hyper-V Replica " + (design.replicatesTo(ReplicaTarget.SECONDARY_SITE) ? "to the second site" : "between hosts"));
+        }
+        Stream.of(Technology.AZURE_SITE_RECOVERY, Technology.STORAGE_REPLICA).filter(used::contains).forEach(one -> parts.add(one.title()));
+        if (used.contains(Technology.APPLICATION_AVAILABILITY)) {
+            parts.add("application-level replication");
+        }
+        if (used.contains(Technology.BACKUP)) {
+            parts.add("off-site backup");
+        }
+        return parts;
+    }
+
+    static String recommendation(AssessedDesign assessed) {
+        int all = assessed.requirements().size();
+        List<String> parts = parts(assessed.design());
+        if (parts.isEmpty()) {
+            return all == 0 ? "The scenario has no requirements." : "No design meets the " + (all == 1 ? "requirement." : "requirements.");
+        }
+        String use = "Use " + Phrases.list(parts);
+        String changes = assessed.changes().isEmpty() ? "" : Phrases.count(assessed.changes().size(), "required change");
+        String every = all == 1 ? "the requirement" : all == 2 ? "both requirements" : "all " + all + " requirements";
+        long unmet = assessed.count(VerdictState.NOT_MET);
+        int questions = assessed.questions().size();
+        return switch (assessed.state()) {
+            case MET -> use + ", which meets " + every + ".";
+            case MET_IF -> use + ", which meets " + every + " after " + changes + ".";
+            case UNKNOWN ->
+                use + (changes.isEmpty() ? "" : " with " + changes) + ", subject to " + Phrases.count(questions, "open question") + ".";
+            case NOT_MET ->
+                unmet == all
+                        ? Phrases.list(parts) + " does not meet " + (all == 1 ? "the requirement." : "the requirements.")
+                        : use + (changes.isEmpty() ? "" : " with " + changes) + ", but " + unmet + " of " + all + " requirements "
+                                + (unmet == 1 ? "is" : "are") + " not met.";
+        };
+    }
+}

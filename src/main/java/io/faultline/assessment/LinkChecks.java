@@ -1,0 +1,119 @@
+/// Checks the bandwidth and the latency of the links that replication uses.
+final class LinkChecks {
+
+    private final CheckContext context;
+    private final DesignValues values;
+
+    LinkChecks(CheckContext context) {
+        this.context = context;
+        values = context.values;
+    }
+
+    void run() {
+        bandwidth(ReplicaTarget.SECONDARY_SITE, Requirement::usesSecondSite);
+        bandwidth(ReplicaTarget.AZURE_REGION, requirement -> requirement.replicatesTo(ReplicaTarget.AZURE_REGION));
+        bandwidth(ReplicaTarget.LOCAL_HOST, requirement -> requirement.replicatesTo(ReplicaTarget.LOCAL_HOST));
+        hostNetwork();
+        latency();
+    }
+
+    private void bandwidth(ReplicaTarget target, Predicate<Requirement> scope) {
+        ReplicationLink link = ReplicationLink.to(target, context.design, context.limits).orElse(null);
+        if (link == null) {
+            return;
+        }
+        String required = LinkSizing.format(link.required());
+        boolean complete = link.writes().complete();
+        Supplier<List<Change>> upgrade = () -> link.upgrade(link.required(), context);
+        if (link.carries() == Told.NO) {
+            context.add(scope, new RemediableCheck(Check.calculated(Check.Result.FAILED, Piece.LINE, shortfall(link)), upgrade));
+        } else if (link.carries() == Told.YES) {
+            context.pass(
+                    scope,
+                    Piece.LINE,
+                    "The " + link.name() + " (" + Rates.bits(link.bitsPerSecond()) + ") carries peak writes of "
+                            + Rates.bytes(link.writes().amount()) + ", which require " + required + ".");
+        } else if (link.stated()) {
+            context.ask(
+                    scope,
+                    Piece.LINE,
+                    "What is the peak write rate of the replicated VMs? The " + link.name() + " ("
+                            + Rates.bits(link.bitsPerSecond()) + ") supports up to " + capacity(link) + ".");
+        } else if (complete) {
+            boolean proposed = target == ReplicaTarget.SECONDARY_SITE && context.isSecondSiteProposed();
+            context.add(
+                    scope,
+                    new RemediableCheck(
+                            Check.calculated(Check.Result.OPEN, Piece.LINE, "How fast is the " + link.name() + "? " + required + " is required."),
+                            proposed ? upgrade : List::of));
+        } else {
+            context.ask(scope, Piece.LINE, "How fast is the " + link.name() + ", and what is the peak write rate of the replicated VMs?");
+        }
+    }
+
+    private String shortfall(ReplicationLink link) {
+        long peakBits = link.writes().amount() * Byte.SIZE;
+        String peak = "Peak writes (" + (link.writes().complete() ? "" : "at least ") + Rates.bits(peakBits) + ")";
+        String present = "the " + link.name() + " (" + Rates.bits(link.bitsPerSecond()) + ")";
+        if (peakBits > link.bitsPerSecond()) {
+            return peak + " exceed " + present + ".";
+        }
+        return link.bitsPerSecond() < link.minimum()
+                ? "This replication needs at least " + LinkSizing.format(link.minimum()) + ", more than " + present + "."
+                : peak + " leave less than " + context.limit(ProductLimit.LINK_HEADROOM_PERCENT) + " % headroom on " + present + ".";
+    }
+
+    /// Returns the highest write rate that the link supports with headroom, rounded down.
+    private String capacity(ReplicationLink link) {
+        long usableBits = BigDecimal.valueOf(link.bitsPerSecond())
+                .round(new MathContext(2, RoundingMode.FLOOR))
+                .longValue();
+        long bytes = usableBits / Byte.SIZE * 100 / (100 + context.limit(ProductLimit.LINK_HEADROOM_PERCENT));
+        long step = bytes >= 1 << 20 ? (1 << 20) / 10 : 1 << 10;
+        return Rates.bytes(bytes / step * step);
+    }
+
+    /// Replicated writes also pass the network adapters of the hosts.
+    private void hostNetwork() {
+        long writes = context.design.writes(group -> group.replicaTarget() != ReplicaTarget.NONE).amount();
+        long required = Math.max(1, LinkSizing.requiredBitsPerSecond(writes, context.limits));
+        if (values.get(STORAGE_NETWORK) < required) {
+            context.add(
+                    requirement -> requirement.replicatesVms() && !requirement.replicatesTo(ReplicaTarget.LOCAL_HOST),
+                    new RemediableCheck(
+                            Check.calculated(
+                                    Check.Result.FAILED,
+                                    Piece.NETWORK,
+                                    "Replication requires " + LinkSizing.format(required) + ", more than the host network ("
+                                            + Rates.bits(values.get(STORAGE_NETWORK)) + ")."),
+                            () -> Remedies.hostNetwork(required)));
+        }
+    }
+
+    private void latency() {
+        if (!context.topology.stretched()) {
+            return;
+        }
+        Duration roundTrip = values.get(ROUND_TRIP);
+        Duration campus = context.limit(ProductLimit.CAMPUS_ROUND_TRIP);
+        Duration synchronous = context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP);
+        String actual = "; the round trip is " + Times.words(roundTrip) + ".";
+        if (!values.isStated(ROUND_TRIP)) {
+            context.ask(
+                    Requirement::spansSites,
+                    Piece.LINE,
+                    "What is the round-trip latency between the sites? "
+                            + (context.topology.campus()
+                                    ? "A campus cluster permits " + Times.words(campus) + "."
+                                    : "Synchronous replication needs less than " + Times.words(synchronous) + "."));
+        } else if (context.topology.campus() && roundTrip.compareTo(campus) > 0) {
+            context.fail(
+                    Requirement::needsCluster, Piece.LINE, "A campus cluster permits a round trip of " + Times.words(campus) + actual);
+        } else if (roundTrip.compareTo(synchronous) >= 0) {
+            context.fail(
+                    requirement -> requirement.spansSites() && requirement.need() == Need.PLANNED_SITE_MOVE,
+                    Piece.LINE,
+                    "Live migration between sites needs synchronous replication, below " + Times.words(synchronous) + actual);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+/// Checks the processors, the authentication and the network that live migration needs.
+final class MigrationChecks {
+
+    /// A host runs two live migrations at a time by default, and they share its network.
+    private static final int CONCURRENT_MIGRATIONS = 2;
+
+    private static final Predicate<Requirement> SCOPE = requirement -> requirement.uses(Technology.LIVE_MIGRATION);
+
+    private final CheckContext context;
+    private final DesignValues values;
+
+    MigrationChecks(CheckContext context) {
+        this.context = context;
+        values = context.values;
+    }
+
+    void run() {
+        if (!context.any(SCOPE)) {
+            return;
+        }
+        processors();
+        if (values.isNo(ONE_CLUSTER) && !context.topology.clustered() && !values.isStated(AUTHENTICATION)) {
+            context.ask(
+                    SCOPE,
+                    Piece.SETTING,
+                    "How do the hosts authenticate live migrations?",
+                    Change.of(
+                            Piece.SETTING,
+                            "Configure Kerberos constrained delegation for live migration",
+                            AUTHENTICATION,
+                            MigrationAuthentication.KERBEROS));
+        }
+        network();
+    }
+
+    private void processors() {
+        CpuAssessment cpu = CpuAssessment.of(values.stated());
+        switch (cpu.outcome()) {
+            case COMPATIBLE -> {}
+            case MODELS_UNKNOWN -> context.ask(SCOPE, Piece.PROCESSORS, cpu.text());
+            case GENERATION_UNKNOWN -> context.ask(SCOPE, Piece.SETTING, cpu.text(), Remedies.compatibilityMode());
+            case NEEDS_COMPATIBILITY_MODE -> context.fail(SCOPE, Piece.SETTING, cpu.text(), Remedies.compatibilityMode());
+            case DIFFERENT_VENDORS ->
+                context.fail(SCOPE, Piece.PROCESSORS, cpu.text(), Remedies.oneVendor(context).toArray(Change[]::new));
+        }
+    }
+
+    private void network() {
+        long speed = values.get(STORAGE_NETWORK);
+        long minimum = context.limit(ProductLimit.LIVE_MIGRATION_MINIMUM_NETWORK);
+        long dirtyRate = values.stated().get(MEMORY_WRITES).orElse(0L);
+        long perMigration = LinkSizing.requiredBitsPerSecond(dirtyRate, context.limits);
+        String tooBusy = "The busiest VM writes memory at " + Rates.bytes(dirtyRate) + ", so its live migration needs "
+                + LinkSizing.format(perMigration) + " to finish without a long pause; ";
+        boolean smb = values.stated().get(PERFORMANCE_OPTION).equals(Optional.of(MigrationPerformance.SMB))
+                && values.get(WINDOWS).hasMigrationPerformance();
+        if (speed < minimum) {
+            fail("Live migration needs a network of at least " + LinkSizing.format(minimum) + ".", Remedies.hostNetwork(minimum));
+        } else if (!smb && (double) perMigration > MigrationPolicy.HYPER_V.bytesPerSecond() * Byte.SIZE) {
+            fail(
+                    tooBusy + "one TCP stream is slower.",
+                    List.of(
+                            values.get(WINDOWS).hasMigrationPerformance()
+                                    ? Change.of(Piece.SETTING, "Set the live migration performance option to SMB", PERFORMANCE_OPTION, MigrationPerformance.SMB)
+                                    : Remedies.upgrade(WindowsVersion.WS2025)));
+        } else if (dirtyRate > 0 && !values.isStated(STORAGE_NETWORK) && perMigration * CONCURRENT_MIGRATIONS > minimum) {
+            context.ask(
+                    SCOPE,
+                    Piece.NETWORK,
+                    "How fast is the network between the hosts? The busiest VM needs "
+                            + LinkSizing.format(perMigration * CONCURRENT_MIGRATIONS) + " to live-migrate.");
+        } else if (perMigration > speed / CONCURRENT_MIGRATIONS) {
+            fail(
+                    tooBusy + "two migrations share " + Rates.bits(speed) + ".",
+                    Remedies.hostNetwork(perMigration * CONCURRENT_MIGRATIONS));
+        }
+    }
+
+    private void fail(String reason, List<Change> remedies) {
+        context.fail(SCOPE, Piece.NETWORK, reason, remedies.toArray(Change[]::new));
+    }
+}

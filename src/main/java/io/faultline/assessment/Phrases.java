@@ -1,0 +1,31 @@
+/// Wording that several checks share.
+final class Phrases {
+
+    private static final int MOST_NAMES = 5;
+
+    private Phrases() {}
+
+    /// Returns `1 host` or `3 hosts`.
+    static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /// Returns `a, b and c`.
+    static String list(List<String> items) {
+        int last = items.size() - 1;
+        return last < 1 ? String.join("", items) : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+    }
+
+    /// Returns a list that names the first few items and counts the rest.
+    static String shortList(List<String> names) {
+        return names.size() <= MOST_NAMES
+                ? list(names)
+                : String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
+    }
+
+    /// Formats a size without rounding it by more than 1 GB, upwards: `512 GB`, `1088 GB`, `2 TB`.
+    static String size(long bytes) {
+        long gigabytes = Math.ceilDiv(bytes, 1L << 30);
+        return gigabytes > 0 && gigabytes % 1_024 == 0 ? gigabytes / 1_024 + " TB" : gigabytes + " GB";
+    }
+}

@@ -1,0 +1,53 @@
+/// A plan with the figures by which plans are compared.
+///
+/// @param exposure   the cost class if every open question has the expensive answer; keeps a design from winning
+///                   merely because little is known about it
+/// @param preference how the rules rank its technologies; lower is better
+record RankedPlan(
+        DesignPlan plan, Cost cost, long unmet, int exposure, int purchases, long unknown, int preference, long rpoSeconds, long rtoSeconds) {
+
+    private static final Comparator<RankedPlan> CHEAPEST = Comparator.comparingInt(RankedPlan::exposure)
+            .thenComparingInt(RankedPlan::purchases)
+            .thenComparingLong(RankedPlan::unknown)
+            .thenComparingInt(RankedPlan::preference)
+            .thenComparingInt(ranked -> ranked.cost.sum())
+            .thenComparingInt(ranked -> ranked.plan.changes().size());
+
+    static RankedPlan of(DesignPlan plan, Advice advice) {
+        Cost cost = CostClasses.of(plan.design(), plan.changes());
+        int exposure = cost.grade();
+        int preference = 0;
+        long rpo = 0;
+        long rto = 0;
+        Map<Technology, Option> options = new EnumMap<>(Technology.class);
+        Stream.concat(advice.options().stream(), advice.further().stream()).forEach(option -> options.put(option.technology(), option));
+        for (RequirementResult result : plan.evaluation().results()) {
+            Requirement requirement = result.requirement();
+            for (Check open : result.checks(Check.Result.OPEN)) {
+                exposure = Math.max(exposure, open.piece() == Piece.OTHER ? 0 : open.piece().cost());
+            }
+            Option option = options.get(requirement.technology());
+            boolean doubted = option == null || !option.meets(requirement.need());
+            preference += requirement.technology().ordinal() + (doubted ? Technology.values().length : 0);
+            rpo += result.estimate().rpo().toSeconds();
+            rto += result.estimate().rto().toSeconds();
+        }
+        int purchases = plan.changes().stream().mapToInt(change -> change.piece().cost()).sum();
+        return new RankedPlan(
+                plan, cost, plan.unmetCount(), exposure, purchases, plan.evaluation().count(VerdictState.UNKNOWN), preference, rpo, rto);
+    }
+
+    /// Every aim first meets as many requirements as possible.
+    static Comparator<RankedPlan> orderFor(DesignAim aim) {
+        Comparator<RankedPlan> fewestUnmet = Comparator.comparingLong(RankedPlan::unmet);
+        Comparator<RankedPlan> byAim = switch (aim) {
+            case LEAST_COST -> fewestUnmet;
+            case BEST_RECOVERY ->
+                fewestUnmet.thenComparingLong(RankedPlan::rpoSeconds).thenComparingLong(RankedPlan::rtoSeconds);
+            case LEAST_CHANGE ->
+                fewestUnmet.thenComparingLong(
+                        ranked -> ranked.plan.changes().stream().filter(change -> !change.piece().isFree()).count());
+        };
+        return byAim.thenComparing(CHEAPEST);
+    }
+}

@@ -1,0 +1,48 @@
+/// One need of one group of VMs, and the technology that a design uses for it.
+record Requirement(VmGroup group, Demand demand, Technology technology) {
+
+    Need need() {
+        return demand.need();
+    }
+
+    boolean uses(Technology other) {
+        return technology == other;
+    }
+
+    /// Returns whether one cluster must span both sites.
+    boolean spansSites() {
+        return uses(Technology.STRETCHED_CLUSTER)
+                || uses(Technology.CAMPUS_CLUSTER)
+                || (uses(Technology.LIVE_MIGRATION) && need() == Need.PLANNED_SITE_MOVE);
+    }
+
+    boolean needsCluster() {
+        return uses(Technology.FAILOVER_CLUSTERING) || uses(Technology.STORAGE_SPACES_DIRECT) || spansSites();
+    }
+
+    boolean usesCluster(Topology topology) {
+        return needsCluster() || (uses(Technology.LIVE_MIGRATION) && topology.clustered());
+    }
+
+    boolean replicatesTo(ReplicaTarget target) {
+        return replicatesVms() && group.replicaTarget() == target;
+    }
+
+    boolean replicatesVms() {
+        return uses(Technology.HYPER_V_REPLICA) || uses(Technology.AZURE_SITE_RECOVERY);
+    }
+
+    boolean usesSecondSite() {
+        return spansSites()
+                || uses(Technology.STORAGE_REPLICA)
+                || (uses(Technology.HYPER_V_REPLICA) && replicatesTo(ReplicaTarget.SECONDARY_SITE))
+                || (uses(Technology.APPLICATION_AVAILABILITY) && need() == Need.SITE_DISASTER);
+    }
+
+    /// Returns whether the VMs of one host must fit on the other hosts.
+    boolean needsSpareHost() {
+        return uses(Technology.FAILOVER_CLUSTERING)
+                || need() == Need.PLANNED_HOST_MAINTENANCE
+                || (uses(Technology.HYPER_V_REPLICA) && replicatesTo(ReplicaTarget.LOCAL_HOST));
+    }
+}

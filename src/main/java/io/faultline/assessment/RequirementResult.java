@@ -1,0 +1,81 @@
+/// The checks on one requirement of one design.
+final class RequirementResult {
+
+    private final Requirement requirement;
+    private final RecoveryEstimate estimate;
+    private final List<RemediableCheck> targetChecks;
+    private final List<RemediableCheck> calculated;
+    private final List<RemediableCheck> reported = new ArrayList<>();
+
+    RequirementResult(
+            Requirement requirement, RecoveryEstimate estimate, List<RemediableCheck> designChecks, List<RemediableCheck> targetChecks) {
+        this.requirement = requirement;
+        this.estimate = estimate;
+        this.targetChecks = targetChecks;
+        calculated = Stream.concat(designChecks.stream(), targetChecks.stream()).toList();
+    }
+
+    Requirement requirement() {
+        return requirement;
+    }
+
+    RecoveryEstimate estimate() {
+        return estimate;
+    }
+
+    List<RemediableCheck> calculated() {
+        return calculated;
+    }
+
+    List<RemediableCheck> reported() {
+        return reported;
+    }
+
+    /// Adds what the rules report, except a prerequisite about which a calculation already fails or asks.
+    void addReported(List<RemediableCheck> checks) {
+        for (RemediableCheck check : checks) {
+            boolean repeated = check.check().piece() != Piece.OTHER
+                    && calculated.stream()
+                            .anyMatch(other -> other.check().piece() == check.check().piece()
+                                    && other.check().result().compareTo(check.check().result()) >= 0);
+            if (!repeated) {
+                reported.add(check);
+            }
+        }
+    }
+
+    boolean missesTarget() {
+        return targetChecks.stream().anyMatch(check -> check.is(Check.Result.FAILED));
+    }
+
+    List<Check> checks(Check.Result result) {
+        return Stream.concat(calculated.stream(), reported.stream())
+                .filter(check -> check.is(result))
+                .map(RemediableCheck::check)
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the failed checks, those that no change could resolve first.
+    List<Check> blockingChecks() {
+        return Stream.concat(calculated.stream(), reported.stream())
+                .filter(check -> check.is(Check.Result.FAILED))
+                .sorted(Comparator.comparing(check -> !check.check().rule().isEmpty() || !check.remedies().isEmpty()))
+                .map(RemediableCheck::check)
+                .toList();
+    }
+
+    /// Returns the state with the design's changes taken as made, so never `MET_IF`.
+    VerdictState state() {
+        boolean open = false;
+        for (List<RemediableCheck> checks : List.of(calculated, reported)) {
+            for (RemediableCheck check : checks) {
+                if (check.is(Check.Result.FAILED)) {
+                    return VerdictState.NOT_MET;
+                }
+                open |= check.is(Check.Result.OPEN);
+            }
+        }
+        return open ? VerdictState.UNKNOWN : VerdictState.MET;
+    }
+}

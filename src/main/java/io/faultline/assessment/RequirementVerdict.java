@@ -1,0 +1,45 @@
+/// The verdict on one need of one workload, with its evidence.
+///
+/// @param group      index into the groups of the design
+/// @param workload   empty when the scenario names no workloads
+/// @param technology empty when the design has none for it
+/// @param expected   empty when the requirement is not met for a reason that makes the figures meaningless
+/// @param conditions the changes that it depends on
+/// @param questions  what must be known first; not empty for `UNKNOWN`
+/// @param reasons    why it is not met; not empty for `NOT_MET`
+/// @param simulated  empty until the simulation has finished
+public record RequirementVerdict(
+        int group,
+        String workload,
+        Demand demand,
+        Optional<Technology> technology,
+        VerdictState state,
+        Optional<RecoveryEstimate> expected,
+        List<Change> conditions,
+        List<Check> questions,
+        List<Check> reasons,
+        Optional<SimulatedResult> simulated) {
+
+    public Need need() {
+        return demand.need();
+    }
+
+    /// Returns whether simulated runs support the verdict; otherwise it is calculated.
+    public boolean isSimulated() {
+        return simulated.filter(result -> result.runs() > 0).isPresent();
+    }
+
+    /// Adds the result of the simulation. A missed target turns Met and Met if into Not met. Unknown stays, because
+    /// those runs used assumed values.
+    public RequirementVerdict with(SimulatedResult result) {
+        boolean refuted = result.missed() > 0 && state.compareTo(VerdictState.UNKNOWN) < 0;
+        List<Check> why = refuted
+                ? List.of(Check.calculated(
+                        Check.Result.FAILED,
+                        Piece.OTHER,
+                        "The target was missed in " + result.missed() + " of " + Phrases.count(result.runs(), "simulated run") + "."))
+                : reasons;
+        return new RequirementVerdict(
+                group, workload, demand, technology, refuted ? VerdictState.NOT_MET : state, expected, conditions, questions, why, Optional.of(result));
+    }
+}

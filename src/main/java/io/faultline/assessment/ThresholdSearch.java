@@ -1,0 +1,171 @@
+/// Finds, for each input of a design, the value at which the design stops meeting a requirement. The design and its
+/// settings stay as they are. One input is searched per step; not thread-safe.
+public final class ThresholdSearch {
+
+    private static final long GB = 1L << 30;
+    private static final long MBIT = 1_000_000;
+    private static final long MOST_STEPS = 1L << 22;
+
+    /// An input on a grid of whole steps, so that a boundary is shown exactly.
+    ///
+    /// @param start  the present value in steps, rounded towards the side that is safe
+    /// @param end    the last step to try
+    private record Axis(String key, String label, long start, long end, LongFunction<Scenario> scenario, LongFunction<String> limit) {}
+
+    private final DesignEvaluator evaluator;
+    private final InfrastructureDesign design;
+    private final Scenario built;
+    private final Deque<Axis> axes = new ArrayDeque<>();
+    private final List<Threshold> found = new ArrayList<>();
+    private final Set<Architecture.WorkloadNeed> holding = new HashSet<>();
+
+    ThresholdSearch(DesignEvaluator evaluator, InfrastructureDesign design) {
+        this.evaluator = evaluator;
+        this.design = design;
+        built = design.scenario();
+        evaluate(built).results().stream()
+                .filter(result -> result.state() != VerdictState.NOT_MET)
+                .forEach(result -> holding.add(key(result)));
+        built.wanted().forEach(this::addTargets);
+        addAmounts();
+        for (ScenarioField<Boolean> field : List.of(SHARED_STORAGE, WITNESS, COMPATIBILITY_MODE, DATACENTER_EDITION, DOMAIN)) {
+            if (design.values().isYes(field)) {
+                axes.add(new Axis(field.key(), field.label(), 1, 0, yes -> with(field, yes == 1), _ -> "required"));
+            }
+        }
+    }
+
+    private void addTargets(Need need) {
+        Demand demand = built.demand(need);
+        demand.rpo().optional().ifPresent(rpo -> addTarget(need, "RPO", rpo, demand::withRpo));
+        demand.rto().optional().ifPresent(rto -> addTarget(need, "RTO", rto, demand::withRto));
+    }
+
+    private void addTarget(Need need, String measure, Duration now, Function<Duration, Demand> changed) {
+        LongFunction<Scenario> scenario = seconds -> {
+            Map<Need, Demand> demands = new EnumMap<>(built.demands());
+            demands.put(need, changed.apply(Duration.ofSeconds(seconds)));
+            return built.withDemands(demands);
+        };
+        axes.add(new Axis(need.key(), measure + " target", now.toSeconds(), 0, scenario, seconds -> "at least " + Times.words(seconds)));
+    }
+
+    private void addAmounts() {
+        // Hundredths of 1 MB/s, rounded down to whole bytes.
+        design.values().stated().get(WRITES).ifPresent(rate -> axes.add(new Axis(
+                WRITES.key(),
+                WRITES.label(),
+                (long) (rate * 100.0 / (1 << 20)),
+                MOST_STEPS,
+                hundredths -> with(WRITES, hundredths * (1 << 20) / 100),
+                hundredths -> "at most " + BigDecimal.valueOf(hundredths, 2).stripTrailingZeros().toPlainString() + " MB/s")));
+        Stream.of(BETWEEN_SITES, TO_AZURE, STORAGE_NETWORK).forEach(field -> addAmount(field, MBIT, false, LinkSizing::format));
+        Stream.of(VM_MEMORY, LARGEST_VM, USABLE_CAPACITY).forEach(field -> addAmount(field, GB, true, Phrases::size));
+        Stream.of(HOST_MEMORY, SECOND_SITE_HOST_MEMORY).forEach(field -> addAmount(field, GB, false, Phrases::size));
+        for (ScenarioField<Integer> field : List.of(HOSTS, SECOND_SITE_HOSTS)) {
+            design.values().stated().get(field).ifPresent(count -> axes.add(
+                    new Axis(field.key(), field.label(), count, 1, hosts -> with(field, (int) hosts), hosts -> "at least " + hosts)));
+        }
+        addTime(DECISION, design.values().find(DECISION), Duration.ofSeconds(1), Duration.ofDays(7));
+        addTime(GUEST_BOOT, design.values().find(GUEST_BOOT), Duration.ofSeconds(1), Duration.ofDays(7));
+        addTime(ROUND_TRIP, design.values().stated().get(ROUND_TRIP), Duration.ofMillis(1), Duration.ofSeconds(10));
+    }
+
+    private void addAmount(ScenarioField<Long> field, long step, boolean upwards, LongFunction<String> format) {
+        design.values().stated().get(field).ifPresent(now -> axes.add(new Axis(
+                field.key(),
+                field.label(),
+                upwards ? now / step : Math.ceilDiv(now, step),
+                upwards ? Math.max(now / step, 240L << 10) : 1,
+                steps -> with(field, steps * step),
+                steps -> (upwards ? "at most " : "at least ") + format.apply(steps * step))));
+    }
+
+    private void addTime(ScenarioField<Duration> field, Optional<Duration> now, Duration step, Duration most) {
+        now.filter(time -> time.compareTo(most) < 0).ifPresent(time -> axes.add(new Axis(
+                field.key(),
+                field.label(),
+                time.dividedBy(step),
+                most.dividedBy(step),
+                steps -> with(field, step.multipliedBy(steps)),
+                steps -> "at most " + Times.words(step.multipliedBy(steps)))));
+    }
+
+    private <T> Scenario with(ScenarioField<T> field, T value) {
+        return built.withHoldings(built.have().with(field, value));
+    }
+
+    /// Searches one more input.
+    ///
+    /// @return whether there are more
+    public boolean next() {
+        Axis axis = axes.poll();
+        if (axis != null) {
+            search(axis);
+        }
+        return !axes.isEmpty();
+    }
+
+    /// Searches all remaining inputs and returns every threshold.
+    public List<Threshold> finish() {
+        while (!axes.isEmpty()) {
+            search(axes.remove());
+        }
+        return List.copyOf(found);
+    }
+
+    /// Moves away from the present value in growing steps, then bisects. A value that contradicts other stated figures
+    /// ends the search too, but is no threshold.
+    private void search(Axis axis) {
+        long direction = Long.signum(axis.end() - axis.start());
+        long distance = Math.abs(axis.end() - axis.start());
+        LongPredicate holds = steps -> {
+            DesignEvaluation evaluation = evaluate(axis.scenario().apply(axis.start() + direction * steps));
+            return evaluation.design().conflicts().size() <= design.conflicts().size() && lost(evaluation).isEmpty();
+        };
+        long safe = 0;
+        long unsafe = Math.min(distance, Math.max(1, axis.start() / 8));
+        while (safe < distance && holds.test(unsafe)) {
+            safe = unsafe;
+            unsafe = Math.min(distance, 2 * unsafe);
+        }
+        if (safe == distance) {
+            return;
+        }
+        while (unsafe - safe > 1) {
+            long middle = (safe + unsafe) / 2;
+            if (holds.test(middle)) {
+                safe = middle;
+            } else {
+                unsafe = middle;
+            }
+        }
+        long boundary = axis.start() + direction * safe;
+        Scenario beyond = axis.scenario().apply(boundary + direction);
+        List<RequirementResult> lost = lost(evaluate(beyond));
+        if (!lost.isEmpty()) {
+            found.add(new Threshold(
+                    axis.key(),
+                    axis.label(),
+                    axis.limit().apply(boundary),
+                    lost.stream().map(result -> result.requirement().need()).distinct().sorted().toList(),
+                    lost.getFirst().checks(Check.Result.FAILED).getFirst().text(),
+                    axis.scenario().apply(boundary),
+                    beyond));
+        }
+    }
+
+    private DesignEvaluation evaluate(Scenario scenario) {
+        return evaluator.evaluate(design.values().given(), scenario, design.architecture());
+    }
+
+    private List<RequirementResult> lost(DesignEvaluation evaluation) {
+        return evaluation.results().stream()
+                .filter(result -> result.state() == VerdictState.NOT_MET && holding.contains(key(result)))
+                .toList();
+    }
+
+    private static Architecture.WorkloadNeed key(RequirementResult result) {
+        return new Architecture.WorkloadNeed(result.requirement().group().index(), result.requirement().need());
+    }
+}

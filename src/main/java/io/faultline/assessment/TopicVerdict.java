@@ -1,0 +1,69 @@
+/// The verdict on CPU compatibility or on quorum.
+///
+/// @param state empty when the topic does not apply to the design
+public record TopicVerdict(Optional<VerdictState> state, String text) {
+
+    private static TopicVerdict of(VerdictState state, String text) {
+        return new TopicVerdict(Optional.of(state), text);
+    }
+
+    static TopicVerdict cpuCompatibility(InfrastructureDesign design, List<Change> changes) {
+        DesignValues values = design.values();
+        CpuAssessment now = CpuAssessment.of(values.given());
+        CpuAssessment built = CpuAssessment.of(values.stated());
+        boolean migrates = design.groups().stream()
+                .flatMap(group -> group.demands().stream())
+                .anyMatch(demand -> demand.need() == Need.PLANNED_HOST_MAINTENANCE)
+                || design.technologies().contains(Technology.LIVE_MIGRATION);
+        String remark = migrates ? "" : " No requirement depends on it: a VM that restarts can use any processor.";
+        return switch (built.outcome()) {
+            case COMPATIBLE ->
+                now.outcome() == CpuAssessment.Outcome.COMPATIBLE
+                        ? of(VerdictState.MET, built.text())
+                        : of(VerdictState.MET_IF, instructions(changes, COMPATIBILITY_MODE, PROCESSORS, NEW_HOSTS) + built.text());
+            case NEEDS_COMPATIBILITY_MODE ->
+                of(VerdictState.MET_IF, Remedies.compatibilityMode().text() + ". " + built.text() + remark);
+            case MODELS_UNKNOWN, GENERATION_UNKNOWN -> of(VerdictState.UNKNOWN, built.text() + remark);
+            case DIFFERENT_VENDORS -> of(VerdictState.NOT_MET, built.text() + remark);
+        };
+    }
+
+    static TopicVerdict quorum(InfrastructureDesign design, List<Change> changes) {
+        QuorumPlan votes = design.quorum().orElse(null);
+        if (votes == null) {
+            return new TopicVerdict(Optional.empty(), "The design has no failover cluster.");
+        }
+        DesignValues values = design.values();
+        Topology topology = design.topology();
+        if (!values.isStated(HOSTS) || (topology.stretched() && !values.isStated(SECOND_SITE_HOSTS))) {
+            return of(VerdictState.UNKNOWN, "How many hosts are there" + (topology.stretched() ? " at each site?" : "?"));
+        }
+        String count = votes.needed() + " of " + Phrases.count(votes.total(), "vote") + " required ("
+                + Phrases.count(votes.nodes(), "voting node")
+                + design.witness().map(kind -> " and a " + (values.isStated(WITNESS_KIND) ? QuorumChecks.name(kind) : "witness")).orElse(", no witness")
+                + "). ";
+        boolean splitEvenly = design.hostIndexes(host -> host.votes() && host.primarySite()).size() * 2 == votes.nodes();
+        boolean survivesSite = splitEvenly && votes.witness() && !values.isNo(WITNESS_APART);
+        if (votes.lostAtOnce() == 0) {
+            return of(
+                    values.isStated(WITNESS) ? VerdictState.NOT_MET : VerdictState.UNKNOWN,
+                    count + (values.isStated(WITNESS) ? "The failure of one node can stop the cluster." : "Is there a witness?"));
+        }
+        boolean claimsSite = design.technologies().contains(Technology.STRETCHED_CLUSTER) || topology.campus();
+        String survives = "Quorum is kept if " + Phrases.count(votes.lostAtOnce(), "node") + (votes.lostAtOnce() == 1 ? " fails" : " fail at once")
+                + (topology.stretched() && survivesSite ? ", or either site." : ".")
+                + (topology.stretched() && !survivesSite ? " It can be lost with a site." : "")
+                + (votes.witness() ? "" : " A witness is recommended.");
+        String required = instructions(changes, WITNESS, BALANCED_VOTES);
+        return of(
+                claimsSite && !survivesSite ? VerdictState.NOT_MET : required.isEmpty() ? VerdictState.MET : VerdictState.MET_IF,
+                required + count + survives);
+    }
+
+    private static String instructions(List<Change> changes, ScenarioField<?>... fields) {
+        return changes.stream()
+                .filter(change -> Stream.of(fields).anyMatch(change.values()::has))
+                .map(change -> change.text() + ". ")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,153 @@
+/// Turns a plan into verdicts, and finds out which of its changes each requirement depends on.
+final class VerdictBuilder {
+
+    private final Advisor advisor;
+    private final DesignEvaluator evaluator;
+    private final Advice given;
+    private final Map<Architecture.WorkloadNeed, List<RequirementResult>> rejections = new HashMap<>();
+
+    /// @param alternatives the plans that were tried; they explain why a requirement is left uncovered
+    VerdictBuilder(Advisor advisor, DesignEvaluator evaluator, Advice given, List<DesignPlan> alternatives) {
+        this.advisor = advisor;
+        this.evaluator = evaluator;
+        this.given = given;
+        for (DesignPlan plan : alternatives) {
+            for (RequirementResult result : plan.rejected()) {
+                List<RequirementResult> tried = rejections.computeIfAbsent(key(result.requirement()), _ -> new ArrayList<>());
+                if (tried.stream().noneMatch(other -> other.requirement().uses(result.requirement().technology()))) {
+                    tried.add(result);
+                }
+            }
+        }
+    }
+
+    private static Architecture.WorkloadNeed key(Requirement requirement) {
+        return new Architecture.WorkloadNeed(requirement.group().index(), requirement.need());
+    }
+
+    /// @param asGiven whether the rules' explanations are to be about the scenario without the changes
+    AssessedDesign build(RankedPlan ranked, List<DesignAim> aims, boolean asGiven) {
+        DesignPlan plan = ranked.plan();
+        InfrastructureDesign design = plan.design();
+        Map<Architecture.WorkloadNeed, RequirementVerdict> covered = coveredVerdicts(plan);
+        List<RequirementVerdict> verdicts = new ArrayList<>();
+        for (Need need : Need.values()) {
+            for (VmGroup group : design.groups()) {
+                Architecture.WorkloadNeed key = new Architecture.WorkloadNeed(group.index(), need);
+                group.demands().stream()
+                        .filter(demand -> demand.need() == need)
+                        .forEach(demand -> verdicts.add(covered.containsKey(key) ? covered.get(key) : uncovered(key, group, demand)));
+            }
+        }
+        Advice advice = asGiven || plan.changes().isEmpty() ? given : advisor.review(design.scenario());
+        List<RequirementResult> results = plan.evaluation().results();
+        return new AssessedDesign(
+                aims,
+                design,
+                plan.changes(),
+                List.copyOf(verdicts),
+                TopicVerdict.cpuCompatibility(design, plan.changes()),
+                TopicVerdict.quorum(design, plan.changes()),
+                results.stream().flatMap(result -> result.checks(Check.Result.PASSED).stream()).distinct().toList(),
+                ranked.cost(),
+                about(advice.withFindings(relevantFindings(advice, results)), verdicts));
+    }
+
+    private Map<Architecture.WorkloadNeed, RequirementVerdict> coveredVerdicts(DesignPlan plan) {
+        List<RequirementResult> results = plan.evaluation().results();
+        List<RequirementResult> unchanged = resultsWith(plan, List.of());
+        Map<Need, List<Change>> conditions = new EnumMap<>(Need.class);
+        Map<Architecture.WorkloadNeed, RequirementVerdict> verdicts = new HashMap<>();
+        for (int i = 0; i < results.size(); i++) {
+            RequirementResult result = results.get(i);
+            Requirement requirement = result.requirement();
+            VerdictState state = result.state();
+            boolean independent = state == VerdictState.NOT_MET || isAsGood(unchanged.get(i), result);
+            List<Change> needed =
+                    independent ? List.of() : conditions.computeIfAbsent(requirement.need(), need -> changesFor(need, plan));
+            verdicts.put(key(requirement), new RequirementVerdict(
+                    requirement.group().index(),
+                    requirement.group().name(),
+                    requirement.demand(),
+                    Optional.of(requirement.technology()),
+                    state == VerdictState.MET && !needed.isEmpty() ? VerdictState.MET_IF : state,
+                    Optional.of(result.estimate()).filter(_ -> state != VerdictState.NOT_MET || result.missesTarget()),
+                    needed,
+                    state == VerdictState.UNKNOWN ? result.checks(Check.Result.OPEN) : List.of(),
+                    result.checks(Check.Result.FAILED),
+                    Optional.empty()));
+        }
+        return verdicts;
+    }
+
+    private List<RequirementResult> resultsWith(DesignPlan plan, List<Change> changes) {
+        return changes.size() == plan.changes().size()
+                ? plan.evaluation().results()
+                : evaluator.evaluate(given.scenario(), plan.design().architecture(), changes).results();
+    }
+
+    private static boolean isAsGood(RequirementResult result, RequirementResult reference) {
+        return result.state().compareTo(reference.state()) <= 0
+                && result.checks(Check.Result.OPEN).size() <= reference.checks(Check.Result.OPEN).size();
+    }
+
+    /// Returns the changes that were made for a need if they suffice by themselves, and otherwise all changes.
+    private List<Change> changesFor(Need need, DesignPlan plan) {
+        List<Change> own = plan.changes().stream()
+                .filter(change -> plan.needsByTopic().getOrDefault(change.topic(), Set.of()).contains(need))
+                .toList();
+        List<RequirementResult> withAll = plan.evaluation().results();
+        List<RequirementResult> withOwn = resultsWith(plan, own);
+        boolean suffice = IntStream.range(0, withAll.size())
+                .filter(i -> withAll.get(i).requirement().need() == need)
+                .allMatch(i -> isAsGood(withOwn.get(i), withAll.get(i)));
+        return suffice ? own : plan.changes();
+    }
+
+    private RequirementVerdict uncovered(Architecture.WorkloadNeed key, VmGroup group, Demand demand) {
+        List<Check> reasons = new ArrayList<>();
+        for (RequirementResult tried : rejections.getOrDefault(key, List.of())) {
+            tried.blockingChecks().stream().findFirst().ifPresent(check -> reasons.add(new Check(
+                    check.result(), check.piece(), tried.requirement().technology().title() + ": " + check.text(), check.rule(), check.source())));
+        }
+        if (reasons.isEmpty()) {
+            reasons.add(Check.calculated(Check.Result.FAILED, Piece.OTHER, "No rule names a technology for this requirement."));
+        }
+        return new RequirementVerdict(
+                group.index(), group.name(), demand, Optional.empty(), VerdictState.NOT_MET, Optional.empty(), List.of(), List.of(), reasons, Optional.empty());
+    }
+
+    /// Leaves out a bad finding about needs that the design meets as they are, by technologies it does not concern.
+    private List<Finding> relevantFindings(Advice advice, List<RequirementResult> results) {
+        Set<Need> unresolved = EnumSet.allOf(Need.class);
+        results.forEach(result -> unresolved.remove(result.requirement().need()));
+        results.stream().filter(result -> result.state() != VerdictState.MET).forEach(result -> unresolved.add(result.requirement().need()));
+        return advice.findings().stream()
+                .filter(finding -> finding.weight() != Finding.Weight.BAD
+                        || finding.needs().isEmpty()
+                        || finding.needs().stream().anyMatch(unresolved::contains))
+                .toList();
+    }
+
+    /// Returns the advice about the technologies that the verdicts rest on. A need counts as carried only if no
+    /// workload misses it, and a stretch cluster counts as Failover Clustering, as it does in the rules.
+    static Advice about(Advice advice, List<RequirementVerdict> verdicts) {
+        Map<Need, Technology> carriers = new EnumMap<>(Need.class);
+        Set<Technology> all = EnumSet.noneOf(Technology.class);
+        for (RequirementVerdict verdict : verdicts) {
+            verdict.technology()
+                    .filter(_ -> verdict.state() != VerdictState.NOT_MET)
+                    .map(VerdictBuilder::asInRules)
+                    .ifPresent(technology -> {
+                        all.add(technology);
+                        carriers.merge(verdict.need(), technology, BinaryOperator.minBy(Comparator.naturalOrder()));
+                    });
+        }
+        verdicts.stream().filter(verdict -> verdict.state() == VerdictState.NOT_MET).forEach(verdict -> carriers.remove(verdict.need()));
+        return advice.with(verdicts.stream().map(RequirementVerdict::need).distinct().toList(), carriers, all);
+    }
+
+    static Technology asInRules(Technology technology) {
+        return technology == Technology.STRETCHED_CLUSTER ? Technology.FAILOVER_CLUSTERING : technology;
+    }
+}

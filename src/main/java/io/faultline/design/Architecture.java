@@ -1,0 +1,36 @@
+/// Which technology covers which requirement, before anything is sized.
+///
+/// @param technologies the technology for each need; a need without one is not covered
+/// @param pooled       whether a cluster keeps its volumes on Storage Spaces Direct
+/// @param exceptions   workloads that another technology covers, such as backup or application-level replication
+public record Architecture(Map<Need, Technology> technologies, boolean pooled, Map<WorkloadNeed, Technology> exceptions) {
+
+    /// One need of one workload.
+    ///
+    /// @param group index into [InfrastructureDesign#groups()]
+    public record WorkloadNeed(int group, Need need) {}
+
+    public Architecture {
+        Map<Need, Technology> ordered = new EnumMap<>(Need.class);
+        ordered.putAll(technologies);
+        technologies = Collections.unmodifiableMap(ordered);
+        exceptions = Collections.unmodifiableMap(new LinkedHashMap<>(exceptions));
+    }
+
+    public Optional<Technology> technology(int group, Need need) {
+        return Optional.ofNullable(technologies.get(need))
+                .map(usual -> exceptions.getOrDefault(new WorkloadNeed(group, need), usual));
+    }
+
+    public Architecture without(Need need) {
+        Map<Need, Technology> rest = new LinkedHashMap<>(technologies);
+        rest.remove(need);
+        return new Architecture(rest, pooled, exceptions);
+    }
+
+    public Architecture withExceptions(Map<WorkloadNeed, Technology> more) {
+        Map<WorkloadNeed, Technology> all = new LinkedHashMap<>(exceptions);
+        all.putAll(more);
+        return new Architecture(technologies, pooled, all);
+    }
+}

@@ -1,0 +1,298 @@
+/// Turns a scenario and an architecture into an [InfrastructureDesign], assuming only what the design needs.
+final class DesignBuilder {
+
+    private static final long MEMORY_STEP = 64L << 30;
+    private static final long USUAL_HOST_MEMORY = 256L << 30;
+    private static final long USUAL_HOST_NETWORK = 10_000_000_000L;
+    private static final long USUAL_WAN_LINK = 100_000_000L;
+    private static final Processor USUAL_PROCESSOR = new Processor(CpuVendor.INTEL, "Ice Lake");
+
+    private record SizedVm(int group, long memoryBytes, long writeBytesPerSecond) {}
+
+    private final Holdings given;
+    private final Scenario scenario;
+    private final Architecture architecture;
+    private final ProductLimits limits;
+    private final Holdings stated;
+    private final Assumptions values;
+    private final long reserveBytes;
+    private final List<GroupOutline> outlines;
+    private final List<Map<Need, Technology>> technologies;
+    private final Set<Technology> used = EnumSet.noneOf(Technology.class);
+    private final Map<ScenarioField<?>, String> conflicts = new LinkedHashMap<>();
+
+    DesignBuilder(Holdings given, Scenario scenario, Architecture architecture, ProductLimits limits) {
+        this.given = given;
+        this.scenario = scenario;
+        this.architecture = architecture;
+        this.limits = limits;
+        stated = scenario.have();
+        values = new Assumptions(stated);
+        reserveBytes = limits.get(ProductLimit.HOST_MEMORY_RESERVE);
+        outlines = GroupOutline.of(scenario);
+        technologies = outlines.stream().map(this::technologiesOf).toList();
+        technologies.forEach(ofGroup -> used.addAll(ofGroup.values()));
+    }
+
+    InfrastructureDesign build() {
+        Topology topology = topology();
+        WindowsVersion windows = values.resolve(
+                WINDOWS,
+                stated.get(SECOND_SITE_WINDOWS).filter(_ -> topology.secondaryHosts() > 0).orElse(WindowsVersion.WS2025));
+        VmPopulation population = new VmPopulation(outlines, stated, bounds(topology), conflicts);
+        List<VmGroup> groups = outlines.stream().map(outline -> group(outline, population)).toList();
+        List<SizedVm> sized = sizeVms(groups, population);
+        long[] memory = sized.stream().mapToLong(SizedVm::memoryBytes).toArray();
+        long[] writes = sized.stream().mapToLong(SizedVm::writeBytesPerSecond).toArray();
+        values.resolve(VM_COUNT, sized.size());
+        values.resolve(VM_MEMORY, Arrays.stream(memory).sum());
+        values.resolve(LARGEST_VM, memory[0]);
+        values.resolve(WRITES, Arrays.stream(writes).sum());
+
+        List<DesignHost> hosts = hosts(topology, windows, memory);
+        StorageBuilder storage = new StorageBuilder(values, limits, topology, writes, conflicts);
+        List<Integer> production = IntStream.range(0, hosts.size())
+                .filter(host -> hosts.get(host).runsProduction())
+                .boxed()
+                .toList();
+        int[] placed = VmPlacement.balance(memory, hosts, production);
+        List<DesignVm> vms = IntStream.range(0, sized.size())
+                .mapToObj(vm -> new DesignVm(
+                        numbered("VM", vm),
+                        sized.get(vm).group(),
+                        placed[vm],
+                        storage.volume(vm),
+                        memory[vm],
+                        storage.diskBytes(vm),
+                        writes[vm]))
+                .toList();
+        assumeCluster(topology, windows);
+        assumeLinks(topology, groups, Arrays.stream(writes).sum());
+        assumeTimes(groups);
+        return new InfrastructureDesign(
+                scenario,
+                architecture,
+                new DesignValues(given, stated, values.assumed()),
+                topology,
+                hosts,
+                groups,
+                vms,
+                storage.layout(),
+                Collections.unmodifiableMap(conflicts));
+    }
+
+    private Map<Need, Technology> technologiesOf(GroupOutline outline) {
+        Map<Need, Technology> chosen = new EnumMap<>(Need.class);
+        for (Demand demand : outline.demands()) {
+            architecture
+                    .technology(outline.index(), demand.need())
+                    .ifPresent(technology -> chosen.put(demand.need(), technology));
+        }
+        return Collections.unmodifiableMap(chosen);
+    }
+
+    private boolean covers(Need need, Technology technology) {
+        return technologies.stream().anyMatch(ofGroup -> ofGroup.get(need) == technology);
+    }
+
+    private Topology topology() {
+        boolean campus = used.contains(Technology.CAMPUS_CLUSTER);
+        boolean needsCluster = campus
+                || used.contains(Technology.FAILOVER_CLUSTERING)
+                || used.contains(Technology.STRETCHED_CLUSTER)
+                || used.contains(Technology.STORAGE_SPACES_DIRECT)
+                || covers(Need.PLANNED_SITE_MOVE, Technology.LIVE_MIGRATION);
+        Told shared = stated.sharedStorage();
+        boolean stretched = stated.stretched() == Told.YES && (needsCluster || shared != Told.NO);
+        int usualHosts = stated.get(RESILIENCY).map(Resiliency::minimumServers).orElse(stretched ? 2 : 3);
+        int primary = values.resolve(HOSTS, enoughHosts(stated.get(HOST_MEMORY), usualHosts, 1));
+        Told oneCluster = stated.told(ONE_CLUSTER);
+        boolean likelyCluster = primary > 1
+                && oneCluster != Told.NO
+                && shared != Told.NO
+                && !covers(Need.UNPLANNED_HOST_FAILURE, Technology.HYPER_V_REPLICA)
+                && (shared == Told.YES || oneCluster == Told.YES || used.contains(Technology.LIVE_MIGRATION));
+        boolean clustered = needsCluster || stretched || likelyCluster;
+        boolean twoSites = stretched
+                || technologies.stream()
+                        .anyMatch(ofGroup -> VmGroup.needsSecondSite(ofGroup)
+                                || replicaTarget(ofGroup) == ReplicaTarget.SECONDARY_SITE);
+        int secondary = twoSites
+                ? values.resolve(SECOND_SITE_HOSTS, stretched ? primary : enoughHosts(stated.get(SECOND_SITE_HOST_MEMORY), primary, 0))
+                : 0;
+        StorageLayout.Kind storage;
+        if (clustered) {
+            boolean pooled = needsCluster && (architecture.pooled() || campus);
+            storage = pooled ? StorageLayout.Kind.POOL : StorageLayout.Kind.SAN;
+        } else {
+            storage = shared == Told.YES ? StorageLayout.Kind.FILE_SHARE : StorageLayout.Kind.LOCAL_DISKS;
+        }
+        return new Topology(primary, secondary, clustered, stretched, campus && stretched, storage);
+    }
+
+    /// Returns the usual number of hosts, or more if hosts of the stated size need more for the stated VM memory.
+    private int enoughHosts(Optional<Long> hostMemory, int usual, int spare) {
+        long vmMemory = Math.max(
+                stated.get(VM_MEMORY).orElse(0L),
+                scenario.workloads().stream().mapToLong(workload -> workload.memory().or(0L)).sum());
+        long usable = hostMemory.orElse(0L) - 2 * reserveBytes - stated.get(LARGEST_VM).orElse(0L);
+        long needed = usable <= 0 ? 0 : Math.ceilDiv(vmMemory, usable) + spare;
+        return (int) Math.max(usual, Math.min(needed, limits.get(ProductLimit.CLUSTER_NODES)));
+    }
+
+    private ReplicaTarget replicaTarget(Map<Need, Technology> ofGroup) {
+        if (ofGroup.get(Need.SITE_DISASTER) == Technology.HYPER_V_REPLICA
+                || ofGroup.get(Need.PLANNED_SITE_MOVE) == Technology.HYPER_V_REPLICA) {
+            return ReplicaTarget.SECONDARY_SITE;
+        }
+        if (ofGroup.get(Need.UNPLANNED_HOST_FAILURE) == Technology.HYPER_V_REPLICA) {
+            boolean onlyElsewhere = stated.get(HOSTS).orElse(2) == 1 && stated.secondSite() == Told.YES;
+            return onlyElsewhere ? ReplicaTarget.SECONDARY_SITE : ReplicaTarget.LOCAL_HOST;
+        }
+        return ofGroup.containsValue(Technology.AZURE_SITE_RECOVERY) ? ReplicaTarget.AZURE_REGION : ReplicaTarget.NONE;
+    }
+
+    private VmPopulation.Bounds bounds(Topology topology) {
+        long memory = stated.get(HOST_MEMORY)
+                .map(each -> survivingHosts(topology) * (each - reserveBytes))
+                .orElse(Long.MAX_VALUE);
+        if (topology.secondaryHosts() > 0 && stated.has(SECOND_SITE_HOST_MEMORY)) {
+            long each = stated.get(SECOND_SITE_HOST_MEMORY).orElse(0L);
+            memory = Math.min(memory, topology.secondaryHosts() * (each - reserveBytes));
+        }
+        long slowestLink = Stream.of(BETWEEN_SITES, TO_AZURE, STORAGE_NETWORK)
+                .flatMap(link -> stated.get(link).stream())
+                .min(Comparator.naturalOrder())
+                .orElse(Long.MAX_VALUE);
+        return new VmPopulation.Bounds(
+                2 * topology.primaryHosts(), limits.get(ProductLimit.CLUSTER_VMS), memory, slowestLink / Byte.SIZE);
+    }
+
+    private static int survivingHosts(Topology topology) {
+        return topology.stretched()
+                ? Math.min(topology.primaryHosts(), topology.secondaryHosts())
+                : Math.max(1, topology.primaryHosts() - 1);
+    }
+
+    private VmGroup group(GroupOutline outline, VmPopulation population) {
+        int index = outline.index();
+        return new VmGroup(
+                index,
+                outline.workload().name(),
+                outline.workload().kind(),
+                outline.workload().applicationReplication() == Told.YES,
+                outline.demands(),
+                technologies.get(index),
+                replicaTarget(technologies.get(index)),
+                population.count(index),
+                population.isCountStated(index),
+                population.memory(index),
+                population.writes(index));
+    }
+
+    private static List<SizedVm> sizeVms(List<VmGroup> groups, VmPopulation population) {
+        List<SizedVm> vms = new ArrayList<>();
+        for (VmGroup group : groups) {
+            long[] memory = population.vmMemory(group.index());
+            long[] writes = Shares.equal(group.writes().amount(), group.vmCount(), 1);
+            for (int i = 0; i < memory.length; i++) {
+                vms.add(new SizedVm(group.index(), memory[i], writes[i]));
+            }
+        }
+        vms.sort(Comparator.comparingLong(SizedVm::memoryBytes).reversed());
+        return vms;
+    }
+
+    private List<DesignHost> hosts(Topology topology, WindowsVersion windows, long[] vmMemory) {
+        List<Processor> processors = values.resolve(PROCESSORS, List.of(ProcessorName.of(USUAL_PROCESSOR))).stream()
+                .map(ProcessorName::processor)
+                .toList();
+        int cores = values.resolve(HOST_CORES, 32);
+        long primaryMemory = values.resolve(HOST_MEMORY, enoughMemory(vmMemory, survivingHosts(topology)));
+        int votersPerSite = topology.stretched() && stated.told(BALANCED_VOTES) == Told.YES
+                ? Math.min(topology.primaryHosts(), topology.secondaryHosts())
+                : Integer.MAX_VALUE;
+        List<DesignHost> hosts = new ArrayList<>();
+        for (int i = 0; i < topology.primaryHosts() + topology.secondaryHosts(); i++) {
+            boolean primary = i < topology.primaryHosts();
+            int inSite = primary ? i : i - topology.primaryHosts();
+            boolean node = primary ? topology.clustered() : topology.stretched();
+            hosts.add(new DesignHost(
+                    primary || node ? numbered("HV", i) : numbered("DR", inSite),
+                    primary,
+                    processors.isEmpty() ? USUAL_PROCESSOR : processors.get(i % processors.size()),
+                    cores,
+                    primary ? primaryMemory : secondaryMemory(topology, vmMemory),
+                    primary ? windows : values.resolve(SECOND_SITE_WINDOWS, windows),
+                    node,
+                    node && inSite < votersPerSite));
+        }
+        return List.copyOf(hosts);
+    }
+
+    /// The memory per host of an existing stretch cluster is that of every node.
+    private long secondaryMemory(Topology topology, long[] vmMemory) {
+        return values.resolve(
+                SECOND_SITE_HOST_MEMORY,
+                given.get(HOST_MEMORY)
+                        .filter(_ -> topology.stretched() && given.stretched() == Told.YES)
+                        .orElseGet(() -> enoughMemory(vmMemory, topology.secondaryHosts())));
+    }
+
+    /// Returns a host size with which any placement of the VMs on that many hosts succeeds.
+    private long enoughMemory(long[] vmMemory, int hosts) {
+        long needed = Arrays.stream(vmMemory).sum() / hosts + vmMemory[0] + reserveBytes;
+        return Math.max(USUAL_HOST_MEMORY, Math.ceilDiv(needed, MEMORY_STEP) * MEMORY_STEP);
+    }
+
+    /// A witness that is not stated is assumed absent, so that no verdict depends on it.
+    private void assumeCluster(Topology topology, WindowsVersion windows) {
+        if (!topology.clustered()) {
+            return;
+        }
+        if (values.resolve(WITNESS, stated.has(WITNESS_KIND))) {
+            values.resolve(WITNESS_KIND, Witness.Kind.FILE_SHARE);
+        }
+        if (windows.hasComputeResiliency()) {
+            values.resolve(RESILIENCY_PERIOD, ClusterSettings.defaultsOf(windows).resiliency(windows));
+        }
+    }
+
+    private void assumeLinks(Topology topology, List<VmGroup> groups, long writeBytesPerSecond) {
+        long required = LinkSizing.requiredBitsPerSecond(writeBytesPerSecond, limits);
+        values.resolve(STORAGE_NETWORK, Math.max(USUAL_HOST_NETWORK, required));
+        values.resolve(CLUSTER_NETWORKS, 2);
+        if (topology.secondaryHosts() > 0) {
+            boolean replicatesVolumes = topology.stretched() || used.contains(Technology.STORAGE_REPLICA);
+            long usual = replicatesVolumes ? USUAL_HOST_NETWORK : USUAL_WAN_LINK;
+            values.resolve(BETWEEN_SITES, Math.max(usual, required));
+            boolean nearby = replicatesVolumes || covers(Need.SITE_DISASTER, Technology.APPLICATION_AVAILABILITY);
+            values.resolve(ROUND_TRIP, Duration.ofMillis(nearby ? 1 : 20));
+        }
+        if (groups.stream().anyMatch(group -> group.replicaTarget() == ReplicaTarget.AZURE_REGION)) {
+            values.resolve(TO_AZURE, stated.get(BETWEEN_SITES).orElse(Math.max(USUAL_WAN_LINK, required)));
+        }
+    }
+
+    private void assumeTimes(List<VmGroup> groups) {
+        values.resolve(GUEST_BOOT, limits.get(ProductLimit.GUEST_BOOT));
+        values.resolve(DECISION, limits.get(ProductLimit.FAILOVER_DECISION));
+        if (groups.stream().anyMatch(group -> group.replicaTarget() != ReplicaTarget.NONE)) {
+            values.resolve(REPLICATION_FREQUENCY, limits.get(ProductLimit.REPLICA_DEFAULT_FREQUENCY));
+            values.resolve(RECOVERY_POINTS, 0);
+        }
+        if (used.contains(Technology.BACKUP)) {
+            values.resolve(BACKUP_INTERVAL, Duration.ofDays(1));
+            values.resolve(
+                    RESTORE_TIME,
+                    limits.get(
+                            stated.secondSite() == Told.YES
+                                    ? ProductLimit.RESTORE_TO_SECOND_SITE
+                                    : ProductLimit.RESTORE_TO_NEW_HARDWARE));
+        }
+    }
+
+    private static String numbered(String prefix, int index) {
+        return prefix + (index < 9 ? "0" : "") + (index + 1);
+    }
+}

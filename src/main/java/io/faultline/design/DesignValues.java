@@ -1,0 +1,42 @@
+/// The scalar values of a design with their [Origin].
+///
+/// @param given   what the scenario states
+/// @param stated  the same with the design's required changes applied
+/// @param assumed values that the design needs and neither of those has
+public record DesignValues(Holdings given, Holdings stated, Holdings assumed) {
+
+    /// Returns the value that the design uses.
+    ///
+    /// @throws java.util.NoSuchElementException if the design has no use for the field and it was not stated
+    public <T> T get(ScenarioField<T> field) {
+        return find(field).orElseThrow(() -> new NoSuchElementException("The design has no value for " + field));
+    }
+
+    public <T> Optional<T> find(ScenarioField<T> field) {
+        return stated.get(field).or(() -> assumed.get(field));
+    }
+
+    public boolean isStated(ScenarioField<?> field) {
+        return stated.has(field);
+    }
+
+    public boolean isYes(ScenarioField<Boolean> field) {
+        return stated.told(field) == Told.YES;
+    }
+
+    public boolean isNo(ScenarioField<Boolean> field) {
+        return stated.told(field) == Told.NO;
+    }
+
+    public Optional<Origin> origin(ScenarioField<?> field) {
+        if (stated.has(field)) {
+            return Optional.of(stated.get(field).equals(given.get(field)) ? Origin.GIVEN : Origin.PROPOSED);
+        }
+        return assumed.has(field) ? Optional.of(Origin.ASSUMED) : Optional.empty();
+    }
+
+    /// Returns every value that the design uses, whatever its origin.
+    public Holdings resolved() {
+        return assumed.overriddenBy(stated);
+    }
+}

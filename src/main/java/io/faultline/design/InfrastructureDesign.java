@@ -1,0 +1,101 @@
+/// One concrete design. Hosts and VMs are lists, and may all differ.
+///
+/// @param scenario  the scenario with the design's required changes applied
+/// @param vms       largest first
+/// @param conflicts stated figures that contradict others, with the reason; the design does not use them
+public record InfrastructureDesign(
+        Scenario scenario,
+        Architecture architecture,
+        DesignValues values,
+        Topology topology,
+        List<DesignHost> hosts,
+        List<VmGroup> groups,
+        List<DesignVm> vms,
+        StorageLayout storage,
+        Map<ScenarioField<?>, String> conflicts) {
+
+    /// Builds the design for an architecture. The result depends only on `changed`; `given` marks the origins.
+    ///
+    /// @param changed the scenario with the required changes applied
+    public static InfrastructureDesign build(
+            Holdings given, Scenario changed, Architecture architecture, ProductLimits limits) {
+        return new DesignBuilder(given, changed, architecture, limits).build();
+    }
+
+    public <T> T get(ScenarioField<T> field) {
+        return values.get(field);
+    }
+
+    public VmGroup group(DesignVm vm) {
+        return groups.get(vm.group());
+    }
+
+    public List<Integer> hostIndexes(Predicate<DesignHost> selected) {
+        return IntStream.range(0, hosts.size())
+                .filter(host -> selected.test(hosts.get(host)))
+                .boxed()
+                .toList();
+    }
+
+    /// Returns the technologies that cover at least one requirement.
+    public Set<Technology> technologies() {
+        Set<Technology> used = EnumSet.noneOf(Technology.class);
+        groups.forEach(group -> used.addAll(group.technologies().values()));
+        return used;
+    }
+
+    public boolean replicatesTo(ReplicaTarget target) {
+        return groups.stream().anyMatch(group -> group.replicaTarget() == target);
+    }
+
+    /// Returns whether Hyper-V Replica or Azure Site Recovery replicates any VM.
+    public boolean replicatesVms() {
+        return groups.stream().anyMatch(group -> group.replicaTarget() != ReplicaTarget.NONE);
+    }
+
+    public GroupFigure.Total memory(Predicate<VmGroup> selected) {
+        return GroupFigure.total(groups, selected, VmGroup::memory);
+    }
+
+    public GroupFigure.Total writes(Predicate<VmGroup> selected) {
+        return GroupFigure.total(groups, selected, VmGroup::writes);
+    }
+
+    /// Returns the design with one more host at the primary site, like the first and without VMs.
+    public InfrastructureDesign withSpareHost() {
+        DesignHost first = hosts.getFirst();
+        return with(
+                new DesignHost("SPARE01", true, first.processor(), first.cores(), first.memoryBytes(), first.windows(), first.clusterNode(), first.clusterNode()),
+                groups);
+    }
+
+    /// Returns the design with one standalone host elsewhere, to which every VM is replicated.
+    public InfrastructureDesign withStandbyHost() {
+        DesignHost first = hosts.getFirst();
+        long memory = hosts.stream().mapToLong(DesignHost::memoryBytes).sum();
+        return with(
+                new DesignHost("DR01", false, first.processor(), first.cores(), memory, first.windows(), false, false),
+                groups.stream().map(group -> group.withReplicaTarget(ReplicaTarget.SECONDARY_SITE)).toList());
+    }
+
+    private InfrastructureDesign with(DesignHost host, List<VmGroup> otherGroups) {
+        List<DesignHost> more = Stream.concat(hosts.stream(), Stream.of(host)).toList();
+        return new InfrastructureDesign(scenario, architecture, values, topology, more, otherGroups, vms, storage, conflicts);
+    }
+
+    /// Returns the type of the cluster's witness; empty without a cluster or without a witness.
+    public Optional<Witness.Kind> witness() {
+        return topology.clustered() && get(WITNESS) ? Optional.of(get(WITNESS_KIND)) : Optional.empty();
+    }
+
+    /// Returns the votes of the cluster; empty without one.
+    public Optional<QuorumPlan> quorum() {
+        int voters = hostIndexes(DesignHost::votes).size();
+        return voters == 0 ? Optional.empty() : Optional.of(QuorumPlan.of(voters, witness().isPresent(), get(WINDOWS)));
+    }
+
+    /// Returns how long the cluster leaves the VMs of an isolated node alone; zero before Windows Server 2016.
+    public Duration resiliencyPeriod() {
+        return get(WINDOWS).hasComputeResiliency() ? values.find(RESILIENCY_PERIOD).orElse(Duration.ZERO) : Duration.ZERO;
+    }
+}

@@ -1,0 +1,156 @@
+/// Sizes the virtual disks, the volumes and the pool of a design.
+final class StorageBuilder {
+
+    private static final long GB = 1L << 30;
+    private static final long TB = 1L << 40;
+    private static final long USUAL_DISK = 60 * GB;
+
+    /// An assumed disk holds an hour of writes, so that its size never forces a resynchronization.
+    private static final long SECONDS_OF_WRITES = 3_600;
+
+    private final Assumptions values;
+    private final ProductLimits limits;
+    private final StorageLayout.Kind kind;
+    private final int poolServers;
+    private final boolean campus;
+    private final long[] disks;
+    private final int[] volumes;
+    private final StorageLayout layout;
+
+    /// @param writes    bytes per second of each VM
+    /// @param conflicts receives each stated size that contradicts other figures, with the reason
+    StorageBuilder(
+            Assumptions values,
+            ProductLimits limits,
+            Topology topology,
+            long[] writes,
+            Map<ScenarioField<?>, String> conflicts) {
+        this.values = values;
+        this.limits = limits;
+        kind = topology.storage();
+        poolServers = topology.poolServers();
+        campus = topology.campus();
+        disks = sizeDisks(writes, conflicts);
+        volumes = new int[disks.length];
+        layout = kind == StorageLayout.Kind.LOCAL_DISKS
+                ? new StorageLayout(kind, List.of(), Optional.empty())
+                : sharedLayout(conflicts);
+    }
+
+    long diskBytes(int vm) {
+        return disks[vm];
+    }
+
+    int volume(int vm) {
+        return volumes[vm];
+    }
+
+    StorageLayout layout() {
+        return layout;
+    }
+
+    private long[] sizeDisks(long[] writes, Map<ScenarioField<?>, String> conflicts) {
+        Holdings stated = values.stated();
+        long largest = stated.get(LARGEST_DISK).orElse(0L);
+        int count = writes.length;
+        if (stated.has(VM_STORAGE)) {
+            long total = stated.get(VM_STORAGE).orElse(0L);
+            if (largest > 0 && Shares.admitsLargest(total, count, largest, VmPopulation.MB)) {
+                return Shares.withLargest(total, count, largest, VmPopulation.MB);
+            }
+            // A VM may have several disks, so a total above count x largest is no contradiction.
+            if (largest > total) {
+                conflicts.put(LARGEST_DISK, "The largest virtual disk (" + Sizes.words(largest)
+                        + ") exceeds the total size of VM disks (" + Sizes.words(total) + ").");
+            }
+            return Shares.equal(total, count, VmPopulation.MB);
+        }
+        long most = Math.max(VmPopulation.MB, (statedCapacity() - largest) / 2 / count / VmPopulation.MB * VmPopulation.MB);
+        long[] assumed = Arrays.stream(writes)
+                .map(rate -> Math.max(USUAL_DISK, Math.ceilDiv(Math.min(rate, GB) * SECONDS_OF_WRITES, GB) * GB))
+                .map(size -> Math.min(size, largest == 0 ? most : Math.min(most, largest)))
+                .toArray();
+        assumed[0] = Math.max(assumed[0], largest);
+        values.resolve(VM_STORAGE, Arrays.stream(assumed).sum());
+        return assumed;
+    }
+
+    /// Returns the capacity that assumed disks must fit into.
+    private long statedCapacity() {
+        Holdings stated = values.stated();
+        boolean drivesStated = stated.has(CAPACITY_DRIVES) && stated.has(CAPACITY_DRIVE_SIZE);
+        long pool = kind == StorageLayout.Kind.POOL && drivesStated
+                ? poolOf(stated).map(PoolSize::usableBytes).orElse(Long.MAX_VALUE)
+                : Long.MAX_VALUE;
+        return Math.min(pool, stated.get(USABLE_CAPACITY).orElse(Long.MAX_VALUE));
+    }
+
+    private StorageLayout sharedLayout(Map<ScenarioField<?>, String> conflicts) {
+        long used = Arrays.stream(disks).sum();
+        long total = values.stated().get(USABLE_CAPACITY).orElse(used);
+        if (total < used) {
+            conflicts.put(USABLE_CAPACITY, "The required usable capacity (" + Sizes.words(total)
+                    + ") is less than the VM disks (" + Sizes.words(used) + ").");
+            total = used;
+        }
+        VolumeLimits most = VolumeLimits.of(values.resolve(WINDOWS, WindowsVersion.WS2025));
+        int usual = kind == StorageLayout.Kind.POOL ? poolServers : 2;
+        int enough = Math.clamp(Math.ceilDiv(total, most.sizeBytes() / 2), Math.min(usual, most.volumes()), most.volumes());
+        long[] sizes = new long[kind == StorageLayout.Kind.FILE_SHARE ? 1 : values.resolve(SHARED_VOLUMES, enough)];
+        PriorityQueue<Integer> emptiest = new PriorityQueue<>(
+                Comparator.<Integer>comparingLong(volume -> sizes[volume]).thenComparingInt(volume -> volume));
+        IntStream.range(0, sizes.length).forEach(emptiest::add);
+        for (int vm = 0; vm < disks.length; vm++) {
+            volumes[vm] = emptiest.remove();
+            sizes[volumes[vm]] += disks[vm];
+            emptiest.add(volumes[vm]);
+        }
+        spreadFreeSpace(sizes, total - used);
+        return new StorageLayout(
+                kind,
+                Arrays.stream(sizes).map(size -> Math.max(GB, size)).boxed().toList(),
+                kind == StorageLayout.Kind.POOL ? sizePool(total) : Optional.empty());
+    }
+
+    /// Grows the smallest volumes first, so that the volumes are as equal as their disks permit.
+    private static void spreadFreeSpace(long[] sizes, long freeBytes) {
+        long[] sorted = Arrays.stream(sizes).sorted().toArray();
+        long level = 0;
+        long sum = freeBytes;
+        for (int i = 0; i < sorted.length && (i == 0 || sorted[i] <= level); i++) {
+            sum += sorted[i];
+            level = sum / (i + 1);
+        }
+        for (int i = 0; i < sizes.length; i++) {
+            sizes[i] = Math.max(sizes[i], level);
+        }
+    }
+
+    private Optional<PoolSize> sizePool(long requiredBytes) {
+        Holdings stated = values.stated();
+        MediaType media = values.resolve(CAPACITY_MEDIA, MediaType.SSD);
+        if (values.resolve(CACHE_DRIVES, media == MediaType.HDD ? 2 : 0) > 0) {
+            values.resolve(CACHE_DRIVE_SIZE, TB);
+        }
+        values.resolve(RESILIENCY, resiliency(stated));
+        int drives = stated.get(CAPACITY_DRIVES).orElse(limits.get(ProductLimit.S2D_MINIMUM_CAPACITY_DRIVES));
+        long size = stated.get(CAPACITY_DRIVE_SIZE).orElse(4 * TB);
+        long usable = poolOf(stated.with(CAPACITY_DRIVES, drives).with(CAPACITY_DRIVE_SIZE, size))
+                .map(PoolSize::usableBytes)
+                .orElse(requiredBytes);
+        long factor = Math.max(1, Math.ceilDiv(requiredBytes, Math.max(1, usable)));
+        boolean moreDrives = !stated.has(CAPACITY_DRIVES);
+        return poolOf(stated.with(CAPACITY_DRIVES, values.resolve(CAPACITY_DRIVES, (int) Math.min(400, drives * factor)))
+                .with(CAPACITY_DRIVE_SIZE, values.resolve(CAPACITY_DRIVE_SIZE, moreDrives ? size : size * factor)));
+    }
+
+    private Resiliency resiliency(Holdings stated) {
+        Resiliency acrossRooms = poolServers == 2 ? Resiliency.NESTED_TWO_WAY_MIRROR : Resiliency.FOUR_COPY_MIRROR;
+        return stated.get(RESILIENCY).orElse(campus ? acrossRooms : Resiliency.usual(poolServers));
+    }
+
+    private Optional<PoolSize> poolOf(Holdings drives) {
+        Holdings onePool = drives.with(HOSTS, poolServers).with(STRETCHED, false).with(RESILIENCY, resiliency(drives));
+        return PoolSize.of(onePool, limits).stream().filter(PoolSize::planned).findFirst();
+    }
+}

@@ -1,0 +1,29 @@
+/// What the virtual disks of a design are stored on.
+///
+/// @param volumeBytes the size of each shared volume; empty on local disks
+/// @param pool        the capacity of the Storage Spaces Direct pool; empty without one, or if its resiliency is not
+///                    possible on its servers
+public record StorageLayout(Kind kind, List<Long> volumeBytes, Optional<PoolSize> pool) {
+
+    /// The kind of storage.
+    public enum Kind {
+        LOCAL_DISKS("Local disks"),
+        FILE_SHARE("SMB share"),
+        SAN("Shared storage"),
+        POOL("Storage Spaces Direct");
+
+        private final String title;
+
+        Kind(String title) {
+            this.title = title;
+        }
+
+        public String title() {
+            return title;
+        }
+    }
+
+    public long totalBytes() {
+        return volumeBytes.stream().mapToLong(Long::longValue).sum();
+    }
+}

@@ -1,0 +1,150 @@
+/// Places VMs on hosts, and calculates whether they still fit after hosts are lost.
+public final class VmPlacement {
+
+    /// Up to this many hosts, the loss of each is calculated; above it, of the fullest ones.
+    private static final int MOST_LOSSES = 64;
+
+    private VmPlacement() {}
+
+    /// Places each VM on the candidate with the most free memory.
+    ///
+    /// @param vmMemory   bytes of each VM, largest first
+    /// @param candidates indexes into `hosts`; not empty
+    /// @return the host of each VM; a host is overcommitted if the VMs do not fit
+    static int[] balance(long[] vmMemory, List<DesignHost> hosts, List<Integer> candidates) {
+        long[] free = hosts.stream().mapToLong(DesignHost::memoryBytes).toArray();
+        PriorityQueue<Integer> emptiest = new PriorityQueue<>(
+                Comparator.<Integer>comparingLong(host -> -free[host]).thenComparingInt(host -> host));
+        emptiest.addAll(candidates);
+        int[] placed = new int[vmMemory.length];
+        for (int vm = 0; vm < vmMemory.length; vm++) {
+            placed[vm] = emptiest.remove();
+            free[placed[vm]] -= vmMemory[vm];
+            emptiest.add(placed[vm]);
+        }
+        return placed;
+    }
+
+    /// Returns whether every host holds its own VMs and keeps the reserve free.
+    public static boolean fitsAsPlaced(InfrastructureDesign design, long reserveBytes) {
+        return Arrays.stream(new Occupancy(design).free).allMatch(free -> free >= reserveBytes);
+    }
+
+    /// Returns whether the selected VMs of any one host fit on the other production hosts.
+    public static boolean survivesHostLoss(InfrastructureDesign design, Predicate<DesignVm> moved, long reserveBytes) {
+        Occupancy occupancy = new Occupancy(design);
+        return design.hostIndexes(DesignHost::runsProduction).stream()
+                .sorted(Comparator.comparingLong(host -> occupancy.free[host] - design.hosts().get(host).memoryBytes()))
+                .limit(MOST_LOSSES)
+                .allMatch(host -> occupancy.survives(List.of(host), moved, reserveBytes));
+    }
+
+    /// Returns whether all VMs of a stretch cluster fit on the nodes of the site that remains.
+    public static boolean survivesSiteLoss(InfrastructureDesign design, boolean primaryLost, long reserveBytes) {
+        return new Occupancy(design)
+                .survives(design.hostIndexes(host -> host.primarySite() == primaryLost), _ -> true, reserveBytes);
+    }
+
+    /// Returns whether the VMs that are recovered at the second site fit on its hosts.
+    public static boolean fitsAtSecondSite(InfrastructureDesign design, long reserveBytes) {
+        long[] free = design.hosts().stream().mapToLong(DesignHost::memoryBytes).toArray();
+        secondSiteHosts(design).forEach((vm, host) -> free[host] -= vm.memoryBytes());
+        return design.hostIndexes(host -> !host.primarySite()).stream().allMatch(host -> free[host] >= reserveBytes);
+    }
+
+    /// Returns the second-site host of each VM that is recovered there.
+    public static Map<DesignVm, Integer> secondSiteHosts(InfrastructureDesign design) {
+        List<DesignVm> vms =
+                design.vms().stream().filter(vm -> design.group(vm).usesSecondSite()).toList();
+        int[] hosts = balance(
+                vms.stream().mapToLong(DesignVm::memoryBytes).toArray(),
+                design.hosts(),
+                design.hostIndexes(host -> !host.primarySite()));
+        Map<DesignVm, Integer> placed = new LinkedHashMap<>();
+        for (int i = 0; i < hosts.length; i++) {
+            placed.put(vms.get(i), hosts[i]);
+        }
+        return placed;
+    }
+
+    /// Returns the host of each replica that is kept at the primary site. One that fits nowhere is left out.
+    public static Map<DesignVm, Integer> localReplicaHosts(InfrastructureDesign design) {
+        return design.replicatesTo(ReplicaTarget.LOCAL_HOST)
+                ? alternateHosts(design, vm -> design.group(vm).replicaTarget() == ReplicaTarget.LOCAL_HOST, Map.of())
+                : Map.of();
+    }
+
+    /// Returns where each VM of a standalone host is moved for maintenance: never to the host of its own replica. One
+    /// that fits nowhere is left out.
+    public static Map<DesignVm, Integer> maintenanceHosts(InfrastructureDesign design) {
+        return alternateHosts(design, _ -> true, localReplicaHosts(design));
+    }
+
+    private static Map<DesignVm, Integer> alternateHosts(
+            InfrastructureDesign design, Predicate<DesignVm> moved, Map<DesignVm, Integer> excluded) {
+        Occupancy occupancy = new Occupancy(design);
+        Map<DesignVm, Integer> placed = new LinkedHashMap<>();
+        for (int host : design.hostIndexes(DesignHost::runsProduction)) {
+            occupancy.evacuate(List.of(host), moved, 0, excluded, placed::put);
+        }
+        return placed;
+    }
+
+    /// The VMs and the free memory of each host.
+    private static final class Occupancy {
+
+        private final long[] free;
+        private final List<List<DesignVm>> residents = new ArrayList<>();
+        private final List<Integer> production;
+
+        Occupancy(InfrastructureDesign design) {
+            free = design.hosts().stream().mapToLong(DesignHost::memoryBytes).toArray();
+            production = design.hostIndexes(DesignHost::runsProduction);
+            design.hosts().forEach(_ -> residents.add(new ArrayList<>()));
+            for (DesignVm vm : design.vms()) {
+                free[vm.host()] -= vm.memoryBytes();
+                residents.get(vm.host()).add(vm);
+            }
+        }
+
+        /// The cluster itself does not keep the reserve, and so may place the VMs differently: both ways must work.
+        boolean survives(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) {
+            return evacuate(lost, moved, reserveBytes, Map.of(), (_, _) -> {}) && evacuate(lost, moved, 0, Map.of(), (_, _) -> {});
+        }
+
+        /// Places VMs as a failover cluster does: on the node with the fewest roles that has enough memory.
+        boolean evacuate(
+                List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes, Map<DesignVm, Integer> excluded, BiConsumer<DesignVm, Integer> placed) {
+            int[] survivors = production.stream()
+                    .filter(host -> !lost.contains(host))
+                    .mapToInt(Integer::intValue)
+                    .toArray();
+            long[] left = free.clone();
+            int[] roles = residents.stream().mapToInt(List::size).toArray();
+            boolean allPlaced = true;
+            for (DesignVm vm : lost.stream()
+                    .flatMap(host -> residents.get(host).stream())
+                    .filter(moved)
+                    .toList()) {
+                int best = -1;
+                int barred = excluded.isEmpty() ? -1 : excluded.getOrDefault(vm, -1);
+                for (int host : survivors) {
+                    boolean better = best < 0
+                            || roles[host] < roles[best]
+                            || (roles[host] == roles[best] && left[host] > left[best]);
+                    if (better && host != barred && left[host] - reserveBytes >= vm.memoryBytes()) {
+                        best = host;
+                    }
+                }
+                if (best < 0) {
+                    allPlaced = false;
+                } else {
+                    left[best] -= vm.memoryBytes();
+                    roles[best]++;
+                    placed.accept(vm, best);
+                }
+            }
+            return allPlaced;
+        }
+    }
+}

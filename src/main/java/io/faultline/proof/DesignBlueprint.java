@@ -1,0 +1,171 @@
+/// Writes the blueprint of a design, in the format that `simulate` reads. VM number n of the design is VM number n of
+/// the blueprint.
+final class DesignBlueprint {
+
+    static final String PRIMARY_SITE = "Site1";
+    static final String SECONDARY_SITE = "Site2";
+
+    private static final String AZURE_SITE = "Azure";
+    private static final long BUSY_WORKING_SET = 2L << 30;
+
+    private final InfrastructureDesign design;
+    private final DesignValues values;
+    private final StorageBlueprint storage;
+    private final boolean twoSites;
+    private final boolean azure;
+
+    private DesignBlueprint(InfrastructureDesign design) {
+        this.design = design;
+        values = design.values();
+        storage = new StorageBlueprint(design);
+        twoSites = design.hosts().stream().anyMatch(host -> !host.primarySite());
+        azure = design.replicatesTo(ReplicaTarget.AZURE_REGION);
+    }
+
+    /// @throws ProblemException if the design cannot be built or exceeds the simulator's limits
+    static Fabric fabric(InfrastructureDesign design) {
+        SimulationCoverage.whyTooLarge(design).ifPresent(reason -> {
+            throw ProblemException.of(Problem.at("the design", 0, "", reason).maybe("assess each cluster as its own scenario."));
+        });
+        return Fabric.of(new DesignBlueprint(design).write(), SimulationCoverage.assumed(design), design.get(DECISION));
+    }
+
+    private String write() {
+        Page page = new Page()
+                .put("windows", design.get(WINDOWS))
+                .put("sites", "[" + PRIMARY_SITE + (twoSites ? ", " + SECONDARY_SITE : "") + "]")
+                .put("azure", azure ? "yes" : "")
+                .list("lines", lines())
+                .list("networks", networks())
+                .open("defaults")
+                .put("  host", hostDefaults())
+                .put("  vm", Page.map(
+                        "boot", Quantity.print(design.get(GUEST_BOOT)),
+                        "processorCompatibility", values.isYes(COMPATIBILITY_MODE) ? "MinimumFeatureSet" : ""));
+        if (design.topology().clustered()) {
+            page.open("cluster")
+                    .put("  name", "CLU1")
+                    .put("  settings", design.get(WINDOWS).hasComputeResiliency()
+                            ? Page.map("ResiliencyDefaultPeriod", design.resiliencyPeriod().toSeconds())
+                            : "")
+                    .put("  witness", witness())
+                    .put("  replicaBroker", design.replicatesVms() ? "BROKER1" : "")
+                    .put("  storageSpacesDirect", storage.pool())
+                    .list("  nodes", hosts(true));
+        }
+        return page.list("hosts", hosts(false)).list("storage", storage.arrays()).list("vms", vms()).toString();
+    }
+
+    private List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        if (twoSites) {
+            lines.add(Page.map(
+                    "between", "[" + PRIMARY_SITE + ", " + SECONDARY_SITE + "]",
+                    "speed", values.find(BETWEEN_SITES).map(DesignBlueprint::speed).orElse(""),
+                    "latency", values.find(ROUND_TRIP).filter(SimulationCoverage::isSimulatedLatency).map(Quantity::print).orElse("")));
+        }
+        if (azure) {
+            lines.add(Page.map("between", "[" + PRIMARY_SITE + ", " + AZURE_SITE + "]", "speed", speed(design.get(TO_AZURE))));
+        }
+        return lines;
+    }
+
+    private static String speed(long bitsPerSecond) {
+        return Quantity.printBits(bitsPerSecond);
+    }
+
+    private List<String> networks() {
+        int heartbeats = design.get(CLUSTER_NETWORKS);
+        boolean dedicated = values.isYes(OWN_MIGRATION_NETWORK);
+        return IntStream.rangeClosed(1, heartbeats + (dedicated ? 1 : 0))
+                .mapToObj(number -> Page.map(
+                        "name", "Network" + number,
+                        "role", number > heartbeats ? "migration" : dedicated ? "cluster" : "both",
+                        "speed", speed(design.get(STORAGE_NETWORK)),
+                        "rdma", values.isYes(RDMA) ? "yes" : ""))
+                .toList();
+    }
+
+    private String hostDefaults() {
+        String authentication = values.find(AUTHENTICATION).map(Object::toString).orElse("");
+        String performance = values.find(PERFORMANCE_OPTION)
+                .filter(_ -> design.get(WINDOWS).hasMigrationPerformance())
+                .map(Object::toString)
+                .orElse("");
+        return Page.map(
+                "edition", values.isNo(DATACENTER_EDITION) ? "Standard" : "Datacenter",
+                "domain", values.isNo(DOMAIN) ? "workgroup" : "",
+                "replicaServer", design.replicatesVms() ? "yes" : "",
+                "liveMigration", (authentication + performance).isEmpty()
+                        ? ""
+                        : Page.map("authentication", authentication, "performanceOption", performance));
+    }
+
+    private String witness() {
+        return design.witness()
+                .filter(kind -> SimulationCoverage.isSimulatedWitness(kind, design))
+                .map(kind -> Page.map(
+                        "kind", WITNESS_KIND.type().writer().apply(kind),
+                        "name", kind == Witness.Kind.FILE_SHARE ? "'\\\\FS1\\Witness'" : "Witness1",
+                        "site", values.isNo(WITNESS_APART) ? PRIMARY_SITE : ""))
+                .orElse("");
+    }
+
+    private List<String> hosts(boolean clusterNodes) {
+        return design.hosts().stream()
+                .filter(host -> host.clusterNode() == clusterNodes)
+                .map(host -> Page.map(
+                        "name", host.name(),
+                        "site", host.primarySite() ? PRIMARY_SITE : SECONDARY_SITE,
+                        "memory", Quantity.print(host.memoryBytes()),
+                        "cpu", generation(host.processor()),
+                        "cores", host.cores(),
+                        "windows", host.windows() == design.get(WINDOWS) || host.clusterNode() ? "" : host.windows(),
+                        "nodeWeight", host.clusterNode() && !host.votes() ? "0" : "",
+                        "drives", host.clusterNode() ? storage.drives() : ""))
+                .toList();
+    }
+
+    private static String generation(Processor processor) {
+        return processor.generation().isEmpty() ? CpuCompatibility.standIn(processor.maker()) : processor.generation();
+    }
+
+    private List<String> vms() {
+        Map<DesignVm, Integer> secondSite =
+                design.replicatesTo(ReplicaTarget.SECONDARY_SITE) ? VmPlacement.secondSiteHosts(design) : Map.of();
+        Map<DesignVm, Integer> local = VmPlacement.localReplicaHosts(design);
+        List<String> lines = new ArrayList<>();
+        for (DesignVm vm : design.vms()) {
+            Optional<Long> dirtyRate = values.find(MEMORY_WRITES).filter(_ -> lines.isEmpty());
+            String target = switch (design.group(vm).replicaTarget()) {
+                case NONE -> "";
+                case AZURE_REGION -> AZURE_SITE;
+                case SECONDARY_SITE -> hostName(secondSite.get(vm));
+                case LOCAL_HOST -> hostName(local.get(vm));
+            };
+            lines.add(Page.map(
+                    "name", vm.name(),
+                    "on", hostName(vm.host()),
+                    "memory", Quantity.print(vm.memoryBytes()),
+                    "volume", storage.volumeOf(vm),
+                    "disk", Quantity.print(vm.diskBytes()),
+                    "changeRate", Quantity.print(vm.writeBytesPerSecond()) + "/s",
+                    "workingSet", dirtyRate.map(_ -> Quantity.print(Math.min(BUSY_WORKING_SET, vm.memoryBytes() / 2))).orElse(""),
+                    "dirtyRate", dirtyRate.map(rate -> Quantity.print(rate) + "/s").orElse(""),
+                    "replication", target.isEmpty() ? "" : replication(target)));
+        }
+        return lines;
+    }
+
+    private String hostName(@Nullable Integer host) {
+        return host == null ? "" : design.hosts().get(host).name();
+    }
+
+    private String replication(String target) {
+        return Page.map(
+                "to", target,
+                "interval", values.find(REPLICATION_FREQUENCY).map(Quantity::print).orElse(""),
+                "recoveryPoints", values.find(RECOVERY_POINTS).filter(points -> points > 0).map(String::valueOf).orElse(""),
+                "authentication", values.isNo(DOMAIN) ? "Certificate" : "");
+    }
+}

@@ -1,0 +1,26 @@
+/// A design after its simulation.
+///
+/// @param design   with verdicts that take the runs into account
+/// @param fabric   empty if the design cannot be simulated
+/// @param problem  why it cannot; otherwise empty
+public record DesignProof(AssessedDesign design, Optional<Fabric> fabric, List<Evidence> evidence, String problem) {
+
+    /// Simulates all runs of a design.
+    public static DesignProof run(AssessedDesign design, ProductLimits limits, long seed) {
+        try {
+            return of(new Proof(design, limits, Proof.runsFor(design.design()), seed).run());
+        } catch (ProblemException impossible) {
+            return failed(design, impossible.problems().getFirst().message());
+        }
+    }
+
+    public static DesignProof of(Proof finished) {
+        return new DesignProof(finished.simulatedDesign(), Optional.of(finished.fabric()), finished.evidence(), "");
+    }
+
+    public static DesignProof failed(AssessedDesign design, String problem) {
+        SimulatedResult none = SimulatedResult.notSimulated(problem);
+        return new DesignProof(
+                design.withSimulation(Collections.nCopies(design.requirements().size(), none)), Optional.empty(), List.of(), problem);
+    }
+}

@@ -1,0 +1,204 @@
+/// Says which given values and which requirements of a design the simulation does not cover, and why. Every other
+/// given value is in the blueprint.
+public final class SimulationCoverage {
+
+    /// A given value that is not in the blueprint.
+    ///
+    /// @param key of the scenario field
+    public record Omission(String key, String label, String value, String reason) {}
+
+    private static final int MOST_NODES = 64;
+    private static final int MOST_VMS = 8_000;
+    private static final int MOST_DRIVES = 128;
+
+    private final InfrastructureDesign design;
+    private final DesignValues values;
+    private final Map<ScenarioField<?>, String> reasons = new HashMap<>();
+
+    private SimulationCoverage(InfrastructureDesign design) {
+        this.design = design;
+        values = design.values();
+    }
+
+    /// Returns the given values that do not reach the blueprint, in the order of the form.
+    public static List<Omission> omissions(InfrastructureDesign design) {
+        SimulationCoverage coverage = new SimulationCoverage(design);
+        coverage.collect();
+        List<Omission> omissions = new ArrayList<>();
+        for (ScenarioField<?> field : ScenarioField.all()) {
+            String reason = coverage.reasons.get(field);
+            Optional<String> value = design.values().given().display(field);
+            if (reason != null && value.isPresent()) {
+                omissions.add(new Omission(field.key(), field.label(), value.get(), reason));
+            }
+        }
+        if (!design.scenario().workloads().isEmpty()) {
+            omissions.add(new Omission(
+                    "workloads",
+                    "Workload types and application-level replication",
+                    String.valueOf(design.scenario().workloads().size()),
+                    "Applications are not simulated; the number, memory and writes of their VMs are."));
+        }
+        return omissions;
+    }
+
+    /// Returns the assumed values as sentences.
+    static List<String> assumed(InfrastructureDesign design) {
+        return ScenarioField.all().stream()
+                .flatMap(field -> design.values().assumed().display(field).map(value -> field.label() + ": " + value + ".").stream())
+                .toList();
+    }
+
+    /// Returns why a requirement is calculated and not simulated; empty if it is simulated.
+    static Optional<String> whyNotSimulated(RequirementVerdict verdict, InfrastructureDesign design) {
+        if (verdict.technology().isEmpty()) {
+            return Optional.of("The design has nothing to simulate for this requirement.");
+        }
+        return switch (verdict.technology().get()) {
+            case STORAGE_REPLICA -> Optional.of("Storage Replica is calculated, not simulated.");
+            case BACKUP -> Optional.of("Backup is calculated, not simulated.");
+            case APPLICATION_AVAILABILITY -> Optional.of("Application-level replication is calculated, not simulated.");
+            case STORAGE_SPACES_DIRECT -> whyNoPool(design);
+            case LIVE_MIGRATION, FAILOVER_CLUSTERING, HYPER_V_REPLICA, AZURE_SITE_RECOVERY, STORAGE_LIVE_MIGRATION,
+                    SHARED_NOTHING_LIVE_MIGRATION, QUICK_MIGRATION, COLD_MOVE, STRETCHED_CLUSTER, CAMPUS_CLUSTER -> Optional.empty();
+        };
+    }
+
+    static Optional<String> whyTooLarge(InfrastructureDesign design) {
+        Topology topology = design.topology();
+        int hosts = Math.max(topology.nodes(), Math.max(topology.primaryHosts(), topology.secondaryHosts()));
+        return Optional.of("The simulator runs up to " + MOST_NODES + " hosts per cluster or site and " + MOST_VMS + " VMs.")
+                .filter(_ -> hosts > MOST_NODES || design.vms().size() > MOST_VMS);
+    }
+
+    /// Returns why shared storage stands in for the design's pool; empty if the pool itself is simulated.
+    static Optional<String> whyNoPool(InfrastructureDesign design) {
+        String instead = " is calculated, not simulated; shared storage stands in for the pool.";
+        if (design.storage().kind() != StorageLayout.Kind.POOL) {
+            return Optional.of("The design does not use Storage Spaces Direct.");
+        }
+        if (design.topology().stretched()) {
+            return Optional.of("Storage Spaces Direct across two sites" + instead);
+        }
+        if (!design.get(RESILIENCY).isPlaced()) {
+            return Optional.of("A " + design.get(RESILIENCY) + " volume" + instead);
+        }
+        return Optional.of("A pool with more than " + MOST_DRIVES + " capacity drives per host, or with more servers than one pool supports," + instead)
+                .filter(_ -> design.get(CAPACITY_DRIVES) > MOST_DRIVES || design.storage().pool().isEmpty());
+    }
+
+    static boolean isSimulatedLatency(Duration roundTrip) {
+        return roundTrip.toMillis() <= io.faultline.fabric.Line.MOST_LATENCY && roundTrip.equals(Duration.ofMillis(roundTrip.toMillis()));
+    }
+
+    static boolean isSimulatedWitness(Witness.Kind kind, InfrastructureDesign design) {
+        return kind != Witness.Kind.CLOUD || design.get(WINDOWS).isAtLeast(WindowsVersion.WS2016);
+    }
+
+    static boolean isSimulatedFileSystem(InfrastructureDesign design) {
+        return design.topology().clustered() && design.get(WINDOWS) != WindowsVersion.WS2012;
+    }
+
+    private void collect() {
+        ScenarioField<?>[] all = ScenarioField.all().toArray(ScenarioField<?>[]::new);
+        whyTooLarge(design).ifPresent(reason -> omit(true, reason, all));
+        for (ScenarioField<?> field : all) {
+            omit(
+                    values.origin(field).equals(Optional.of(Origin.PROPOSED)),
+                    "A required change replaces it with " + values.stated().display(field).orElse("") + ".",
+                    field);
+        }
+        reasons.putAll(design.conflicts());
+        hostsAndVms();
+        cluster();
+        storage();
+        secondSite();
+        recovery();
+    }
+
+    /// The first reason for a field counts.
+    private void omit(boolean condition, String reason, ScenarioField<?>... fields) {
+        if (condition) {
+            Stream.of(fields).forEach(field -> reasons.putIfAbsent(field, reason));
+        }
+    }
+
+    private void hostsAndVms() {
+        omit(true, "It limits which designs are proposed.", BUY);
+        omit(true, "Replacement hosts are checked for CPU compatibility by calculation.", NEW_HOSTS);
+        omit(true, "Memory is simulated from the memory figures, given or assumed.", SPARE_MEMORY_FOR_ONE_HOST, SECOND_SITE_CAPACITY);
+        omit(values.isYes(MACHINES_APART), "The scenario does not say which VMs must be kept apart.", MACHINES_APART);
+        omit(values.isYes(GUEST_CLUSTERS), "The scenario does not say which VMs form the guest cluster.", GUEST_CLUSTERS);
+        List<Processor> processors = values.stated().processors().or(List.of());
+        omit(processors.size() > design.hosts().size(), "There are more processor types than hosts.", PROCESSORS);
+        omit(
+                processors.isEmpty() || processors.stream().anyMatch(processor -> processor.generation().isEmpty()),
+                "A processor of unknown generation is simulated as a recent one of its vendor.",
+                PROCESSORS);
+        omit(!design.get(WINDOWS).hasMigrationPerformance(), "Windows Server 2012 has no performance options.", PERFORMANCE_OPTION);
+        long largestDisk = design.vms().stream().mapToLong(DesignVm::diskBytes).max().orElse(0);
+        omit(
+                values.stated().get(LARGEST_DISK).orElse(largestDisk) != largestDisk,
+                "Each VM is simulated with one disk, which is its share of the total size.",
+                LARGEST_DISK);
+    }
+
+    private void cluster() {
+        Topology topology = design.topology();
+        String noCluster = "The design has no failover cluster.";
+        omit(!topology.clustered(), noCluster, WITNESS, WITNESS_KIND, WITNESS_APART, RESILIENCY_PERIOD, SHARED_VOLUMES, REFS);
+        omit(!topology.clustered() && values.isYes(ONE_CLUSTER), noCluster, ONE_CLUSTER);
+        omit(topology.clustered() && values.isNo(ONE_CLUSTER), "The scenario also says that the hosts are a stretch cluster.", ONE_CLUSTER);
+        omit(design.witness().isEmpty(), "The design has no witness.", WITNESS_KIND, WITNESS_APART);
+        omit(
+                design.witness().filter(kind -> !isSimulatedWitness(kind, design)).isPresent(),
+                "A cloud witness needs Windows Server 2016 or later.",
+                WITNESS, WITNESS_KIND, WITNESS_APART);
+        omit(!design.get(WINDOWS).hasComputeResiliency(), "The setting needs Windows Server 2016 or later.", RESILIENCY_PERIOD);
+        omit(design.resiliencyPeriod().toNanosPart() > 0, "The setting takes whole seconds.", RESILIENCY_PERIOD);
+        omit(!isSimulatedFileSystem(design), "Cluster Shared Volumes of Windows Server 2012 are always NTFS.", REFS);
+        omit(!topology.stretched(), "The design has no stretch cluster.", BALANCED_VOTES);
+        omit(!topology.stretched() && values.isYes(STRETCHED), "The design has no stretch cluster.", STRETCHED);
+    }
+
+    private void storage() {
+        StorageLayout.Kind kind = design.storage().kind();
+        Optional<String> noPool = whyNoPool(design);
+        noPool.ifPresent(reason -> omit(true, reason, CAPACITY_DRIVES, CAPACITY_DRIVE_SIZE, CAPACITY_MEDIA, CACHE_DRIVES, CACHE_DRIVE_SIZE, RESILIENCY));
+        omit(values.find(CACHE_DRIVES).orElse(0) == 0, "The pool has no cache drives.", CACHE_DRIVE_SIZE);
+        boolean onHostDrives = kind == StorageLayout.Kind.LOCAL_DISKS || noPool.isEmpty();
+        String actual = kind == StorageLayout.Kind.POOL && noPool.isPresent()
+                ? noPool.get()
+                : "The design keeps the VMs on other storage: " + kind.title() + ".";
+        omit(values.isYes(SHARED_STORAGE) == onHostDrives, actual, SHARED_STORAGE);
+        omit(values.isYes(LOCAL_DRIVES) != onHostDrives, actual, LOCAL_DRIVES);
+        omit(kind == StorageLayout.Kind.LOCAL_DISKS, "The design has no shared volumes.", USABLE_CAPACITY);
+        omit(!design.technologies().contains(Technology.STORAGE_LIVE_MIGRATION), "The design has no storage migration.", SECOND_VOLUME);
+        omit(values.isYes(COPIED_DISKS), "Storage Replica and SAN replication are calculated, not simulated.", COPIED_DISKS);
+    }
+
+    private void secondSite() {
+        String unused = "The design does not use the second site.";
+        boolean oneSite = design.topology().secondaryHosts() == 0;
+        omit(oneSite, unused, SECOND_SITE_HOSTS, SECOND_SITE_HOST_MEMORY, SECOND_SITE_WINDOWS, ROUND_TRIP);
+        omit(oneSite && values.isYes(SECOND_SITE), unused, SECOND_SITE);
+        omit(!oneSite && values.isNo(SECOND_SITE), "The scenario also says that the hosts are a stretch cluster.", SECOND_SITE);
+        boolean azure = design.replicatesTo(ReplicaTarget.AZURE_REGION);
+        omit(oneSite && (!azure || values.isStated(TO_AZURE)), unused, BETWEEN_SITES);
+        omit(!azure, "The design does not replicate to Azure.", TO_AZURE);
+        omit(!azure && values.isYes(AZURE), "The design does not replicate to Azure.", AZURE);
+        omit(
+                values.find(ROUND_TRIP).filter(roundTrip -> !isSimulatedLatency(roundTrip)).isPresent(),
+                "The simulator takes whole milliseconds, up to 2 s.",
+                ROUND_TRIP);
+        omit(
+                design.topology().stretched() && design.get(SECOND_SITE_WINDOWS) != design.get(WINDOWS),
+                "All nodes of the cluster are simulated with the version of the primary site.",
+                SECOND_SITE_WINDOWS);
+    }
+
+    private void recovery() {
+        omit(!design.replicatesVms(), "The design uses neither Hyper-V Replica nor Azure Site Recovery.", REPLICATION_FREQUENCY, RECOVERY_POINTS, DECISION);
+        omit(true, "Backup is calculated, not simulated.", BACKUP_INTERVAL, RESTORE_TIME);
+    }
+}

@@ -1,0 +1,104 @@
+/// Writes the storage of a design for its blueprint.
+final class StorageBlueprint {
+
+    /// The array that takes the place of storage which is redundant in itself but not simulated.
+    static final String STAND_IN = "Redundant storage";
+
+    private static final String DESTINATION = "Destination";
+    private static final long SPARE_BYTES = 1L << 40;
+
+    private final InfrastructureDesign design;
+    private final StorageLayout.Kind kind;
+    private final boolean pooled;
+    private final String sizeForAllDisks;
+
+    StorageBlueprint(InfrastructureDesign design) {
+        this.design = design;
+        kind = design.storage().kind();
+        pooled = kind == StorageLayout.Kind.POOL && SimulationCoverage.whyNoPool(design).isEmpty();
+        sizeForAllDisks = Quantity.print(design.vms().stream().mapToLong(DesignVm::diskBytes).sum() + SPARE_BYTES);
+    }
+
+    /// Returns the value of `drives:` for a node; empty without a pool.
+    String drives() {
+        if (!pooled) {
+            return "";
+        }
+        int cache = design.get(CACHE_DRIVES);
+        String capacity = Page.map(
+                "count", design.get(CAPACITY_DRIVES),
+                "media", design.get(CAPACITY_MEDIA) == MediaType.HDD ? "HDD" : "SSD",
+                "bus", cache > 0 ? "SATA" : "",
+                "size", Quantity.print(design.get(CAPACITY_DRIVE_SIZE)));
+        return cache == 0
+                ? "[" + capacity + "]"
+                : "[" + Page.map("count", cache, "size", Quantity.print(design.get(CACHE_DRIVE_SIZE))) + ", " + capacity + "]";
+    }
+
+    /// Returns the value of `storageSpacesDirect:`; empty without a pool.
+    String pool() {
+        return pooled ? Page.map("volumes", sharedVolumes(design.get(RESILIENCY).toString())) : "";
+    }
+
+    /// Returns the entries of `storage:`.
+    List<String> arrays() {
+        List<String> arrays = new ArrayList<>();
+        String share = kind == StorageLayout.Kind.FILE_SHARE ? "true" : "";
+        if (kind != StorageLayout.Kind.LOCAL_DISKS && !pooled) {
+            boolean standIn = kind == StorageLayout.Kind.POOL || design.topology().stretched();
+            String name = standIn ? STAND_IN : share.isEmpty() ? "SAN1" : "FS2";
+            arrays.add(Page.map("name", name, "share", share, "volumes", sharedVolumes("")));
+        }
+        if (kind != StorageLayout.Kind.LOCAL_DISKS && hasDestination()) {
+            arrays.add(Page.map("name", "New storage", "share", share, "volumes", "[" + volume(DESTINATION) + "]"));
+        }
+        for (DesignHost host : design.hosts()) {
+            boolean ownDisks = kind == StorageLayout.Kind.LOCAL_DISKS && host.primarySite();
+            if (!host.clusterNode()) {
+                String second = ownDisks && hasDestination() ? ", " + volume(host.name() + "-2") : "";
+                arrays.add(Page.map(
+                        "name", "Disks of " + host.name(),
+                        "host", host.name(),
+                        "volumes", "[" + volume(localVolume(host)) + second + "]"));
+            }
+        }
+        return arrays;
+    }
+
+    private boolean hasDestination() {
+        return design.technologies().contains(Technology.STORAGE_LIVE_MIGRATION);
+    }
+
+    String volumeOf(DesignVm vm) {
+        return kind == StorageLayout.Kind.LOCAL_DISKS ? localVolume(design.hosts().get(vm.host())) : "Volume" + (vm.volume() + 1);
+    }
+
+    /// Returns the volume to which a storage migration moves the disks of a VM.
+    static String destinationOf(DesignVm vm, InfrastructureDesign design) {
+        return design.storage().kind() == StorageLayout.Kind.LOCAL_DISKS ? design.hosts().get(vm.host()).name() + "-2" : DESTINATION;
+    }
+
+    static String localVolume(DesignHost host) {
+        return host.name() + "-1";
+    }
+
+    private String volume(String name) {
+        return Page.map("name", name, "size", sizeForAllDisks);
+    }
+
+    private String sharedVolumes(String resiliency) {
+        String fileSystem = design.values()
+                .find(REFS)
+                .filter(_ -> SimulationCoverage.isSimulatedFileSystem(design))
+                .map(refs -> refs ? "ReFS" : "NTFS")
+                .orElse("");
+        List<Long> sizes = design.storage().volumeBytes();
+        return IntStream.range(0, sizes.size())
+                .mapToObj(index -> Page.map(
+                        "name", "Volume" + (index + 1),
+                        "size", Quantity.print(sizes.get(index)),
+                        "resiliency", resiliency,
+                        "fileSystem", fileSystem))
+                .collect(Collectors.joining(", ", "[", "]"));
+    }
+}
