@@ -281,6 +281,49 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- Writes the class paths for .lint/check-java. Inactive in the build for `./faultline run`. -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${error-prone.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>lint-class-paths</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <echo file="${project.build.directory}/lint/libraries.txt" message="${toString:maven.test.classpath}"/>
+                    <echo file="${project.build.directory}/lint/plugins.txt" message="${toString:maven.plugin.classpath}"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
   <build>
@@ -323,7 +366,8 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- NullAway, as errors, in every package marked @NullMarked; .mvn/jvm.config opens the compiler to it. -->
+        <!-- NullAway, as errors, in every package marked @NullMarked; .mvn/jvm.config opens the compiler to it.
+             Error Prone's other checks run on new files only, in .lint/check-java. -->
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <parameters>true</parameters>

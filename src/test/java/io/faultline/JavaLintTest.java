@@ -1,0 +1,52 @@
+package io.faultline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs Error Prone through `.lint/check-java` on a small project.
+@Tag("long")
+class JavaLintTest {
+
+    private static final String WARNING = "boolean test(boolean a, boolean b, boolean c) { return a && b || c; }";
+    private static final String ERROR = "void test() { new IllegalStateException(); }";
+
+    private final LintFixture project;
+
+    JavaLintTest(@TempDir Path root) {
+        project = new LintFixture(root);
+    }
+
+    @Test
+    void warningsInNewMainAndTestFilesFail() throws Exception {
+        project.writeBaseline("src/main/java/a/Deleted.java");
+        writeClass("main", "a", "Added", WARNING);
+        writeClass("test", "a", "AddedTest", WARNING);
+
+        var result = project.run("check-java", "classes");
+
+        assertThat(result.output())
+                .contains("Added.java:1: warning: [OperatorPrecedence]")
+                .contains("AddedTest.java:1: warning: [OperatorPrecedence]");
+        assertThat(result.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void errorsInBaselineFilesPassEvenAfterAMove() throws Exception {
+        project.writeBaseline("src/main/java/a/Old.java", "src/main/java/a/Moved.java");
+        writeClass("main", "a", "Old", ERROR);
+        writeClass("main", "b", "Moved", ERROR);
+        writeClass("main", "a", "Added", "");
+
+        assertThat(project.run("check-java", "classes")).isEqualTo(new LintFixture.ScriptResult(0, ""));
+    }
+
+    private void writeClass(String tree, String packageName, String name, String body) throws Exception {
+        project.write(
+                "src/%s/java/%s/%s.java".formatted(tree, packageName, name),
+                "package %s; class %s { %s }".formatted(packageName, name, body));
+    }
+}
