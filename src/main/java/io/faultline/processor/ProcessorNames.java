@@ -23,8 +23,8 @@ public final class ProcessorNames {
     ///
     /// Accepts a generation (`Ice Lake`, `AMD Milan`), a vendor (`GenuineIntel`), a brand string
     /// (`Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz`) or a CPUID signature (`Intel64 Family 6 Model 106 Stepping 6`).
-    /// Case, spacing, punctuation and trademark signs are ignored. A model that cannot be placed with certainty keeps
-    /// only its vendor.
+    /// Case, spacing, punctuation and trademark signs are ignored. A model that cannot be placed with
+    /// certainty keeps only its vendor.
     public static Optional<ProcessorModel> identify(String text) {
         String words = normalize(text);
         boolean intel = INTEL.matcher(words).find();

@@ -19,8 +19,10 @@ final class ProcessorNamesTest {
         for (String generation : CpuCompatibility.generations(vendor)) {
             ProcessorModel expected = new ProcessorModel(vendor, generation);
             assertThat(ProcessorNames.identify(generation)).contains(expected);
-            assertThat(ProcessorNames.identify(vendor + " " + generation.toUpperCase(Locale.ROOT))).contains(expected);
-            assertThat(ProcessorNames.identify(generation.replace(" ", "").toLowerCase(Locale.ROOT))).contains(expected);
+            assertThat(ProcessorNames.identify(vendor + " " + generation.toUpperCase(Locale.ROOT)))
+                    .contains(expected);
+            assertThat(ProcessorNames.identify(generation.replace(" ", "").toLowerCase(Locale.ROOT)))
+                    .contains(expected);
             assertThat(ProcessorNames.identify(generation.replace(' ', '_'))).contains(expected);
         }
     }
@@ -133,7 +135,10 @@ final class ProcessorNamesTest {
 
     @Test
     void sierraForestHasNoAvx512() {
-        assertThat(CpuCompatibility.cpu("Sierra Forest", 1).orElseThrow().features().names())
+        assertThat(CpuCompatibility.cpu("Sierra Forest", 1)
+                        .orElseThrow()
+                        .features()
+                        .names())
                 .contains("avx2")
                 .noneMatch(feature -> feature.startsWith("avx512"));
     }
