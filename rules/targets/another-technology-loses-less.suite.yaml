@@ -5,7 +5,7 @@ reports:
     says: 'Failover Clustering loses nothing'
   - case: a cloud against a replica
     needs: { siteDisaster: yes }
-    says: 'Hyper-V Replica loses 54 s to 26 min 33 s; here it is 30 s or more.'
+    says: 'Hyper-V Replica loses 54 s to 26 min 33 s; here it is 54 s or more.'
 silent:
   - case: one technology for each need
     needs: { plannedHostMaintenance: yes, storageMoveWithoutDowntime: yes }

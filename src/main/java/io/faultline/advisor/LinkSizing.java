@@ -14,7 +14,8 @@ public final class LinkSizing {
 
     private LinkSizing() {}
 
-    /// Returns the bandwidth needed to replicate a write rate, including headroom, rounded up to two significant digits.
+    /// Returns the bandwidth needed to replicate a write rate, including headroom, rounded up to two significant
+    /// digits.
     ///
     /// @param writeBytesPerSecond summed over all replicated VMs; 0 gives 0
     public static long requiredBitsPerSecond(long writeBytesPerSecond, ProductLimits limits) {
@@ -27,7 +28,8 @@ public final class LinkSizing {
     }
 
     /// Returns the worst data loss of periodic replication, rounded up to whole seconds: one replication cycle plus the
-    /// time to transfer what was written in it. If a rate is unknown or the link is too slow, the result is that of a
+    /// time to transfer what was written in it. If a rate is unknown or the link is too slow, the result is that of
+    a
     /// link with exactly the headroom.
     ///
     /// @param writeBytesPerSecond 0 if unknown

@@ -30,7 +30,8 @@ public final class ProductLimit<T> {
     public static final ProductLimit<Duration> REPLICA_DEFAULT_FREQUENCY = frequency("replicaDefaultFrequency");
     public static final ProductLimit<Duration> REPLICA_LONGEST_FREQUENCY = frequency("replicaLongestFrequency");
     public static final ProductLimit<Integer> REPLICA_RECOVERY_POINTS = count("replicaRecoveryPoints", 1, 1_000);
-    public static final ProductLimit<Integer> REPLICA_RECOVERY_POINTS_2012 = count("replicaRecoveryPoints2012", 1, 1_000);
+    public static final ProductLimit<Integer> REPLICA_RECOVERY_POINTS_2012 =
+            count("replicaRecoveryPoints2012", 1, 1_000);
     public static final ProductLimit<Integer> LINK_HEADROOM_PERCENT = count("linkHeadroomPercent", 0, 1_000);
 
     public static final ProductLimit<Long> AZURE_STANDARD_CHURN = rate("azureStandardChurn");
@@ -39,7 +40,8 @@ public final class ProductLimit<T> {
 
     public static final ProductLimit<Duration> SYNCHRONOUS_ROUND_TRIP = time("synchronousRoundTrip");
     public static final ProductLimit<Long> STORAGE_REPLICA_MINIMUM_LINK = bandwidth("storageReplicaMinimumLink");
-    public static final ProductLimit<Long> STORAGE_REPLICA_STANDARD_VOLUME = size("storageReplicaStandardVolume", 1L << 30, 1L << 54);
+    public static final ProductLimit<Long> STORAGE_REPLICA_STANDARD_VOLUME =
+            size("storageReplicaStandardVolume", 1L << 30, 1L << 54);
     public static final ProductLimit<Duration> ASYNCHRONOUS_LAG = time("asynchronousLag");
     public static final ProductLimit<Duration> CAMPUS_ROUND_TRIP = time("campusRoundTrip");
 

@@ -22,9 +22,10 @@ public final class ProductLimits {
 
     private ProductLimits(Map<String, LimitValue> values) {
         this.values = Map.copyOf(values);
-        canonicalText = new TreeMap<>(values).entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + entry.getValue().value())
-                .collect(Collectors.joining("\n"));
+        canonicalText = new TreeMap<>(values)
+                .entrySet().stream()
+                        .map(entry -> entry.getKey() + "=" + entry.getValue().value())
+                        .collect(Collectors.joining("\n"));
     }
 
     /// Returns the limits that ship with the program.
@@ -90,7 +91,9 @@ public final class ProductLimits {
         String source = entry.optional("source").map(YamlNode::text).orElse("");
         if (!source.isEmpty() && !source.startsWith("https://")) {
             entry.required("source")
-                    .report("The source (" + source + ") is not an https link.", "chosen: is meant, which takes a reason.");
+                    .report(
+                            "The source (" + source + ") is not an https link.",
+                            "chosen: is meant, which takes a reason.");
         }
         if (entry.isMap() && source.isEmpty() && entry.optional("chosen").isEmpty()) {
             entry.report(

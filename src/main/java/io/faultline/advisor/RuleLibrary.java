@@ -35,10 +35,14 @@ public final class RuleLibrary {
         this.limits = limits;
         this.rules = Collections.unmodifiableMap(rules);
         this.declaredModels = Collections.unmodifiableMap(new TreeMap<>(declaredModels));
-        revision = Fingerprint.of(Stream.concat(
-                        rules.values().stream().map(RuleFile::rule),
-                        Stream.of(limits.canonicalText(), this.declaredModels.toString()))
-                .toList());
+        List<String> parts =
+                new ArrayList<>(rules.values().stream().map(RuleFile::rule).toList());
+        // A folder of an earlier release has neither, and keeps the revision that stored advice and links name.
+        if (!declaredModels.isEmpty() || !limits.hasShippedValues()) {
+            parts.add(limits.canonicalText());
+            parts.add(this.declaredModels.toString());
+        }
+        revision = Fingerprint.of(parts);
     }
 
     public static RuleLibrary shipped() {
@@ -60,7 +64,8 @@ public final class RuleLibrary {
                         .overriddenBy(shown(folder.resolve(ProductLimits.FILE)), reader.apply(ProductLimits.FILE))
                 : ProductLimits.shipped();
         boolean standsAlone = Files.isRegularFile(folder.resolve(INDEX));
-        Map<String, RuleFile> own = read(shown(folder), standsAlone ? lines(reader.apply(INDEX)) : names(folder), reader);
+        Map<String, RuleFile> own =
+                read(shown(folder), standsAlone ? lines(reader.apply(INDEX)) : names(folder), reader);
         Map<String, RuleFile> all = new TreeMap<>();
         Map<String, FactModel> models = new TreeMap<>();
         if (!standsAlone) {

@@ -148,14 +148,19 @@ final class RuleSpace {
             }
             RuleSuite suite = file.cases();
             boolean aboutFabric = suite.cases().stream()
-                    .filter(one -> one.scenario().isEmpty() && one.facts().stream().allMatch(FactText::isOfFabric))
+                    .filter(one ->
+                            one.scenario().isEmpty() && one.facts().stream().allMatch(FactText::isOfFabric))
                     .flatMap(one -> base.judge(one.facts(), Set.of()).conclusions().stream())
                     .map(Conclusion::rule)
                     .anyMatch(file.id()::equals);
             if (!aboutFabric) {
                 boolean warning = !drawnForLibrary && suite.failures(base).isEmpty();
                 Problem problem = warning
-                        ? Problem.at(file.path(), 0, file.id(), file.id() + " reports in its suite, but in no drawn scenario.")
+                        ? Problem.at(
+                                        file.path(),
+                                        0,
+                                        file.id(),
+                                        file.id() + " reports in its suite, but in no drawn scenario.")
                                 .maybe("the scenarios do not reach its limit, or its conditions are rare.")
                         : Problem.at(file.path(), 0, file.id(), file.id() + " never speaks, whatever is asked.")
                                 .maybe("two of its conditions exclude each other.");

@@ -58,7 +58,8 @@ public record RuleSuite(String rule, List<Case> cases) {
         return failedWithShipped.size() < failed.size() ? failedWithShipped : failed;
     }
 
-    /// Returns the limits that the suite was written for. A folder that changes a limit need not rewrite the suites that
+    /// Returns the limits that the suite was written for. A folder that changes a limit need not rewrite the suites
+    /// that
     /// assert the shipped value.
     ProductLimits assumedLimits(RuleBase rules) {
         return rules.limits().hasShippedValues() || failuresWith(rules).isEmpty()
@@ -83,9 +84,10 @@ public record RuleSuite(String rule, List<Case> cases) {
     }
 
     private Map<String, List<Conclusion>> said(Case one, RuleBase rules) {
-        List<Fact> facts = one.scenario().map(scenario -> rules.factsOfCase(scenario, rule)).orElse(one.facts());
-        return rules.judge(facts, Set.of()).conclusions().stream()
-                .collect(Collectors.groupingBy(Conclusion::rule));
+        List<Fact> facts = one.scenario()
+                .map(scenario -> rules.factsOfCase(scenario, rule))
+                .orElse(one.facts());
+        return rules.judge(facts, Set.of()).conclusions().stream().collect(Collectors.groupingBy(Conclusion::rule));
     }
 
     private static boolean agrees(Case one, List<Conclusion> said) {

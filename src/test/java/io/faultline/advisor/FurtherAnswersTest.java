@@ -93,7 +93,7 @@ class FurtherAnswersTest {
                 .anyMatch(text -> text.startsWith("Bank: "));
         assertThat(advice.option(HYPER_V_REPLICA).prerequisites())
                 .extracting(one -> one.line().text())
-                .contains("A line between the sites that carries what the VMs write: 25 Mbit/s");
+                .contains("A link between the sites for the peak write rate plus 30% headroom: 33 Mbit/s");
     }
 
     @Test

@@ -25,9 +25,7 @@ class ProductLimitsTest {
     private Path folder = Path.of("");
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             clusterNodes              | 32       | unplannedHostFailure: yes  | hosts: 33                       | takes 32 nodes at most
             clusterNodes              | 32       | unplannedHostFailure: yes  | hosts: 33                       | one cluster of 32 nodes
             s2dMaximumNodes           | 8        | noExternalSan: yes         | hosts: 9                        | takes 8 servers at most
@@ -61,9 +59,7 @@ class ProductLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             replicaShortestFrequency | 0s      | (0s) must be whole seconds
             replicaShortestFrequency | 1.5s    | (1.5s) must be whole seconds
             replicaShortestFrequency | often   | (often) is not a duration
@@ -147,7 +143,9 @@ class ProductLimitsTest {
 
     private static List<String> sentences(RuleBase rules, Scenario scenario) {
         return rules.judge(scenario).conclusions().stream()
-                .map(one -> (one instanceof Conclusion.Needs needs ? needs.prerequisite().state() + ": " : "")
+                .map(one -> (one instanceof Conclusion.Needs needs
+                                ? needs.prerequisite().state() + ": "
+                                : "")
                         + one.sentence().text())
                 .toList();
     }

@@ -44,10 +44,10 @@ class RuleLintTest {
                 "R001 | .md         | 'https://'            | 'http://'",
                 "R021 | .md         | 'learn.microsoft.com' | 'example.org'",
                 "R021 | .drl        | '04_s2d/servers'      | '04_s2d/server'",
-                "R030 | .drl        | 'atLeast( 2 )'        | 'atLeast( 3 )'",
+                "R030 | .drl        | 'Hosts()'             | 'Hosts( count != 3 )'",
                 "R040 | .suite.yaml | 'rule: SS-010'        | 'rule: SS-011'",
                 "R041 | .suite.yaml | 'hosts: 1 }'          | 'hosts: 5 }'",
-                "R043 | .suite.yaml | 'hosts: 2 }'          | 'hosts: 9 }'"
+                "R043 | .drl        | 'Hosts()'             | 'Hosts( count < 99 )'"
             })
     void eachWayToBeUnsoundHasItsCodeAndAWayOut(String code, String end, String was, String is) throws IOException {
         copy(NAME);
@@ -71,6 +71,21 @@ class RuleLintTest {
     }
 
     @Test
+    void aGapForANeedThatIsNewerThanTheLibraryIsAWarning() throws IOException {
+        copy(NAME);
+        assertThat(gapsForPlannedSiteMoves()).isNotEmpty().allMatch(RuleFinding::warning);
+
+        Files.copy(Path.of("rules", "library.yaml"), folder.resolve("library.yaml"));
+        assertThat(gapsForPlannedSiteMoves()).isNotEmpty().noneMatch(RuleFinding::warning);
+    }
+
+    private List<RuleFinding> gapsForPlannedSiteMoves() {
+        return RuleSpace.check(Advisor.of(RuleLibrary.in(folder)), SOME).stream()
+                .filter(finding -> finding.problem().message().contains("for plannedSiteMove"))
+                .toList();
+    }
+
+    @Test
     void aRuleThatCanNeverSpeakIsIdle() throws IOException {
         copy(NAME);
         Path drl = folder.resolve(NAME + ".drl");
@@ -78,6 +93,7 @@ class RuleLintTest {
                 drl,
                 Files.readString(drl).replace("then\n", "    Hosts( count == 2 )\n    Hosts( count == 16 )\nthen\n"));
         assertThat(RuleSpace.check(Advisor.of(RuleLibrary.in(folder)), SOME))
+                .filteredOn(finding -> !finding.warning())
                 .extracting(RuleFinding::code)
                 .contains("R050");
     }

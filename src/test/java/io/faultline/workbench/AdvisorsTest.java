@@ -128,6 +128,30 @@ class AdvisorsTest {
     }
 
     @Test
+    void changedLimitsTakeOverUnlessTheyAreInvalid() throws IOException {
+        Files.delete(folder.resolve("index.txt"));
+        Scenario scenario = Scenario.of(
+                "test", "format: faultline/scenario/1\nneeds: { unplannedHostFailure: yes }\nhave: { hosts: 33 }\n");
+        String limits = "format: faultline/limits/1\nlimits:\n  clusterNodes: { value: NODES, chosen: Our policy. }\n";
+        advisors.look();
+        work();
+        String before = proof().inForce();
+
+        Files.writeString(folder.resolve("limits.yaml"), limits.replace("NODES", "32"));
+        advisors.look();
+        work();
+        assertThat(proof().phase()).isEqualTo(Phase.IN_FORCE);
+        assertThat(proof().inForce()).isNotEqualTo(before);
+
+        Files.writeString(folder.resolve("limits.yaml"), limits.replace("NODES", "0"));
+        advisors.look();
+        work();
+        assertThat(proof().findings()).singleElement().asString().contains("limits.yaml:3");
+        assertThat(advisors.current().review(scenario).sentences())
+                .anyMatch(sentence -> sentence.text().contains("takes 32 nodes at most"));
+    }
+
+    @Test
     void aFolderThatHasNotChangedIsNotReadAgain() {
         advisors.look();
         work();

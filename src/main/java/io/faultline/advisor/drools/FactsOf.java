@@ -71,7 +71,7 @@ final class FactsOf {
         for (Given.Condition condition : CONDITIONS) {
             facts.add(new Given(condition, told(condition, have)));
         }
-        facts.add(new Version(have.windows()));
+        facts.add(Version.of(have.windows(), limits));
         facts.add(new Hosts(hosts));
         facts.add(Votes.of(hosts, mostNodes, have.witness(), have.windows().or(WindowsVersion.WS2025)));
         facts.add(new PlannedWitness(have.witnessKind()));
@@ -99,7 +99,12 @@ final class FactsOf {
         }
         if (there.recoveryPoints() instanceof Answer.Known<Integer>(Integer count)) {
             boolean ws2012 = have.windows().or(WindowsVersion.WS2025) == WindowsVersion.WS2012;
-            facts.add(new WantedPoints(count, limits.get(ws2012 ? ProductLimit.REPLICA_RECOVERY_POINTS_2012 : ProductLimit.REPLICA_RECOVERY_POINTS)));
+            facts.add(new WantedPoints(
+                    count,
+                    limits.get(
+                            ws2012
+                                    ? ProductLimit.REPLICA_RECOVERY_POINTS_2012
+                                    : ProductLimit.REPLICA_RECOVERY_POINTS)));
         }
         if (there.otherHosts() instanceof Answer.Known<Integer>(Integer count)) {
             facts.add(new OtherHosts(count, have.hosts().or(0)));

@@ -33,7 +33,7 @@ public record LibraryLimits(ProductLimits values) implements Fact {
         return LinkSizing.format(s2dNetworkBits());
     }
 
-    /// Returns the first Windows Server version with Storage Spaces Direct, as [Version#atLeast] takes it.
+    /// Returns the first Windows Server version with Storage Spaces Direct.
     public String s2dVersion() {
         return values.get(ProductLimit.S2D_MINIMUM_VERSION).toString();
     }

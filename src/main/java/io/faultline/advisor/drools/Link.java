@@ -58,11 +58,13 @@ public record Link(Kind kind, long bitsPerSecond, long neededBits, long required
 
     /// Whether the VMs together write more than that; said of the line between the sites alone, and so once.
     public boolean writesOver(int megabytes) {
-        return writesOverBytes(megabytes * MEGABYTE / Byte.SIZE);
+        return kind == Kind.BETWEEN_SITES && neededBits > megabytes * MEGABYTE;
     }
 
-    public boolean writesOverBytes(long bytesPerSecond) {
-        return kind == Kind.BETWEEN_SITES && neededBits / Byte.SIZE > bytesPerSecond;
+    /// Returns the write rate in bytes per second for the link between the sites and 0 for the others, so that a rule
+    /// about the write rate reports once.
+    public long siteWriteBytes() {
+        return kind == Kind.BETWEEN_SITES ? neededBits / Byte.SIZE : 0;
     }
 
     public String written() {

@@ -25,7 +25,9 @@ public record Offer(Technology technology, Need need, Claim claim, Optional<Repl
 
     /// What it loses at best on a newer Windows Server: an upgrade is something that one can get.
     public long rpoNewest() {
-        return cycle.map(periodic -> periodic.limits().get(ProductLimit.REPLICA_SHORTEST_FREQUENCY).toSeconds())
+        return cycle.map(periodic -> periodic.limits()
+                        .get(ProductLimit.REPLICA_SHORTEST_FREQUENCY)
+                        .toSeconds())
                 .orElseGet(this::rpoLeast);
     }
 
@@ -119,7 +121,8 @@ public record Offer(Technology technology, Need need, Claim claim, Optional<Repl
 
     /// Formats the longest frequency that meets the RPO, or the shortest one if none does.
     public String frequencyFor(long rpoSeconds) {
-        return cycle.map(periodic -> Times.words(periodic.frequencyFor(rpoSeconds))).orElse("");
+        return cycle.map(periodic -> Times.words(periodic.frequencyFor(rpoSeconds)))
+                .orElse("");
     }
 
     /// Formats the expected data loss at [#frequencyFor].
@@ -134,14 +137,18 @@ public record Offer(Technology technology, Need need, Claim claim, Optional<Repl
     }
 
     private long lossAt(ProductLimit<Duration> frequency) {
-        return cycle.map(periodic -> periodic.dataLoss(periodic.limits().get(frequency)).toSeconds())
+        return cycle.map(periodic ->
+                        periodic.dataLoss(periodic.limits().get(frequency)).toSeconds())
                 .orElseGet(this::rpoLeast);
     }
 
     private Range lossRange() {
         return cycle.map(periodic -> new Range(
                         periodic.dataLoss(periodic.frequencies().getFirst()),
-                        claim.rpo().most().map(_ -> periodic.dataLoss(periodic.frequencies().getLast()))))
+                        claim.rpo()
+                                .most()
+                                .map(_ ->
+                                        periodic.dataLoss(periodic.frequencies().getLast()))))
                 .orElse(claim.rpo());
     }
 

@@ -51,9 +51,14 @@ final class Offers {
         silence = defaults.detection(Route.SAME_SUBNET);
         silenceOfASite = defaults.detection(Route.CROSS_SUBNET);
         wait = defaults.resiliency(version);
-        boot = new Part(BOOT, have.guestBoot().or(limits.get(ProductLimit.GUEST_BOOT)), !have.guestBoot().isKnown());
-        decision =
-                new Part(DECIDE, have.decision().or(limits.get(ProductLimit.FAILOVER_DECISION)), !have.decision().isKnown());
+        boot = new Part(
+                BOOT,
+                have.guestBoot().or(limits.get(ProductLimit.GUEST_BOOT)),
+                !have.guestBoot().isKnown());
+        decision = new Part(
+                DECIDE,
+                have.decision().or(limits.get(ProductLimit.FAILOVER_DECISION)),
+                !have.decision().isKnown());
     }
 
     static void add(Scenario scenario, ProductLimits limits, List<Fact> facts) {
@@ -72,7 +77,10 @@ final class Offers {
             case PLANNED_HOST_MAINTENANCE -> {
                 offer(Technology.LIVE_MIGRATION, need, NO_INTERRUPTION);
                 offer(Technology.SHARED_NOTHING_LIVE_MIGRATION, need, NO_INTERRUPTION);
-                offer(Technology.QUICK_MIGRATION, need, new Claim(Range.NOTHING, atLeast(ProductLimit.QUICK_MIGRATION_PAUSE), List.of()));
+                offer(
+                        Technology.QUICK_MIGRATION,
+                        need,
+                        new Claim(Range.NOTHING, atLeast(ProductLimit.QUICK_MIGRATION_PAUSE), List.of()));
                 planned(Technology.COLD_MOVE, need);
             }
             case UNPLANNED_HOST_FAILURE -> {
@@ -90,7 +98,13 @@ final class Offers {
                 restart(Technology.CAMPUS_CLUSTER, need, silenceOfASite, Range.NOTHING);
                 byHand(Technology.STORAGE_REPLICA, need, synchronous, boot, Optional.empty());
                 offer(Technology.APPLICATION_AVAILABILITY, need, applicationFailover());
-                offer(Technology.BACKUP, need, new Claim(atLeast(ProductLimit.SHORTEST_BACKUP_INTERVAL), atLeast(ProductLimit.FASTEST_RESTORE), List.of()));
+                offer(
+                        Technology.BACKUP,
+                        need,
+                        new Claim(
+                                atLeast(ProductLimit.SHORTEST_BACKUP_INTERVAL),
+                                atLeast(ProductLimit.FASTEST_RESTORE),
+                                List.of()));
             }
             case NO_EXTERNAL_SAN -> {}
             case STORAGE_MOVE_WITHOUT_DOWNTIME -> offer(Technology.STORAGE_LIVE_MIGRATION, need, NO_INTERRUPTION);
@@ -172,7 +186,8 @@ final class Offers {
     }
 
     private Optional<ReplicationCycle> cycle(List<Duration> frequencies, long linkBitsPerSecond) {
-        return Optional.of(new ReplicationCycle(frequencies, scenario.have().writes().or(0L), linkBitsPerSecond, limits));
+        return Optional.of(
+                new ReplicationCycle(frequencies, scenario.have().writes().or(0L), linkBitsPerSecond, limits));
     }
 
     /// `16_sizing_and_cost/SQL availability group, automatic`
@@ -206,7 +221,11 @@ final class Offers {
             if (part.chosen()) {
                 open = open.minus(part.length());
                 Duration most = left.compareTo(open) > 0 ? left.minus(open) : left.dividedBy(2);
-                if (most.compareTo(limits.get(part.equals(boot) ? ProductLimit.FASTEST_GUEST_BOOT : ProductLimit.FASTEST_FAILOVER_DECISION)) < 0) {
+                if (most.compareTo(limits.get(
+                                part.equals(boot)
+                                        ? ProductLimit.FASTEST_GUEST_BOOT
+                                        : ProductLimit.FASTEST_FAILOVER_DECISION))
+                        < 0) {
                     return usual;
                 }
                 if (part.length().compareTo(most) > 0) {

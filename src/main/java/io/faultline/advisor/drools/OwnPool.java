@@ -19,10 +19,7 @@ public record OwnPool(Told possible) implements Fact {
         Means means = have.means();
         return new OwnPool(near(have.localDrives(), Piece.DRIVES, means)
                 .and(near(have.datacenterEdition(), Piece.DATACENTER, means))
-                .and(near(
-                        have.windows().holds(version -> version.isAtLeast(minimumVersion)),
-                        Piece.WINDOWS,
-                        means))
+                .and(near(have.windows().holds(version -> version.isAtLeast(minimumVersion)), Piece.WINDOWS, means))
                 .and(near(have.nodes().holds(count -> count >= minimumNodes), Piece.HOSTS, means))
                 .and(near(have.storageNetwork().holds(speed -> speed >= minimumNetwork), Piece.NETWORK, means)));
     }

@@ -133,7 +133,8 @@ public final class RuleBase {
         return FactsOf.scenario(scenario, scenario.have().nodes().or(0), limits());
     }
 
-    /// Returns the facts of a case in the suite of a rule. In model 1, `hosts` counts both sites of a stretched cluster.
+    /// Returns the facts of a case in the suite of a rule. In model 1, `hosts` counts both sites of a stretched
+    /// cluster.
     public List<Fact> factsOfCase(Scenario scenario, String ruleId) {
         Holdings have = scenario.have();
         return model(ruleId) == FactModel.V1 && !have.elsewhere().otherHosts().isKnown()
@@ -153,7 +154,8 @@ public final class RuleBase {
         return judge(FabricFacts.of(state, now), Set.of());
     }
 
-    /// Runs the rules on facts of the current model, adding [LibraryLimits] if it is missing. Each rule sees them in its
+    /// Runs the rules on facts of the current model, adding [LibraryLimits] if it is missing. Each rule sees them in
+    /// its
     /// own model.
     public Judgement judge(Collection<? extends Fact> facts, Set<String> off) {
         Collection<? extends Fact> current = withLimitsFact(facts);
@@ -184,7 +186,9 @@ public final class RuleBase {
                                 ofCurrent.conclusions().stream().filter(one -> !isV1.test(one.rule())))
                         .sorted(ORDER)
                         .toList(),
-                Stream.concat(ofV1.muted().stream().filter(isV1), ofCurrent.muted().stream().filter(isV1.negate()))
+                Stream.concat(
+                                ofV1.muted().stream().filter(isV1),
+                                ofCurrent.muted().stream().filter(isV1.negate()))
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
 

@@ -100,7 +100,8 @@ final class V1Facts {
             parts.set(0, part(Span.Kind.DECISION, Offers.DECIDE).orElse(parts.getFirst()));
         }
         Duration added = length(parts).minus(length(claim.parts()));
-        Range rto = new Range(claim.rto().least().plus(added), claim.rto().most().map(added::plus));
+        Range rto =
+                new Range(claim.rto().least().plus(added), claim.rto().most().map(added::plus));
         return new Claim(rpo, rto, parts);
     }
 

@@ -1,12 +1,21 @@
 package io.faultline.advisor.drools;
 
 import io.faultline.advisor.Answer;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Told;
 import io.faultline.fabric.WindowsVersion;
 import java.util.Arrays;
 
 /// The Windows Server version of the hosts, if it was told.
-public record Version(Answer<WindowsVersion> windows) implements Fact {
+///
+/// @param supportsS2d whether it is at least the first version with Storage Spaces Direct
+public record Version(Answer<WindowsVersion> windows, Told supportsS2d) implements Fact {
+
+    static Version of(Answer<WindowsVersion> windows, ProductLimits limits) {
+        return new Version(
+                windows, windows.holds(version -> version.isAtLeast(limits.get(ProductLimit.S2D_MINIMUM_VERSION))));
+    }
 
     /// @param first the name of a version as people write it, such as `2012R2` or `2025`
     public Told atLeast(String first) {

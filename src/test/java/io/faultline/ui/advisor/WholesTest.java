@@ -36,7 +36,7 @@ class WholesTest extends BrowserlessTest {
         var designs = Screens.all(wholes, Whole.class);
         assertThat(Screens.text(designs.getFirst()))
                 .contains(
-                        "All VMs stop. They run again after 15 min 45 s or more, without the writes of the last 30 s");
+                        "All VMs stop. They run again after 15 min 45 s or more, without the writes of the last 36 s");
         assertThat(Screens.text(designs.getLast()))
                 .contains("The VMs of one site stop. They run again after 1 min 5 s", "and nothing is lost.");
         press(wholes, "nothing");
