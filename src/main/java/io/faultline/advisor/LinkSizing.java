@@ -27,10 +27,10 @@ public final class LinkSizing {
                 .longValueExact();
     }
 
-    /// Returns the worst data loss of periodic replication, rounded up to whole seconds: one replication cycle plus the
-    /// time to transfer what was written in it. If a rate is unknown or the link is too slow, the result is that of
-    a
-    /// link with exactly the headroom.
+    /// Returns the worst data loss of periodic replication, rounded up to whole seconds.
+    ///
+    /// It is one replication cycle plus the time to transfer what was written in it.
+    /// An unknown or slow link counts as one with exactly the headroom.
     ///
     /// @param writeBytesPerSecond 0 if unknown
     /// @param linkBitsPerSecond   0 if unknown

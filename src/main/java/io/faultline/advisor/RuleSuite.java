@@ -58,9 +58,9 @@ public record RuleSuite(String rule, List<Case> cases) {
         return failedWithShipped.size() < failed.size() ? failedWithShipped : failed;
     }
 
-    /// Returns the limits that the suite was written for. A folder that changes a limit need not rewrite the suites
-    /// that
-    /// assert the shipped value.
+    /// Returns the limits that the suite was written for.
+    ///
+    /// A folder that changes a limit need not rewrite the suites that assert the shipped value.
     ProductLimits assumedLimits(RuleBase rules) {
         return rules.limits().hasShippedValues() || failuresWith(rules).isEmpty()
                 ? rules.limits()

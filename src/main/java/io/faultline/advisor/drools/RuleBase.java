@@ -154,9 +154,9 @@ public final class RuleBase {
         return judge(FabricFacts.of(state, now), Set.of());
     }
 
-    /// Runs the rules on facts of the current model, adding [LibraryLimits] if it is missing. Each rule sees them in
-    /// its
-    /// own model.
+    /// Runs the rules on facts of the current model, adding [LibraryLimits] if it is missing.
+    ///
+    /// Each rule sees the facts in its own model.
     public Judgement judge(Collection<? extends Fact> facts, Set<String> off) {
         Collection<? extends Fact> current = withLimitsFact(facts);
         if (!models.contains(FactModel.V1)) {
