@@ -154,8 +154,7 @@ public record Offer(Technology technology, Need need, Claim claim, Optional<Repl
 
     @Override
     public String words() {
-        return technology.title() + " for " + need.title().toLowerCase(Locale.ROOT) + ": RPO " + rpo()
-                + (periodic() ? " (" + loss() + " with transfer time)" : "") + ", RTO "
+        return technology.title() + " for " + need.title().toLowerCase(Locale.ROOT) + ": RPO " + rpo() + ", RTO "
                 + rto();
     }
 }
