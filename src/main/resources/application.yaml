@@ -21,7 +21,8 @@ server:
   port: 8080
   shutdown: graceful
   # An address may carry a scenario and the record of a decision.
-  max-http-request-header-size: 16KB
+  # A request has it twice, as its target and as its referrer.
+  max-http-request-header-size: 64KB
   # What the bundle brings is compressed when it is built; style sheets, pages and their data are on the way.
   compression:
     enabled: true

@@ -1,5 +1,8 @@
 package io.faultline.advisor;
 
+import io.faultline.source.ProblemException;
+import io.faultline.source.Yaml;
+import java.util.Optional;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.source.Quantity;
 import io.faultline.source.YamlNode;
@@ -12,8 +15,9 @@ import java.util.stream.Collectors;
 /// How the value of a [ScenarioField] is read from a scenario file, written to one, and displayed.
 ///
 /// @param choices every permitted value of a `YES_NO` or `CHOICE` field; otherwise empty
+/// @param range the limits of a figure for error messages, such as `1 to 1000`; empty if it has none
 public record FieldType<T>(
-        Kind kind, Function<YamlNode, T> reader, Function<T, String> writer, Function<T, String> formatter, List<T> choices) {
+        Kind kind, Function<YamlNode, T> reader, Function<T, String> writer, Function<T, String> formatter, List<T> choices, String range) {
 
     /// What a form must offer for the value.
     public enum Kind {
@@ -39,7 +43,7 @@ public record FieldType<T>(
             new FieldType<>(Kind.BANDWIDTH, YamlNode::bitsPerSecond, Quantity::printBits, Rates::bits, List.of());
     public static final FieldType<Long> WRITE_RATE = new FieldType<>(
             Kind.WRITE_RATE, YamlNode::bytesPerSecond, rate -> Quantity.print(rate) + "/s", Rates::bytes, List.of());
-    public static final FieldType<Duration> DURATION = duration(YamlNode::duration);
+    public static final FieldType<Duration> DURATION = duration(YamlNode::duration, "");
 
     static final FieldType<WindowsVersion> WINDOWS = new FieldType<>(
             Kind.CHOICE,
@@ -63,15 +67,28 @@ public record FieldType<T>(
             pieces -> pieces.isEmpty() ? NOTHING : join(pieces, Piece::title),
             List.of());
 
+    private FieldType(Kind kind, Function<YamlNode, T> reader, Function<T, String> writer, Function<T, String> formatter, List<T> choices) {
+        this(kind, reader, writer, formatter, choices, "");
+    }
+
+    /// Reads one value in the notation of a scenario file; empty if a file could not contain it.
+    public Optional<T> parse(String text) {
+        try {
+            return Optional.of(Yaml.read("value", text, reader));
+        } catch (ProblemException invalid) {
+            return Optional.empty();
+        }
+    }
+
     static FieldType<Integer> count(int least, int most) {
         return new FieldType<>(
-                Kind.COUNT, node -> (int) node.number(least, most), String::valueOf, String::valueOf, List.of());
+                Kind.COUNT, node -> (int) node.number(least, most), String::valueOf, String::valueOf, List.of(), least + " to " + most);
     }
 
     /// Returns the type of a size from 1 GB to the given number of bytes.
     static FieldType<Long> size(long most) {
         return new FieldType<>(
-                Kind.SIZE, node -> node.bytes(GB, most), bytes -> Quantity.print(bytes), Sizes::words, List.of());
+                Kind.SIZE, node -> node.bytes(GB, most), bytes -> Quantity.print(bytes), Sizes::words, List.of(), "1 GB to " + Sizes.words(most));
     }
 
     static FieldType<Duration> duration(Duration most, String suggestion) {
@@ -82,11 +99,11 @@ public record FieldType<T>(
                         node.path() + " (" + node.text() + ") is longer than " + Quantity.print(most) + ".", suggestion);
             }
             return value;
-        });
+        }, "0 to " + Times.words(most));
     }
 
-    private static FieldType<Duration> duration(Function<YamlNode, Duration> reader) {
-        return new FieldType<>(Kind.DURATION, reader, time -> Quantity.print(time), time -> Times.words(time), List.of());
+    private static FieldType<Duration> duration(Function<YamlNode, Duration> reader, String range) {
+        return new FieldType<>(Kind.DURATION, reader, time -> Quantity.print(time), time -> Times.words(time), List.of(), range);
     }
 
     static FieldType<Duration> oneOf(List<Duration> permitted) {

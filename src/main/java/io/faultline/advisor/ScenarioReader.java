@@ -1,11 +1,8 @@
 package io.faultline.advisor;
 
-import io.faultline.fabric.CpuVendor;
-import io.faultline.fabric.MigrationAuthentication;
-import io.faultline.fabric.MigrationPerformance;
+import io.faultline.source.Problem;
+import java.util.stream.Stream;
 import io.faultline.fabric.WindowsVersion;
-import io.faultline.fabric.Witness;
-import io.faultline.processor.CpuCompatibility;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlEntry;
 import io.faultline.source.YamlNode;
@@ -27,6 +24,24 @@ public final class ScenarioReader {
     /// @throws io.faultline.source.ProblemException naming every line that is wrong
     public static Scenario read(String file, String text) {
         return Yaml.read(file, text, ScenarioReader::scenario);
+    }
+
+    /// Returns warnings about the notation of a file that [#read] accepts: a write rate such as `80Mb/s` looks like
+    /// bits but is read as bytes, as it always has been. See also [Scenario#warnings].
+    public static List<Problem> warnings(String file, String text) {
+        YamlNode root = Yaml.read(file, text);
+        Stream<YamlNode> owners = Stream.concat(
+                root.optional("have").stream(), root.optional("workloads").stream().flatMap(all -> all.list().stream()));
+        return owners.flatMap(owner -> Stream.of("writes", "memoryWrites").flatMap(key -> owner.optional(key).stream()))
+                .filter(rate -> rate.text().strip().endsWith("b/s"))
+                .map(rate -> Problem.at(
+                                file,
+                                rate.line(),
+                                rate.text(),
+                                rate.path() + " (" + rate.text() + ") is read as " + Rates.bytes(rate.bytesPerSecond())
+                                        + ": bytes, not bits.")
+                        .maybe("bits are meant: divide by 8. For bytes, write a capital B."))
+                .toList();
     }
 
     static Scenario scenario(YamlNode root) {

@@ -1,14 +1,11 @@
 package io.faultline.advisor;
 
-import io.faultline.fabric.CpuVendor;
-import io.faultline.fabric.WindowsVersion;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Writes a scenario as the file that [ScenarioReader] reads back as the same. What is not known is left out.
 public final class ScenarioText {
@@ -88,6 +85,6 @@ public final class ScenarioText {
     }
 
     static String quoted(String value) {
-        return "'" + value.replace("'", "''").replaceAll("\\p{Cntrl}", " ") + "'";
+        return "'" + value.replace("'", "''").replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{FFFE}\\x{FFFF}]", " ") + "'";
     }
 }

@@ -35,7 +35,7 @@ class AxeIT extends Journey {
             inBothLights(route);
         }
         open("/advisor");
-        page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("A host dies at night"))
+        page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("Unattended host failure"))
                 .click();
         page.getByText("Because").first().waitFor();
         inBothLights("/advisor with an answer");
@@ -45,7 +45,7 @@ class AxeIT extends Journey {
     @Test
     void noPartOfAnAnswerHasASeriousFault() {
         open("/advisor?edit");
-        page.getByText("Show the advice").waitFor();
+        page.getByText("Get recommendation").waitFor();
         inBothLights("the form");
         open("/advisor?case=payroll");
         page.getByText("Which processor may follow which").waitFor();

@@ -1,5 +1,7 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.advisor.ScenarioField;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Focusable;
 import com.vaadin.flow.component.HasElement;
@@ -16,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// One question of the form, open below a fact of the strip. What it is told goes into the scenario at once; it stays
 /// open, and keeps the focus, while the answer beside it changes.
@@ -25,14 +26,21 @@ final class FactField extends Div {
     private final Consumer<Scenario> told;
     private final NativeButton done;
     private final Div turns = Pieces.div("turns-at");
+    private final Paragraph error = new Paragraph();
     private String key = "";
 
     FactField(Consumer<Scenario> told, Runnable close) {
         this.told = told;
-        done = new NativeButton("Done", _ -> close.run());
+        done = new NativeButton("Done", _ -> {
+            if (validate()) {
+                close.run();
+            }
+        });
+        error.addClassName("missing");
+        error.getElement().setAttribute("role", "alert");
         done.addClassNames("btn", "small");
         addClassName("fact-field");
-        getElement().setAttribute("role", "group").setAttribute("aria-label", "Change this fact");
+        getElement().setAttribute("role", "group").setAttribute("aria-label", "Edit value");
         getElement()
                 .addEventListener("keydown", _ -> close.run())
                 .setFilter("event.key === 'Escape' && !event.defaultPrevented");
@@ -51,9 +59,11 @@ final class FactField extends Div {
         var field = question.equals(Asked.WORKLOADS)
                 ? workloads(scenario)
                 : Need.of(question).map(need -> need(scenario, need)).orElseGet(() -> holding(scenario, question));
-        add(field, turns, done);
+        error.setText("");
+        add(field, error, turns, done);
         setVisible(true);
-        fields(field)
+        FormValidation.descendants(field)
+                .filter(HasValue.class::isInstance)
                 .filter(Focusable.class::isInstance)
                 .findFirst()
                 .ifPresent(first -> ((Focusable<?>) first).focus());
@@ -61,6 +71,11 @@ final class FactField extends Div {
                 const bar = this.parentElement;
                 this.style.left = Math.max(8, Math.min($0.offsetLeft, bar.clientWidth - this.offsetWidth - 8)) + 'px';
                 this.style.top = Math.min($0.offsetTop + $0.offsetHeight, bar.clientHeight) + 2 + 'px'""", at.getElement());
+    }
+
+    /// Returns whether the open input is valid, and moves the focus to it if it is not.
+    boolean validate() {
+        return FormValidation.focusInvalid(this).isEmpty();
     }
 
     /// Other answers to this question that turn the advice.
@@ -77,41 +92,36 @@ final class FactField extends Div {
 
     private Component need(Scenario scenario, Need need) {
         var row = new NeedRow(scenario.demand(need));
-        return heard(row, () -> {
+        row.heard(() -> commit(() -> {
             Map<Need, Demand> demands = new EnumMap<>(scenario.demands());
             demands.put(need, row.told());
             return scenario.withDemands(demands);
-        });
+        }));
+        return row;
     }
 
     private Component workloads(Scenario scenario) {
         var form = new WorkloadsForm(scenario.workloads());
-        form.heard(() -> told.accept(scenario.withWorkloads(form.told())));
+        form.heard(() -> commit(() -> scenario.withWorkloads(form.told())));
         return form;
     }
 
     private Component holding(Scenario scenario, String question) {
-        var form = new HoldingsForm(scenario.have());
-        var field = within(form)
-                .filter(one -> one.getId().equals(Optional.of(question)))
-                .findFirst()
-                .orElseThrow();
-        return heard(
-                field,
-                () -> new Scenario(
-                        scenario.name(), scenario.demands(), form.told(), scenario.workloads(), scenario.off()));
+        var input = ScenarioInput.of(ScenarioField.findByKey(question).orElseThrow(), scenario.have());
+        input.addCommitListener(() -> commit(() -> scenario.withHoldings(input.applyTo(scenario.have()))));
+        return input.component();
     }
 
-    private Component heard(Component question, Supplier<Scenario> now) {
-        fields(question).forEach(field -> ((HasValue<?, ?>) field).addValueChangeListener(_ -> told.accept(now.get())));
-        return question;
-    }
-
-    private static Stream<Component> fields(Component question) {
-        return within(question).filter(HasValue.class::isInstance);
-    }
-
-    private static Stream<Component> within(Component root) {
-        return Stream.concat(Stream.of(root), root.getChildren().flatMap(FactField::within));
+    /// Applies an edit unless a field is invalid or the result does not fit in the address.
+    private void commit(Supplier<Scenario> edited) {
+        if (!FormValidation.markInvalid(this).isEmpty()) {
+            return;
+        }
+        Scenario scenario = edited.get();
+        Optional<String> tooLarge = ScenarioLink.sizeError(scenario);
+        error.setText(tooLarge.orElse(""));
+        if (tooLarge.isEmpty()) {
+            told.accept(scenario);
+        }
     }
 }

@@ -8,25 +8,25 @@ import java.util.Optional;
 /// The five rows of the founding table as scenarios to start from, and one that asks for nearly all of them. A picture
 /// is 112 by 58: `f` frame, `b` filled, `l` line, `m` moving, `c` the cut, `x` what has slipped.
 enum Founding {
-    MAINTENANCE("Patch four hosts every month", "Empty a host, restart it, and nobody notices.", """
+    MAINTENANCE("Monthly patching of four hosts", "Drain and restart each host without VM downtime.", """
             needs: { plannedHostMaintenance: yes }
             have: { hosts: 4, processors: [{ maker: intel, generation: Ice Lake }], spareMemoryForOneHost: yes, sharedStorage: yes }""", """
             <rect class="f" x="1" y="8" width="34" height="42" rx="2"/><path class="m" d="M42 22h22M42 36h22"/>
             <path class="a" d="M62 17l8 5-8 5zM62 31l8 5-8 5z"/><rect class="f" x="77" y="8" width="34" height="42" rx="2"/>
             <path class="b" d="M83 17h22v9H83zM83 31h22v9H83z"/><path class="o" d="M7 17h22v9H7zM7 31h22v9H7z"/>"""),
-    HOST_FAILURE("A host dies at night", "Its VMs run again within 5 minutes, with nobody there.", """
+    HOST_FAILURE("Unattended host failure", "VMs restart automatically: RPO 0, RTO 5 min.", """
             needs: { unplannedHostFailure: { rpo: 0s, rto: 5m } }
             have: { windows: 2022, hosts: 2, sharedStorage: yes, spareMemoryForOneHost: yes, witness: yes }""", """
             <path class="f" d="M10 4h14L10 54H3V4z"/><g transform="translate(0 4)"><path class="x" d="M29 4h13v50H15z"/></g>
             <path class="c" d="M27 1L11 57"/><rect class="f" x="69" y="4" width="40" height="50" rx="2"/>
             <path class="b" d="M75 11h28v9H75zM75 24h28v9H75z"/><path class="w" d="M46 28h18"/>"""),
-    SITE_DISASTER("The building is lost", "Lose 15 minutes at most, run elsewhere within the hour.", """
+    SITE_DISASTER("Loss of the primary site", "Recover at a second site: RPO 15 min, RTO 1 h.", """
             needs: { siteDisaster: { rpo: 15m, rto: 1h } }
-            have: { secondSite: yes, azure: no, betweenSites: 1Gbit/s, writes: 20MB/s }""", """
+            have: { secondSite: yes, secondSiteCapacity: yes, azure: no, betweenSites: 1Gbit/s, writes: 20MB/s }""", """
             <path class="l" d="M4 54V18l18-10 18 10v36zM72 54V18l18-10 18 10v36z"/><path class="x" d="M12 26h8v8h-8zM24 26h8v8h-8z"/>
             <path class="b" d="M80 26h8v8h-8zM92 26h8v8h-8zM80 40h8v8h-8zM92 40h8v8h-8z"/><path class="c" d="M31 2L15 57"/>
             <path class="w" d="M46 34h20"/>"""),
-    NO_SAN("No array in the branch", "Two servers, their own drives, and no storage network.", """
+    NO_SAN("Branch office without a SAN", "Two servers with local drives and no storage array.", """
             needs: { noExternalSan: yes }
             have:
               { windows: 2025, hosts: 2, datacenterEdition: yes, localDrives: yes, storageNetwork: 10Gbit/s,
@@ -34,14 +34,14 @@ enum Founding {
             <rect class="f" x="3" y="4" width="46" height="50" rx="2"/><rect class="f" x="63" y="4" width="46" height="50" rx="2"/>
             <path class="b" d="M9 32h9v16H9zM22 32h9v16h-9zM69 32h9v16h-9zM82 32h9v16h-9z"/><path class="o" d="M35 32h9v16h-9zM95 32h9v16h-9z"/>
             <path class="l" d="M49 18h14M49 23h14"/>"""),
-    STORAGE_MOVE("A new array comes", "The disks move while the VMs run on.", """
+    STORAGE_MOVE("Migration to a new storage array", "Move virtual disks while the VMs keep running.", """
             needs: { storageMoveWithoutDowntime: yes }
             have: { secondVolume: yes }""", """
             <rect class="f" x="36" y="2" width="40" height="20" rx="2"/><path class="b" d="M42 8h28v8H42z"/>
             <path class="l" d="M46 22L26 36M66 22l20 14"/><rect class="f" x="3" y="38" width="44" height="16" rx="2"/>
             <rect class="f" x="65" y="38" width="44" height="16" rx="2"/><path class="o" d="M9 43h14v6H9z"/>
             <path class="b" d="M71 43h14v6H71z"/><path class="w" d="M50 46h12"/>"""),
-    PAYROLL("Payroll, Lyon and Turin", "Four needs at once: hosts, a site, patching, and no SAN.", """
+    PAYROLL("Payroll, Lyon and Turin", "Host maintenance, host failure and site failure, without a SAN.", """
             needs:
               plannedHostMaintenance: yes
               unplannedHostFailure: { rpo: 0s, rto: 5m }
@@ -59,6 +59,7 @@ enum Founding {
               storageNetwork: 25Gbit/s
               witness: yes
               secondSite: yes
+              secondSiteCapacity: yes
               azure: no
               betweenSites: 200Mbit/s
               writes: 14MB/s

@@ -1,5 +1,8 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.ui.field.SuggestionField;
+import io.faultline.advisor.FieldType;
+import java.util.List;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
@@ -10,11 +13,14 @@ import java.time.Duration;
 /// One need of the form; how much may be lost and how soon it must run is asked once it is wanted.
 final class NeedRow extends Div {
 
+    private static final List<String> RPO_SUGGESTIONS = List.of("0 s", "30 s", "1 min", "5 min", "15 min", "1 h", "4 h", "24 h");
+    private static final List<String> RTO_SUGGESTIONS = List.of("1 min", "5 min", "15 min", "30 min", "1 h", "2 h", "4 h", "8 h", "24 h");
+
     private final Need need;
     private final Demand before;
     private final Tell wanted;
-    private final Pick<Duration> rpo;
-    private final Pick<Duration> rto;
+    private final SuggestionField<Duration> rpo;
+    private final SuggestionField<Duration> rto;
 
     NeedRow(Demand demand) {
         this(demand, "");
@@ -28,13 +34,8 @@ final class NeedRow extends Div {
         addClassName("need-row");
         wanted = new Tell(of + need.key() + "-wanted", "", demand.wanted());
         wanted.setAriaLabel(Wording.title(need) + ". " + Wording.question(need));
-        rpo = new Pick<>(
-                of + need.key() + "-rpo",
-                "May lose at most",
-                demand.rpo(),
-                Usual.LOSSES,
-                loss -> loss.isZero() ? "Nothing" : Spoken.time(loss));
-        rto = new Pick<>(of + need.key() + "-rto", "Runs again within", demand.rto(), Usual.RETURNS, Spoken::time);
+        rpo = QuantityFields.of(of + need.key() + "-rpo", "RPO (data loss)", FieldType.DURATION, RPO_SUGGESTIONS, demand.rpo());
+        rto = QuantityFields.of(of + need.key() + "-rto", "RTO (downtime)", FieldType.DURATION, RTO_SUGGESTIONS, demand.rto());
         var targets = Pieces.div("targets", rpo, rto);
         var words = Pieces.div(
                 "words", Pieces.span("title", Wording.title(need)), Pieces.span("dim", Wording.question(need)));
@@ -49,8 +50,8 @@ final class NeedRow extends Div {
 
     void heard(Runnable change) {
         wanted.addValueChangeListener(_ -> change.run());
-        rpo.addValueChangeListener(_ -> change.run());
-        rto.addValueChangeListener(_ -> change.run());
+        rpo.addCommitListener(change);
+        rto.addCommitListener(change);
     }
 
     /// What a file says beyond the questions stays as it is.
@@ -60,7 +61,7 @@ final class NeedRow extends Div {
             return before;
         }
         return asksTargets(told)
-                ? new Demand(need, told, rpo.getValue(), rto.getValue())
+                ? new Demand(need, told, QuantityFields.value(rpo), QuantityFields.value(rto))
                 : new Demand(need, told, Answer.unknown(), Answer.unknown());
     }
 }

@@ -11,14 +11,22 @@ import java.util.zip.Inflater;
 /// written by anybody, so its size is limited before it is read.
 final class Packed {
 
-    static final int LONGEST = 4_000;
-    private static final int LONGEST_TEXT = 16_000;
+    /// A request carries the address twice, as its target and as its referrer. Both must fit in
+    /// `server.max-http-request-header-size`, together with a decision record.
+    static final int LONGEST = 16_000;
+
+    private static final int LONGEST_TEXT = 128_000;
 
     private Packed() {}
 
+    /// Returns whether [#read] accepts the packed form of a text.
+    static boolean fits(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length < LONGEST_TEXT && of(text).length() <= LONGEST;
+    }
+
     static String of(String words) {
         byte[] text = words.getBytes(StandardCharsets.UTF_8);
-        byte[] packed = new byte[text.length + 64];
+        byte[] packed = new byte[text.length + text.length / 100 + 64];
         try (var deflater = new Deflater(Deflater.BEST_COMPRESSION, true)) {
             deflater.setInput(text);
             deflater.finish();
@@ -37,7 +45,7 @@ final class Packed {
             inflater.setInput(decoded(packed));
             int length = inflater.inflate(text);
             if (!inflater.finished()) {
-                throw new IllegalArgumentException("ends too early");
+                throw new IllegalArgumentException(length == LONGEST_TEXT ? "is too long" : "ends too early");
             }
             return new String(text, 0, length, StandardCharsets.UTF_8);
         } catch (DataFormatException unreadable) {

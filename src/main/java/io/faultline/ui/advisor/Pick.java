@@ -11,11 +11,6 @@ final class Pick<T> extends Select<Answer<T>> {
 
     /// @param key of the answer in a scenario file
     Pick(String key, String question, Answer<T> told, List<T> usual, Function<T, String> words) {
-        this(key, question, told, usual, words, "Don’t know");
-    }
-
-    /// @param none what no value means
-    Pick(String key, String question, Answer<T> told, List<T> usual, Function<T, String> words, String none) {
         setId(key);
         addClassName("pick");
         setLabel(question);
@@ -25,7 +20,7 @@ final class Pick<T> extends Select<Answer<T>> {
         setItems(Stream.concat(Stream.of(Answer.<T>unknown()), known).toList());
         setItemLabelGenerator(answer -> switch (answer) {
             case Answer.Known<T>(T value) -> words.apply(value);
-            case Answer.Unknown<T>() -> none;
+            case Answer.Unknown<T>() -> "Unknown";
         });
         setValue(told);
     }

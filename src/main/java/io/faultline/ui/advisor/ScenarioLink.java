@@ -1,5 +1,6 @@
 package io.faultline.ui.advisor;
 
+import java.util.Optional;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioText;
 import io.faultline.source.Problem;
@@ -8,7 +9,20 @@ import io.faultline.source.ProblemException;
 /// A scenario as a part of an address: its file's text, packed.
 public final class ScenarioLink {
 
+    /// Anybody can open a link, so this bounds the work that one request causes.
+    private static final int MOST_WORKLOADS = 600;
+
+    private static final String TOO_LARGE = "This scenario is too large for a link, so the page cannot show it."
+            + " Combine similar workloads, or run \"faultline advise\" on the scenario file.";
+
     private ScenarioLink() {}
+
+    /// Returns a message for the user if the link of a scenario could not be opened again.
+    static Optional<String> sizeError(Scenario scenario) {
+        return scenario.workloads().size() <= MOST_WORKLOADS && Packed.fits(ScenarioText.of(scenario))
+                ? Optional.empty()
+                : Optional.of(TOO_LARGE);
+    }
 
     public static String of(Scenario scenario) {
         return Packed.of(ScenarioText.of(scenario));
@@ -17,7 +31,11 @@ public final class ScenarioLink {
     /// @throws ProblemException if it is no scenario, with a sentence for the reader of the page
     public static Scenario read(String link) {
         try {
-            return Scenario.of("the address", Packed.read(link));
+            Scenario scenario = Scenario.of("the address", Packed.read(link));
+            if (scenario.workloads().size() > MOST_WORKLOADS) {
+                throw ProblemException.of(Problem.at("the address", 0, "", TOO_LARGE));
+            }
+            return scenario;
         } catch (IllegalArgumentException damaged) {
             String shown = link.length() > 40 ? link.substring(0, 40) + "…" : link;
             throw ProblemException.of(

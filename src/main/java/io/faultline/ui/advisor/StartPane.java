@@ -1,5 +1,6 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.advisor.Scenario;
 import com.vaadin.flow.component.Svg;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Article;
@@ -12,9 +13,11 @@ import com.vaadin.flow.component.html.Paragraph;
 /// The first look: a founding scenario, or the form.
 final class StartPane extends Div {
 
+    private final OpenScenarioFile file = new OpenScenarioFile(this::open);
+
     StartPane() {
         addClassName("choose");
-        var own = new Anchor("/advisor?" + Asking.EDIT, "Ask about your own");
+        var own = new Anchor("/advisor?" + Asking.EDIT, "New scenario");
         own.addClassNames("btn", "primary", "big");
         var cards = Pieces.div("cards");
         for (var founding : Founding.values()) {
@@ -23,13 +26,26 @@ final class StartPane extends Div {
         add(
                 Pieces.div(
                         "lead",
-                        new H1("What must your VMs survive?"),
+                        new H1("Design a resilient Hyper-V environment"),
                         Pieces.prose(
-                                "Say what may not happen and what you have. The answer names the technologies, why, at what"
-                                        + " cost, why not the others, and where each sentence can be read."),
-                        own),
-                new H2("Or begin with one of these"),
+                                "Enter your availability requirements and describe your environment. The advisor recommends a"
+                                        + " design, checks it against your RPO and RTO, and cites its sources."),
+                        Pieces.div("start", own, file.button()),
+                        file.messages()),
+                new H2("Example scenarios"),
                 cards);
+    }
+
+    /// Goes to the answer, or to the form if the file has no requirement. Warnings stay visible until the user continues.
+    private void open(Scenario scenario, boolean hasWarnings) {
+        var address = Asking.address(scenario, scenario.together().wanted().isEmpty());
+        if (hasWarnings) {
+            var proceed = new Anchor("/" + AdvisorView.ROUTE + "?" + address.getQueryString(), "Continue");
+            proceed.addClassName("btn");
+            file.messages().add(proceed);
+        } else {
+            getUI().ifPresent(ui -> ui.navigate(AdvisorView.ROUTE, address));
+        }
     }
 
     private static Article card(Founding founding) {

@@ -9,7 +9,6 @@ import io.faultline.advisor.Scenario;
 import io.faultline.ui.advisor.Asked.Row;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -22,7 +21,7 @@ final class Strip extends Div {
     private final Div entries = Pieces.div("entries");
     private final NativeButton all = new NativeButton();
     private final Select<Row> more = new Select<>();
-    private final FactField field = new FactField(this::tell, this::close);
+    private final FactField field = new FactField(this::apply, this::close);
     private final Map<String, NativeButton> buttons = new HashMap<>();
     private Map<String, List<String>> turning = Map.of();
     private Scenario scenario;
@@ -38,8 +37,8 @@ final class Strip extends Div {
                   this.setAttribute('aria-expanded', open);
                 })""");
         more.addClassName("tell-more");
-        more.setAriaLabel("Tell another fact");
-        more.setPlaceholder("Tell more");
+        more.setAriaLabel("Add details");
+        more.setPlaceholder("Add details");
         more.setItemLabelGenerator(Row::question);
         more.addValueChangeListener(change -> {
             if (change.getValue() != null) {
@@ -52,6 +51,17 @@ final class Strip extends Div {
 
     /// Another scenario, told elsewhere on the page.
     void tell(Scenario told) {
+        field.close(); // it still shows the previous scenario
+        update(told);
+    }
+
+    private void apply(Scenario edited) {
+        if (!edited.equals(scenario)) {
+            update(edited);
+        }
+    }
+
+    private void update(Scenario told) {
         scenario = told;
         turning = Map.of();
         field.turns(List.of());
@@ -68,10 +78,10 @@ final class Strip extends Div {
 
     private void show() {
         var asked = Asked.of(scenario);
-        lead.setText(scenario.name().isEmpty() ? "Asked for" : scenario.name());
+        lead.setText(scenario.name().isEmpty() ? "Scenario" : scenario.name());
         all.setText(asked.count());
         more.setItems(asked.rows().stream()
-                .filter(row -> row.answer().isEmpty() && !row.key().isEmpty())
+                .filter(row -> row.answer().isEmpty())
                 .toList());
         entries.removeAll();
         buttons.clear();
@@ -80,21 +90,21 @@ final class Strip extends Div {
                 entries.add(entry(row, new Span(row.question()), Pieces.span("told-it", row.answer())));
             }
         }
-        plain("There", "yes", asked.answered());
-        plain("Not there", "no", asked.answered());
+        plain("Yes:", "yes", asked.answered());
+        plain("No:", "no", asked.answered());
     }
 
     private static boolean isPlain(Row row) {
-        return List.of("yes", "no").contains(row.answer());
+        return !row.key().equals(Asked.WORKLOADS) && List.of("yes", "no").contains(row.answer());
     }
 
     /// What is plainly there and what is not are a list each.
     private void plain(String title, String answer, List<Row> rows) {
         var group = Pieces.div("plain", new Span(title));
         rows.stream()
-                .filter(row -> row.answer().equals(answer))
+                .filter(row -> isPlain(row) && row.answer().equals(answer))
                 .forEach(row -> group.add(
-                        entry(row, Pieces.span("told-it", row.question().toLowerCase(Locale.ROOT)))));
+                        entry(row, Pieces.span("told-it", row.question()))));
         if (group.getComponentCount() > 1) {
             entries.add(group);
         }
@@ -104,14 +114,15 @@ final class Strip extends Div {
         var entry = new NativeButton();
         entry.addClassName("fx");
         entry.add(words);
-        entry.setEnabled(!row.key().isEmpty());
         entry.addClickListener(_ -> open(row.key(), entry));
         buttons.put(row.key(), entry);
         return entry;
     }
 
     private void open(String key, HasElement at) {
-        if (key.equals(field.key())) {
+        if (!field.validate()) {
+            more.clear();
+        } else if (key.equals(field.key())) {
             close();
         } else {
             field.open(scenario, key, at);

@@ -4,37 +4,35 @@ import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
-import io.faultline.advisor.Processor;
 import io.faultline.advisor.Told;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// What the page calls needs, demands and fits.
-final class Wording {
+public final class Wording {
 
     private Wording() {}
 
-    static String title(Need need) {
+    public static String title(Need need) {
         return switch (need) {
-            case PLANNED_HOST_MAINTENANCE -> "Patch a host";
-            case UNPLANNED_HOST_FAILURE -> "A host dies";
-            case SITE_DISASTER -> "A site dies";
+            case PLANNED_HOST_MAINTENANCE -> "Host maintenance";
+            case UNPLANNED_HOST_FAILURE -> "Host failure";
+            case SITE_DISASTER -> "Site failure";
             case NO_EXTERNAL_SAN -> "No external SAN";
-            case STORAGE_MOVE_WITHOUT_DOWNTIME -> "Move the disks";
-            case PLANNED_SITE_MOVE -> "Move to another site";
+            case STORAGE_MOVE_WITHOUT_DOWNTIME -> "Storage migration";
+            case PLANNED_SITE_MOVE -> "Planned site move";
         };
     }
 
     static String question(Need need) {
         return switch (need) {
-            case PLANNED_HOST_MAINTENANCE -> "Hosts are patched and restarted, and the VMs run on";
-            case UNPLANNED_HOST_FAILURE -> "A host fails without warning, and its VMs come back";
-            case SITE_DISASTER -> "A whole site is lost, and the work goes on elsewhere";
-            case NO_EXTERNAL_SAN -> "Shared storage, without an array to buy";
-            case STORAGE_MOVE_WITHOUT_DOWNTIME -> "Disks move to other storage while their VMs run";
-            case PLANNED_SITE_MOVE -> "All VMs move to a second site on a day that is agreed, and nothing is lost";
+            case PLANNED_HOST_MAINTENANCE -> "VMs keep running while hosts are patched and restarted";
+            case UNPLANNED_HOST_FAILURE -> "VMs restart automatically after a host fails";
+            case SITE_DISASTER -> "VMs recover at another site or in Azure after the primary site is lost";
+            case NO_EXTERNAL_SAN -> "Highly available storage without a storage array";
+            case STORAGE_MOVE_WITHOUT_DOWNTIME -> "Virtual disks move to other storage while the VMs keep running";
+            case PLANNED_SITE_MOVE -> "All VMs move to the second site at a planned time, without data loss";
         };
     }
 
@@ -47,18 +45,18 @@ final class Wording {
     static String asked(Demand demand) {
         List<String> parts = new ArrayList<>();
         if (demand.rpo() instanceof Answer.Known<Duration>(Duration loss)) {
-            parts.add(loss.isZero() ? "lose nothing" : "lose at most " + Spoken.time(loss));
+            parts.add("RPO " + (loss.isZero() ? "0" : QuantityFormat.duration(loss)));
         }
         if (demand.rto() instanceof Answer.Known<Duration>(Duration back)) {
-            parts.add("back within " + Spoken.time(back));
+            parts.add("RTO " + QuantityFormat.duration(back));
         }
         if (!parts.isEmpty()) {
             return String.join(", ", parts);
         }
         return switch (demand.need()) {
-            case PLANNED_HOST_MAINTENANCE, STORAGE_MOVE_WITHOUT_DOWNTIME -> "no interruption";
-            case UNPLANNED_HOST_FAILURE, SITE_DISASTER, PLANNED_SITE_MOVE -> "no limit named";
-            case NO_EXTERNAL_SAN -> "no array to buy";
+            case PLANNED_HOST_MAINTENANCE, STORAGE_MOVE_WITHOUT_DOWNTIME -> "no downtime";
+            case UNPLANNED_HOST_FAILURE, SITE_DISASTER, PLANNED_SITE_MOVE -> "no RPO or RTO specified";
+            case NO_EXTERNAL_SAN -> "required";
         };
     }
 
@@ -66,10 +64,10 @@ final class Wording {
         return switch (fit) {
             case RECOMMENDED -> "recommended";
             case LIKELY -> "likely";
-            case LACKING -> "lacks something";
-            case SUPPORTS -> "supports";
-            case BLOCKED -> "stopped";
-            case NOT_ITS_JOB -> "not its job";
+            case LACKING -> "missing prerequisites";
+            case SUPPORTS -> "supporting";
+            case BLOCKED -> "blocked";
+            case NOT_ITS_JOB -> "not applicable";
         };
     }
 
@@ -77,7 +75,7 @@ final class Wording {
         return switch (told) {
             case YES -> "Yes";
             case NO -> "No";
-            case UNKNOWN -> "Don’t know";
+            case UNKNOWN -> "Unknown";
         };
     }
 
@@ -85,11 +83,7 @@ final class Wording {
         return switch (met) {
             case YES -> "met";
             case NO -> "missing";
-            case UNKNOWN -> "not known";
+            case UNKNOWN -> "unknown";
         };
-    }
-
-    static String processors(List<Processor> all) {
-        return all.stream().map(Processor::words).distinct().collect(Collectors.joining(", "));
     }
 }

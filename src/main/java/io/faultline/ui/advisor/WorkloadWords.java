@@ -1,9 +1,10 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
-import io.faultline.advisor.Sizes;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import java.util.ArrayList;
@@ -25,11 +26,11 @@ final class WorkloadWords {
             case EXCHANGE -> "Exchange Server";
             case WEB -> "Web servers";
             case DESKTOPS -> "Desktops";
-            case OTHER -> "Something else";
+            case OTHER -> "Other";
         };
     }
 
-    /// `A host dies (back within 5 min); Patch a host`.
+    /// `Host failure (RTO 5 min); Host maintenance (no downtime)`.
     static String needs(Map<Need, Demand> demands) {
         return demands.values().stream()
                 .filter(demand -> demand.wanted() == Told.YES)
@@ -37,14 +38,18 @@ final class WorkloadWords {
                 .collect(Collectors.joining("; "));
     }
 
-    /// `SQL Server, writes 2 MB/s, 64 GB; A site dies (lose at most 30 s)`.
+    /// `SQL Server, writes 2 MB/s, 64 GB of memory; Site failure (RPO 30 s)`.
     static String all(Workload one) {
         List<String> parts = new ArrayList<>(List.of(kind(one.kind())));
+        one.vms().optional().ifPresent(count -> parts.add(count + (count == 1 ? " VM" : " VMs")));
         if (one.writes() instanceof Answer.Known<Long>(Long bytes)) {
-            parts.add("writes " + Spoken.bytes(bytes));
+            parts.add("writes " + QuantityFormat.format(FieldType.WRITE_RATE, bytes));
         }
         if (one.memory() instanceof Answer.Known<Long>(Long bytes)) {
-            parts.add(Sizes.words(bytes) + " of memory");
+            parts.add(QuantityFormat.format(ScenarioField.VM_MEMORY.type(), bytes) + " of memory");
+        }
+        if (one.applicationReplication() == Told.YES) {
+            parts.add("application-level replication");
         }
         var needs = needs(one.demands());
         return String.join(", ", parts) + (needs.isEmpty() ? "" : "; " + needs);

@@ -13,13 +13,14 @@ final class WorkloadsForm extends Div {
 
     private final List<WorkloadRow> rows = new ArrayList<>();
     private final Div list = Pieces.div("list");
+    private final NativeButton more = new NativeButton("Add workload");
     private Runnable change = () -> {};
     private int made;
 
     WorkloadsForm(List<Workload> workloads) {
         addClassName("workloads");
         workloads.forEach(this::add);
-        var more = new NativeButton("Add a workload", _ -> {
+        more.addClickListener(_ -> {
             var none = Answer.<Long>unknown();
             add(new Workload("", Workload.Kind.OTHER, Map.of(), none, none)).focus();
         });
@@ -37,6 +38,7 @@ final class WorkloadsForm extends Div {
     private void remove(WorkloadRow row) {
         rows.remove(row);
         list.remove(row);
+        more.focus();
         change.run();
     }
 

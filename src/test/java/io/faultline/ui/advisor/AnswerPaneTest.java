@@ -105,7 +105,7 @@ class AnswerPaneTest extends BrowserlessTest {
         var since = new Since(new Seal("0123456789ab", fits, now.rules()), advice);
         assertThat(Screens.text(since))
                 .contains("The rules have changed since this link was shared, and so has the answer.")
-                .contains("Hyper-V Replica was “stopped”, and is now “recommended”.")
+                .contains("Hyper-V Replica was “blocked”, and is now “recommended”.")
                 .contains("Shared by the rules as of 0123456789ab");
     }
 

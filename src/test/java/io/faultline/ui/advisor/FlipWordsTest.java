@@ -28,23 +28,23 @@ class FlipWordsTest extends BrowserlessTest {
                 List.of(new Change("betweenSites", Side.DOWN), new Change("azure", Side.HERE)),
                 scenario.with("betweenSites", "100Mbit/s").with("azure", "yes"),
                 Map.of(Need.SITE_DISASTER, Technology.AZURE_SITE_RECOVERY));
-        assertThat(FlipWords.condition(line)).isEqualTo("Between sites: 100 Mbit/s or less, and Azure: may be used");
-        assertThat(FlipWords.result(line, NOW)).isEqualTo("“A site dies” is met by Azure Site Recovery");
+        assertThat(FlipWords.condition(line)).isEqualTo("WAN link between the sites: 100 Mbit/s or less, and Azure may be used: yes");
+        assertThat(FlipWords.result(line, NOW)).isEqualTo("“Site failure” is met by Azure Site Recovery");
         var target = new Flip(List.of(new Change("siteDisaster", Side.DOWN)), scenario, Map.of());
-        assertThat(FlipWords.condition(target)).isEqualTo("A site dies: lose at most 15 min, back within 1 h");
-        assertThat(FlipWords.result(target, NOW)).isEqualTo("“A site dies” is not met");
+        assertThat(FlipWords.condition(target)).isEqualTo("Site failure: RPO 15 min, RTO 1 h");
+        assertThat(FlipWords.result(target, NOW)).isEqualTo("“Site failure” is not met");
     }
 
     @Test
     void itStandsAtTheFieldOfItsFact() {
         var strip = new Strip(Founding.SITE_DISASTER.scenario(), _ -> {});
-        strip.mark(Map.of("betweenSites", List.of("Between sites: 100 Mbit/s or less: it turns")));
+        strip.mark(Map.of("betweenSites", List.of("WAN link between the sites: 100 Mbit/s or less: it turns")));
         var fact = Screens.all(strip, NativeButton.class).stream()
                 .filter(button -> button.hasClassName("turns"))
                 .toList();
         assertThat(fact)
                 .singleElement()
-                .satisfies(one -> assertThat(Screens.text(one)).contains("Between sites"));
+                .satisfies(one -> assertThat(Screens.text(one)).contains("WAN link between the sites"));
         Screens.click(fact.getFirst());
         assertThat(Screens.text(Screens.all(strip, FactField.class).getFirst()))
                 .contains("100 Mbit/s or less: it turns");

@@ -1,5 +1,7 @@
 package io.faultline.ui.advisor;
 
+import com.vaadin.flow.component.html.NativeDetails;
+import com.vaadin.flow.component.ComponentUtil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.browserless.BrowserlessTest;
@@ -28,7 +30,7 @@ class FormPaneTest extends BrowserlessTest {
             have: { hosts: 5, processors: [{ maker: intel }, { maker: amd }, { maker: amd, generation: Milan }] }
             workloads:
               - { name: Payroll, kind: sqlServer, writes: 3MB/s, memory: 70GB, needs: { siteDisaster: { rpo: 30s } } }
-              - { name: Intranet, kind: web, needs: { noExternalSan: no, plannedHostMaintenance: { rpo: 1s } } }
+              - { name: Intranet, kind: web, vms: 3, applicationReplication: yes, needs: { noExternalSan: no, plannedHostMaintenance: { rpo: 1s } } }
             off: [FC-014]
             """);
 
@@ -51,18 +53,20 @@ class FormPaneTest extends BrowserlessTest {
     @Test
     void aWorkloadIsAddedWithANeedOfItsOwnAndAnotherIsRemoved() {
         var form = new FormPane(RICH, answered::add);
-        press(form, "Add a workload");
+        press(form, "Add workload");
         var added = Screens.all(form, WorkloadRow.class).getLast();
         Screens.all(added, TextField.class).getFirst().setValue("Desks");
-        assertThat(Screens.text(added)).contains("Needs of its own: none");
+        assertThat(Screens.text(added)).contains("Requirements: same as the scenario");
+        var details = Screens.all(added, NativeDetails.class).getFirst();
+        ComponentUtil.fireEvent(details, new NativeDetails.ToggleEvent(details, true));
         Screens.all(added, Tell.class).stream()
                 .filter(one -> one.getId().equals(Optional.of("workload-3-unplannedHostFailure-wanted")))
                 .findFirst()
                 .orElseThrow()
                 .setValue(Told.YES);
-        assertThat(Screens.text(added)).contains("Needs of its own: A host dies (no limit named)");
+        assertThat(Screens.text(added)).contains("Requirements: Host failure (no RPO or RTO specified)");
         press(Screens.all(form, WorkloadRow.class).getFirst(), "Remove");
-        press(form, "Show the advice");
+        press(form, "Get recommendation");
         assertThat(answered)
                 .singleElement()
                 .satisfies(one -> assertThat(one)
@@ -79,9 +83,9 @@ class FormPaneTest extends BrowserlessTest {
         var form = new FormPane(
                 scenario("needs: {}\nworkloads: [{ name: Desks, needs: { unplannedHostFailure: yes } }]"),
                 answered::add);
-        press(form, "Show the advice");
+        press(form, "Get recommendation");
         assertThat(answered).hasSize(1);
-        press(new FormPane(scenario("needs: {}\nworkloads: [{ name: Desks }]"), answered::add), "Show the advice");
+        press(new FormPane(scenario("needs: {}\nworkloads: [{ name: Desks }]"), answered::add), "Get recommendation");
         assertThat(answered).hasSize(1);
     }
 

@@ -41,7 +41,7 @@ class RecordTest extends BrowserlessTest {
                 .containsSubsequence(
                         "# Hyper-V Replica to the second site",
                         "## Context",
-                        "- A site dies: lose at most",
+                        "- Site failure: RPO",
                         "## Options",
                         "| Hyper-V Replica to the second site (chosen) |",
                         "## Evidence",
@@ -128,7 +128,7 @@ class RecordTest extends BrowserlessTest {
                 .contains("Chosen was “Hyper-V Replica to the second site”. The rules no longer propose it.")
                 .contains("Rules that spoke and no longer do: XX-001.")
                 .contains(
-                        "A site dies was measured as “back after 1 min, nothing lost”, and is now “back after 1 min 30 s");
+                        "Site failure was measured as “back after 1 min, nothing lost”, and is now “back after 1 min 30 s");
     }
 
     @Test

@@ -30,6 +30,14 @@ class ScenarioLinkTest {
     }
 
     @Test
+    void twoHundredWorkloadsFitInALink() {
+        var scenario = FormInputs.withWorkloads(200);
+        assertThat(ScenarioLink.sizeError(scenario)).isEmpty();
+        assertThat(ScenarioLink.read(ScenarioLink.of(scenario))).isEqualTo(scenario);
+        assertThat(ScenarioLink.sizeError(FormInputs.withWorkloads(600))).isPresent();
+    }
+
+    @Test
     void aLinkThatWouldFillTheMemoryIsRefusedUnread() {
         assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> ScenarioLink.read("A".repeat(100_000)));
     }

@@ -66,7 +66,7 @@ class SealTest {
         var shared = new Seal("000000000000", fits, List.copyOf(rules));
         assertThat(shared.changes(now))
                 .containsExactly(
-                        "Hyper-V Replica was “stopped”, and is now “recommended”.",
+                        "Hyper-V Replica was “blocked”, and is now “recommended”.",
                         "Rules that speak now and did not: HR-001.",
                         "Rules that spoke and no longer do: HR-099.");
     }

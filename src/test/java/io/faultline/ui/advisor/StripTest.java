@@ -6,8 +6,6 @@ import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.select.Select;
-import com.vaadin.flow.component.textfield.TextField;
-import io.faultline.advisor.Answer;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
@@ -27,30 +25,28 @@ class StripTest extends BrowserlessTest {
     private final Strip strip = new Strip(before, told::add);
 
     @Test
-    @SuppressWarnings("unchecked")
     void whatAFieldIsToldIsInTheScenarioAtOnceAndNothingElseChanges() {
-        press("Hosts3");
-        Pick<Integer> hosts = Screens.all(field(), Pick.class).getFirst();
-        assertThat(hosts.getValue()).isEqualTo(Answer.of(3));
-        hosts.setValue(Answer.of(4));
+        press("Hosts at the primary site3");
+        FormInputs.type(strip, "hosts", "4 GB");
+        press("Done");
+        assertThat(told).isEmpty();
+        FormInputs.type(strip, "hosts", "4");
         assertThat(told).containsExactly(before.with("hosts", "4"));
-        assertThat(Screens.text(strip)).contains("Hosts4");
+        assertThat(Screens.text(strip)).contains("Hosts at the primary site4");
         assertThat(field().isVisible()).isTrue();
     }
 
     @Test
-    @SuppressWarnings("unchecked")
     void aNeedIsChangedWithItsTargets() {
-        press("A site dieslose at most 1 min, back within 20 min");
-        Pick<Duration> loss = Screens.all(field(), Pick.class).getFirst();
-        loss.setValue(Answer.of(Duration.ofMinutes(15)));
+        press("Site failureRPO 1 min, RTO 20 min");
+        FormInputs.type(strip, "siteDisaster-rpo", "15 minutes");
         assertThat(told.getLast().demand(Need.SITE_DISASTER))
                 .isEqualTo(before.demand(Need.SITE_DISASTER).withRpo(Duration.ofMinutes(15)));
     }
 
     @Test
     void whatIsPlainlyThereIsAFactOfItsOwn() {
-        press("witness");
+        press("Quorum witness");
         Screens.all(field(), Tell.class).getFirst().setValue(Told.NO);
         assertThat(told).containsExactly(before.with("witness", "no"));
     }
@@ -64,8 +60,7 @@ class StripTest extends BrowserlessTest {
                 .filter(row -> row.key().equals("roundTrip"))
                 .findFirst()
                 .orElseThrow());
-        Pick<Duration> roundTrip = Screens.all(field(), Pick.class).getFirst();
-        roundTrip.setValue(Answer.of(Duration.ofMillis(2)));
+        FormInputs.type(strip, "roundTrip", "2 ms");
         assertThat(told).containsExactly(before.with("roundTrip", "2ms"));
         press("Done");
         assertThat(field().isVisible()).isFalse();
@@ -80,8 +75,8 @@ class StripTest extends BrowserlessTest {
                 .filter(row -> row.key().equals(Asked.WORKLOADS))
                 .findFirst()
                 .orElseThrow());
-        press("Add a workload");
-        Screens.all(field(), TextField.class).getFirst().setValue("Payroll");
+        press("Add workload");
+        FormInputs.type(strip, "workload-1-name", "Payroll");
         assertThat(told.getLast().workloads()).extracting(Workload::name).containsExactly("Payroll");
         assertThat(Screens.text(strip)).contains("WorkloadsPayroll");
     }

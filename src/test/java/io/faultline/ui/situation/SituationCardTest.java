@@ -27,24 +27,24 @@ class SituationCardTest {
                 .extracting(H3::getText)
                 .containsExactly("What is asked", "What is there", "What nobody knows");
         assertThat(Screens.text(card))
-                .contains("the loss of a whole site")
-                .contains("May be lost (RPO)at most 15 min")
-                .contains("Runs again (RTO)within 2 h")
-                .contains("Line between the sites200 Mbit/s")
-                .contains("Written at peak8 MB/s")
+                .contains("Site failure")
+                .contains("Maximum data loss (RPO)15 min")
+                .contains("Maximum downtime (RTO)2 h")
+                .contains("WAN link between the sites200 Mbit/s")
+                .contains("Peak write rate of all VMs8 MB/s")
                 .contains("Azure may be usedno")
-                .contains("hether there is room for the VMs of a lost host")
-                .doesNotContain("no limit named");
+                .contains("Spare memory for one failed host (N+1)")
+                .doesNotContain("not specified");
     }
 
     @Test
     void aLimitThatNobodyNamedAndALossOfNothingAreSaidInWords() {
         assertThat(Screens.text(new SituationCard(situation("standard-edition"), Heading.SECOND)))
-                .contains("May be lost (RPO)no limit named");
+                .contains("Maximum data loss (RPO)not specified");
         assertThat(Screens.text(new SituationCard(situation("nothing-may-be-lost"), Heading.SECOND)))
-                .contains("May be lost (RPO)nothing");
+                .contains("Maximum data loss (RPO)0 s");
         assertThat(Screens.text(new SituationCard(situation("patch-day"), Heading.SECOND)))
-                .contains("To be donework on a host")
+                .contains("RequirementHost maintenance")
                 .doesNotContain("RPO");
     }
 

@@ -1,0 +1,106 @@
+package io.faultline.ui.advisor;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.upload.Upload;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioReader;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import io.faultline.source.SavedText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A button that opens a scenario file, and the area for that file's errors and warnings.
+final class OpenScenarioFile {
+
+    static final int LARGEST_BYTES = 1 << 20;
+    private static final int MOST_MESSAGES = 10;
+
+    /// Receives a valid scenario. It is not called for a file with errors.
+    interface Listener {
+        void opened(Scenario scenario, boolean hasWarnings);
+    }
+
+    private final Upload upload = new Upload();
+    private final Div messages = Pieces.div("file-messages");
+    private final Listener listener;
+
+    OpenScenarioFile(Listener listener) {
+        this.listener = listener;
+        var button = new NativeButton("Open scenario file");
+        button.addClassName("btn");
+        upload.addClassName("open-scenario");
+        upload.setUploadButton(button);
+        upload.setDropAllowed(false);
+        upload.setMaxFiles(1);
+        upload.setMaxFileSize(LARGEST_BYTES);
+        upload.addFileRejectedListener(_ -> refuseSize());
+        upload.setUploadHandler(event -> {
+            byte[] content = event.getInputStream().readNBytes(LARGEST_BYTES + 1);
+            String name = event.getFileName();
+            event.getUI().accessSynchronously(() -> open(name, content));
+        });
+        upload.addAllFinishedListener(_ -> upload.clearFileList());
+        messages.getElement().setAttribute("role", "alert");
+    }
+
+    Component button() {
+        return upload;
+    }
+
+    Div messages() {
+        return messages;
+    }
+
+    void open(String name, byte[] content) {
+        if (content.length > LARGEST_BYTES) {
+            refuseSize();
+            return;
+        }
+        SavedText file = SavedText.of(content);
+        Scenario scenario;
+        try {
+            scenario = Scenario.of(name, file.text());
+        } catch (ProblemException invalid) {
+            refuse(name, invalid.problems().stream().map(Problem::toString).toList());
+            return;
+        }
+        Optional<String> tooLarge = ScenarioLink.sizeError(scenario);
+        if (tooLarge.isPresent()) {
+            refuse(name, List.of(tooLarge.get()));
+            return;
+        }
+        List<String> warnings = new ArrayList<>();
+        ScenarioReader.warnings(name, file.text()).forEach(warning -> warnings.add(warning.toString()));
+        warnings.addAll(scenario.warnings());
+        file.guessed()
+                .ifPresent(page -> warnings.add(
+                        "The file is not Unicode and was read as " + page.words() + ". Check the names in it."));
+        show("ours", "Opened " + name + (warnings.isEmpty() ? "." : " with warnings."), warnings);
+        listener.opened(scenario, !warnings.isEmpty());
+    }
+
+    private void refuseSize() {
+        refuse("The file", List.of("It is larger than 1 MB. A scenario is a YAML text file of a few KB."));
+    }
+
+    private void refuse(String name, List<String> errors) {
+        show("error", name + " could not be opened.", errors);
+    }
+
+    private void show(String style, String summary, List<String> details) {
+        var box = Pieces.div("told " + style, Pieces.span("summary", summary));
+        int omitted = details.size() - MOST_MESSAGES;
+        Stream.concat(
+                        details.stream().limit(MOST_MESSAGES),
+                        omitted > 0 ? Stream.of(omitted + " more are not shown.") : Stream.empty())
+                .forEach(detail -> box.add(new Paragraph(detail)));
+        messages.removeAll();
+        messages.add(box);
+    }
+}
