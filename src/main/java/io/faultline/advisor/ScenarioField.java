@@ -108,7 +108,7 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Boolean> OWN_MIGRATION_NETWORK = field("ownMigrationNetwork", Group.MIGRATION, "Dedicated live migration network", FieldType.YES_NO);
     public static final ScenarioField<Long> MEMORY_WRITES = field("memoryWrites", Group.MIGRATION, "Memory write rate of the busiest VM", FieldType.WRITE_RATE, "10 MB/s, 50 MB/s, 200 MB/s, 500 MB/s, 1000 MB/s");
 
-    public static final ScenarioField<Duration> DECISION = field("decision", Group.RECOVERY, "Time to detect a disaster and decide to fail over", FieldType.DURATION, "5 min, 10 min, 15 min, 30 min, 1 h");
+    public static final ScenarioField<Duration> DECISION = field("decision", Group.RECOVERY, "Time to detect and decide on failover", FieldType.DURATION, "5 min, 10 min, 15 min, 30 min, 1 h");
     public static final ScenarioField<Duration> REPLICATION_FREQUENCY = field("replicationFrequency", Group.RECOVERY, "Replication frequency", FieldType.oneOf(ReplicationSettings.INTERVALS));
     public static final ScenarioField<Integer> RECOVERY_POINTS = field("recoveryPoints", Group.RECOVERY, "Hourly recovery points to keep", FieldType.count(0, 1_000), "0, 4, 8, 12, 24");
     public static final ScenarioField<Duration> BACKUP_INTERVAL = field("backupInterval", Group.RECOVERY, "Interval between off-site backups", FieldType.DURATION, "1 h, 4 h, 12 h, 24 h");

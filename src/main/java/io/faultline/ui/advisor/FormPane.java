@@ -54,7 +54,7 @@ final class FormPane extends Div {
                 Pieces.div(
                         "h",
                         new H1(isNew ? "New scenario" : "Edit scenario"),
-                        Pieces.div("tools", name, file.button(), save, download)),
+                        Pieces.div("file-actions", name, file.button(), save, download)),
                 file.messages(),
                 body,
                 Pieces.div("submit", error, submit));

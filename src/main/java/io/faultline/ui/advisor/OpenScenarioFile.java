@@ -2,9 +2,7 @@ package io.faultline.ui.advisor;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.upload.Upload;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioReader;
 import io.faultline.source.Problem;
@@ -18,7 +16,7 @@ import java.util.stream.Stream;
 /// A button that opens a scenario file, and the area for that file's errors and warnings.
 final class OpenScenarioFile {
 
-    static final int LARGEST_BYTES = 1 << 20;
+    private static final int MOST_MEGABYTES = 1;
     private static final int MOST_MESSAGES = 10;
 
     /// Receives a valid scenario. It is not called for a file with errors.
@@ -26,31 +24,18 @@ final class OpenScenarioFile {
         void opened(Scenario scenario, boolean hasWarnings);
     }
 
-    private final Upload upload = new Upload();
+    private final FileButton button;
     private final Div messages = Pieces.div("file-messages");
     private final Listener listener;
 
     OpenScenarioFile(Listener listener) {
         this.listener = listener;
-        var button = new NativeButton("Open scenario file");
-        button.addClassName("btn");
-        upload.addClassName("open-scenario");
-        upload.setUploadButton(button);
-        upload.setDropAllowed(false);
-        upload.setMaxFiles(1);
-        upload.setMaxFileSize(LARGEST_BYTES);
-        upload.addFileRejectedListener(_ -> refuseSize());
-        upload.setUploadHandler(event -> {
-            byte[] content = event.getInputStream().readNBytes(LARGEST_BYTES + 1);
-            String name = event.getFileName();
-            event.getUI().accessSynchronously(() -> open(name, content));
-        });
-        upload.addAllFinishedListener(_ -> upload.clearFileList());
+        button = new FileButton("Open scenario file", MOST_MEGABYTES, this::open, reason -> refuse("The file", List.of(reason)));
         messages.getElement().setAttribute("role", "alert");
     }
 
     Component button() {
-        return upload;
+        return button;
     }
 
     Div messages() {
@@ -58,10 +43,6 @@ final class OpenScenarioFile {
     }
 
     void open(String name, byte[] content) {
-        if (content.length > LARGEST_BYTES) {
-            refuseSize();
-            return;
-        }
         SavedText file = SavedText.of(content);
         Scenario scenario;
         try {
@@ -83,10 +64,6 @@ final class OpenScenarioFile {
                         "The file is not Unicode and was read as " + page.words() + ". Check the names in it."));
         show("ours", "Opened " + name + (warnings.isEmpty() ? "." : " with warnings."), warnings);
         listener.opened(scenario, !warnings.isEmpty());
-    }
-
-    private void refuseSize() {
-        refuse("The file", List.of("It is larger than 1 MB. A scenario is a YAML text file of a few KB."));
     }
 
     private void refuse(String name, List<String> errors) {
