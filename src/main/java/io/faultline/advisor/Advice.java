@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /// and the rules that were switched off.
 ///
 /// @param further   answers beside the founding table, ranked, that have anything to say for themselves
+/// @param pool      what the hosts would hold as a pool with each resiliency, if storage of their own is asked for
 /// @param findings  the verdicts on processors, votes, times and capacity, and contradictions
 /// @param crossings which processor may follow which, one for each ordered pair of kinds
 /// @param revision  of the rules, a short hash
@@ -17,6 +18,7 @@ public record Advice(
         List<Option> options,
         List<Option> further,
         Design design,
+        List<PoolSize> pool,
         List<Finding> findings,
         List<Crossing> crossings,
         List<Silenced> silenced,
@@ -32,7 +34,7 @@ public record Advice(
 
     /// The same answer about another design.
     public Advice with(Design other) {
-        return new Advice(scenario, options, further, other, findings, crossings, silenced, revision);
+        return new Advice(scenario, options, further, other, pool, findings, crossings, silenced, revision);
     }
 
     /// Those that meet something that was asked and can be built, alone or together, best first.
@@ -84,7 +86,7 @@ public record Advice(
     }
 
     public Advice withFindings(List<Finding> others) {
-        return new Advice(scenario, options, further, design, others, crossings, silenced, revision);
+        return new Advice(scenario, options, further, design, pool, others, crossings, silenced, revision);
     }
 
     public Option option(Technology technology) {
@@ -96,11 +98,6 @@ public record Advice(
 
     public List<Finding> findings(Finding.About about) {
         return findings.stream().filter(one -> one.about() == about).toList();
-    }
-
-    /// What the hosts would hold as a pool with each resiliency, if storage of their own is asked for.
-    public List<PoolSize> pool() {
-        return scenario.wanted().contains(Need.NO_EXTERNAL_SAN) ? PoolSize.of(scenario.have()) : List.of();
     }
 
     /// All that a person reads of the judgement.

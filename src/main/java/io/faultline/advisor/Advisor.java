@@ -69,6 +69,7 @@ public final class Advisor {
                 options,
                 all.stream().filter(Advisor::isFurther).toList(),
                 Design.of(whole.wanted(), options),
+                whole.wanted().contains(Need.NO_EXTERNAL_SAN) ? PoolSize.of(whole.have(), library.limits()) : List.of(),
                 findings,
                 crossings,
                 silenced(scenario, judgement),

@@ -1,6 +1,5 @@
 package io.faultline.advisor;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 

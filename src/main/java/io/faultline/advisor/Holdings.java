@@ -210,13 +210,6 @@ public final class Holdings {
         return new Means(told(ScenarioField.DOMAIN), answer(ScenarioField.HOST_MEMORY), answer(ScenarioField.VM_MEMORY), answer(ScenarioField.LARGEST_VM), get(ScenarioField.NEW_HOSTS).map(name->Answer.of(name.processor())).orElseGet(Answer::unknown), answer(ScenarioField.BUY));
     }
 
-    /// Whether the VMs of a lost host fit on the others: told, or by what memory there is.
-    public Told memoryForOneHost() {
-        return spareMemoryForOneHost() == Told.UNKNOWN
-                ? MemoryPlan.of(this).holds(MemoryPlan::fits)
-                : spareMemoryForOneHost();
-    }
-
     /// Of the cluster that the hosts make, or would make: of both sites when it is stretched over them. Where nobody
     /// said how many stand in the second site, there are as many.
     public Answer<Integer> nodes() {

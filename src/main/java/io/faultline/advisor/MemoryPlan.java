@@ -16,10 +16,6 @@ public record MemoryPlan(int hosts, long usable, long wanted, long roomOfOne, lo
                 : have.spareMemoryForOneHost();
     }
 
-    static Answer<MemoryPlan> of(Holdings have) {
-        return of(have, ProductLimits.shipped());
-    }
-
     static Answer<MemoryPlan> of(Holdings have, ProductLimits limits) {
         Means means = have.means();
         if (have.nodes() instanceof Answer.Known<Integer>(Integer hosts)

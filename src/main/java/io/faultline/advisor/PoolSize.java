@@ -28,11 +28,6 @@ public record PoolSize(
     /// Of a volume with mirror-accelerated parity, as the documentation advises.
     private static final double MIRRORED = 0.2;
 
-    /// Returns the sizes under the shipped limits.
-    public static List<PoolSize> of(Holdings have) {
-        return of(have, ProductLimits.shipped());
-    }
-
     /// One for each resiliency that is advised on so many hosts, and for the one that is planned; none while hosts or
     /// drives are not told, or are too few or too many for a pool.
     public static List<PoolSize> of(Holdings have, ProductLimits limits) {

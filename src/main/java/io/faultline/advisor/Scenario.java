@@ -111,9 +111,4 @@ public record Scenario(
         boolean pool = demand(Need.NO_EXTERNAL_SAN).wanted() == Told.YES;
         return limits.get(pool ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES);
     }
-
-    /// Returns the node limit under the shipped limits.
-    public int mostNodes() {
-        return mostNodes(ProductLimits.shipped());
-    }
 }

@@ -1,7 +1,5 @@
 package io.faultline.advisor;
 
-import io.faultline.source.Quantity;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

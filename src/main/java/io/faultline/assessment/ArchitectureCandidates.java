@@ -1,3 +1,28 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Advice;
+import io.faultline.design.Architecture;
+import java.util.ArrayList;
+import io.faultline.advisor.Demand;
+import java.time.Duration;
+import java.util.EnumMap;
+import io.faultline.design.GroupOutline;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Line;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+import java.util.stream.Stream;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+
 /// Lists the combinations of technologies that are worth sizing for a scenario. Only a technology that the rules name
 /// as an answer to a need is tried for it.
 final class ArchitectureCandidates {

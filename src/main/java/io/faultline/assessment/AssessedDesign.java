@@ -1,3 +1,15 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Advice;
+import java.util.Comparator;
+import io.faultline.advisor.Cost;
+import java.util.EnumSet;
+import io.faultline.design.InfrastructureDesign;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Set;
+import io.faultline.advisor.Technology;
+
 /// A design with its required changes and a verdict on every requirement.
 ///
 /// @param aims   for which no other design is better; none for the design without purchases

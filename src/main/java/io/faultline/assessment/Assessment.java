@@ -1,3 +1,10 @@
+package io.faultline.assessment;
+
+import java.util.List;
+import java.util.Optional;
+import io.faultline.advisor.Scenario;
+import java.util.stream.Stream;
+
 /// The advisor's answer to a scenario.
 ///
 /// @param withoutPurchases the best design that needs only settings and the purchases which `buy` lists
@@ -19,6 +26,13 @@ public record Assessment(Scenario scenario, AssessedDesign withoutPurchases, Lis
                         .toList()))
                 .orElse(withoutPurchases);
         return new Assessment(scenario, current, simulated);
+    }
+
+    /// Returns the designs, followed by the one without purchases if it covers anything and is not among them.
+    public List<AssessedDesign> allDesigns() {
+        boolean separate = !withoutPurchases.technologies().isEmpty()
+                && designs.stream().noneMatch(design -> design.design().equals(withoutPurchases.design()));
+        return separate ? Stream.concat(designs.stream(), Stream.of(withoutPurchases)).toList() : designs;
     }
 
     public Optional<AssessedDesign> designFor(DesignAim aim) {

@@ -1,3 +1,43 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.AdviceJson;
+import tools.jackson.databind.node.ArrayNode;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import io.faultline.advisor.Claim;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignValues;
+import java.time.Duration;
+import java.util.EnumSet;
+import io.faultline.design.GroupFigure;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import io.faultline.advisor.Holdings;
+import io.faultline.design.InfrastructureDesign;
+import tools.jackson.databind.node.JsonNodeFactory;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import tools.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Promise;
+import io.faultline.source.Quantity;
+import io.faultline.advisor.Range;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import java.util.Set;
+import java.util.stream.Stream;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.design.VmGroup;
+import io.faultline.advisor.Workload;
+
 /// An assessment as JSON, for `advise FILE`. Field names are public API; `advice.schema.json` describes them.
 public final class AssessmentJson {
 

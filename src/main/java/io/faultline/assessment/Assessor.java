@@ -1,3 +1,18 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Advice;
+import io.faultline.advisor.Advisor;
+import io.faultline.design.Architecture;
+import java.util.ArrayList;
+import static io.faultline.advisor.ScenarioField.BUY;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Scenario;
+
 /// Plans and assesses designs with the rules and limits of an advisor. Thread-safe.
 public final class Assessor {
 

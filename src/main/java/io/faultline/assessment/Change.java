@@ -1,3 +1,14 @@
+package io.faultline.assessment;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import io.faultline.advisor.Holdings;
+import java.util.List;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Workload;
+
 /// Something to buy or configure for a design, with the scenario values that result.
 ///
 /// @param text                an instruction with exact figures, without a final period

@@ -1,3 +1,8 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Sentence;
+
 /// The result of one calculation or rule about a design.
 ///
 /// @param piece  what the check is about

@@ -1,3 +1,25 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.AZURE;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import java.util.ArrayList;
+import io.faultline.advisor.Cost;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import io.faultline.design.InfrastructureDesign;
+import java.util.List;
+import java.util.Optional;
+import io.faultline.design.Origin;
+import static io.faultline.advisor.ScenarioField.PROCESSORS;
+import io.faultline.advisor.Piece;
+import static io.faultline.advisor.ScenarioField.STRETCHED;
+import java.util.Set;
+import io.faultline.design.StorageLayout;
+import io.faultline.advisor.Technology;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+
 /// Rates the cost of a design in classes from 1 to 5, since prices vary by country and year. The classes are chosen.
 final class CostClasses {
 

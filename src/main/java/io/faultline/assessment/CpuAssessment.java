@@ -1,3 +1,12 @@
+package io.faultline.assessment;
+
+import io.faultline.processor.CpuCompatibility;
+import io.faultline.advisor.Holdings;
+import java.util.List;
+import io.faultline.advisor.Processor;
+import java.util.stream.Stream;
+import io.faultline.advisor.Told;
+
 /// Whether running VMs can live-migrate between all the processors of a scenario.
 ///
 /// @param text a statement; the question to ask for `MODELS_UNKNOWN` and `GENERATION_UNKNOWN`

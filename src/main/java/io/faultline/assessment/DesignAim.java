@@ -1,3 +1,5 @@
+package io.faultline.assessment;
+
 /// What a design is the best one for.
 public enum DesignAim {
     LEAST_COST("Least cost"),

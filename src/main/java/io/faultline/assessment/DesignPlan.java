@@ -1,3 +1,12 @@
+package io.faultline.assessment;
+
+import io.faultline.design.InfrastructureDesign;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /// A design with the changes that it requires.
 ///
 /// @param needsByTopic the needs for which each change was made

@@ -1,3 +1,24 @@
+package io.faultline.assessment;
+
+import io.faultline.design.Architecture;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import java.util.Optional;
+import io.faultline.advisor.Piece;
+import java.util.function.Predicate;
+import io.faultline.advisor.Scenario;
+import java.util.Set;
+import io.faultline.advisor.Technology;
+
 /// Makes an architecture work: applies the remedy of each failed check and builds the design again, until nothing more
 /// can be resolved within the budget. Not thread-safe.
 final class DesignPlanner {

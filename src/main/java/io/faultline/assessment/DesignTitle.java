@@ -1,3 +1,14 @@
+package io.faultline.assessment;
+
+import java.util.ArrayList;
+import io.faultline.design.InfrastructureDesign;
+import java.util.List;
+import io.faultline.design.ReplicaTarget;
+import java.util.Set;
+import io.faultline.design.StorageLayout;
+import java.util.stream.Stream;
+import io.faultline.advisor.Technology;
+
 /// Names a design, and states the recommendation in one sentence.
 final class DesignTitle {
 

@@ -1,3 +1,24 @@
+package io.faultline.assessment;
+
+import java.math.BigDecimal;
+import io.faultline.design.DesignValues;
+import java.time.Duration;
+import io.faultline.advisor.LinkSizing;
+import java.util.List;
+import java.math.MathContext;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Piece;
+import java.util.function.Predicate;
+import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+import io.faultline.advisor.Rates;
+import io.faultline.design.ReplicaTarget;
+import java.math.RoundingMode;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import java.util.function.Supplier;
+import io.faultline.advisor.Times;
+import io.faultline.advisor.Told;
+
 /// Checks the bandwidth and the latency of the links that replication uses.
 final class LinkChecks {
 

@@ -1,3 +1,33 @@
+package io.faultline.assessment;
+
+import java.util.ArrayList;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignValues;
+import io.faultline.design.GroupFigure;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import io.faultline.design.InfrastructureDesign;
+import static io.faultline.advisor.ScenarioField.LARGEST_VM;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.LongSummaryStatistics;
+import java.util.OptionalLong;
+import io.faultline.advisor.Piece;
+import java.util.function.Predicate;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.design.ReplicaTarget;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Sizes;
+import io.faultline.design.StorageLayout;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.design.Topology;
+import io.faultline.design.VmPlacement;
+
 /// Checks that the VMs fit on the hosts, after the loss of a host (N+1), and at the site that remains.
 final class MemoryChecks {
 

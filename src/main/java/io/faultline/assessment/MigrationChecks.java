@@ -1,3 +1,26 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.AUTHENTICATION;
+
+import io.faultline.design.DesignValues;
+import io.faultline.advisor.LinkSizing;
+import java.util.List;
+import static io.faultline.advisor.ScenarioField.MEMORY_WRITES;
+import io.faultline.fabric.MigrationAuthentication;
+import io.faultline.fabric.MigrationPerformance;
+import io.faultline.copying.MigrationPolicy;
+import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
+import java.util.Optional;
+import static io.faultline.advisor.ScenarioField.PERFORMANCE_OPTION;
+import io.faultline.advisor.Piece;
+import java.util.function.Predicate;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.Rates;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import io.faultline.advisor.Technology;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import io.faultline.fabric.WindowsVersion;
+
 /// Checks the processors, the authentication and the network that live migration needs.
 final class MigrationChecks {
 

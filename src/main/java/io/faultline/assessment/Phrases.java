@@ -1,3 +1,7 @@
+package io.faultline.assessment;
+
+import java.util.List;
+
 /// Wording that several checks share.
 final class Phrases {
 

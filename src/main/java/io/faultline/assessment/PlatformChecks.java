@@ -1,3 +1,30 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
+import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+
+import io.faultline.design.DesignValues;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
+import io.faultline.advisor.Piece;
+import java.util.function.Predicate;
+import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
+import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
+import static io.faultline.advisor.ScenarioField.STRETCHED;
+import io.faultline.design.StorageLayout;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.design.Topology;
+import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import io.faultline.fabric.WindowsVersion;
+
 /// Checks that the hosts, the cluster, the storage and the second site which a design needs are there.
 final class PlatformChecks {
 

@@ -1,3 +1,31 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
+import java.util.Collections;
+import io.faultline.design.DesignValues;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.LARGEST_DISK;
+import io.faultline.spaces.MediaType;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.PoolSize;
+import java.util.function.Predicate;
+import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.RESILIENCY;
+import io.faultline.spaces.Resiliency;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
+import io.faultline.advisor.Sizes;
+import io.faultline.design.StorageLayout;
+import io.faultline.design.Topology;
+import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
+import io.faultline.pool.VolumeLimits;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import io.faultline.fabric.WindowsVersion;
+
 /// Checks the servers, drives, resiliency and capacity of a Storage Spaces Direct pool.
 final class PoolChecks {
 

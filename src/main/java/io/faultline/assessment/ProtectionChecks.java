@@ -1,3 +1,36 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
+
+import io.faultline.advisor.Answer;
+import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
+import java.util.Comparator;
+import static io.faultline.advisor.ScenarioField.DECISION;
+import io.faultline.advisor.Demand;
+import io.faultline.design.DesignValues;
+import java.time.Duration;
+import java.util.function.Function;
+import io.faultline.design.GroupFigure;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.LinkSizing;
+import java.util.List;
+import java.util.Optional;
+import io.faultline.advisor.Piece;
+import java.util.function.Predicate;
+import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
+import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import io.faultline.advisor.Rates;
+import io.faultline.design.ReplicaTarget;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+import java.util.stream.Stream;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
+import io.faultline.design.VmGroup;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import io.faultline.fabric.WindowsVersion;
+import io.faultline.advisor.Workload;
+
 /// Checks the settings of VM replication, application-level replication and backup.
 final class ProtectionChecks {
 

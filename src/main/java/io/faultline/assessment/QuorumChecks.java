@@ -1,3 +1,26 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
+
+import static io.faultline.advisor.ScenarioField.AZURE;
+import io.faultline.design.DesignValues;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import io.faultline.advisor.Need;
+import java.util.Optional;
+import io.faultline.advisor.Piece;
+import java.util.function.Predicate;
+import io.faultline.quorum.QuorumPlan;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import io.faultline.design.StorageLayout;
+import io.faultline.advisor.Told;
+import io.faultline.design.Topology;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WITNESS_APART;
+import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+import io.faultline.fabric.WindowsVersion;
+import io.faultline.fabric.Witness;
+
 /// Checks that the cluster keeps quorum when a node or, in a stretch cluster, either site fails.
 final class QuorumChecks {
 

@@ -1,3 +1,15 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Advice;
+import java.util.Comparator;
+import io.faultline.advisor.Cost;
+import java.util.EnumMap;
+import java.util.Map;
+import io.faultline.advisor.Option;
+import io.faultline.advisor.Piece;
+import java.util.stream.Stream;
+import io.faultline.advisor.Technology;
+
 /// A plan with the figures by which plans are compared.
 ///
 /// @param exposure   the cost class if every open question has the expensive answer; keeps a design from winning

@@ -1,3 +1,10 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Demand;
+import java.time.Duration;
+import java.util.List;
+import io.faultline.advisor.Told;
+
 /// The worst data loss and outage that a design is calculated to have for one requirement.
 ///
 /// @param phases what the outage consists of, in order; none when nothing is interrupted

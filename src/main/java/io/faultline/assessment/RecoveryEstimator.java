@@ -1,5 +1,30 @@
 package io.faultline.assessment;
 
+import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
+import io.faultline.fabric.ClusterSettings;
+import static io.faultline.advisor.ScenarioField.DECISION;
+import io.faultline.design.DesignValues;
+import java.time.Duration;
+import java.util.EnumMap;
+import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
+import io.faultline.advisor.LinkSizing;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import java.util.Objects;
+import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.fabric.Route;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import io.faultline.advisor.ScenarioField;
+import java.util.stream.Stream;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import io.faultline.advisor.Workload;
+
 import io.faultline.assessment.RecoveryEstimate.Part;
 import io.faultline.assessment.RecoveryEstimate.Phase;
 

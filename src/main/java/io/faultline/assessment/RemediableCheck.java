@@ -1,3 +1,10 @@
+package io.faultline.assessment;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.faultline.advisor.Piece;
+import java.util.function.Supplier;
+
 /// A check with the changes that would resolve it.
 final class RemediableCheck {
 

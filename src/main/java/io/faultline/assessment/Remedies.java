@@ -1,3 +1,38 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.AZURE;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.PROCESSORS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
+import io.faultline.fabric.CpuVendor;
+import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
+import static io.faultline.advisor.ScenarioField.DOMAIN;
+import java.time.Duration;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.LOCAL_DRIVES;
+import io.faultline.advisor.LinkSizing;
+import java.util.List;
+import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.SECOND_VOLUME;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Times;
+import io.faultline.design.Topology;
+import io.faultline.fabric.WindowsVersion;
+
 /// Changes that several checks propose, and those that supply a prerequisite which a rule reports as missing.
 final class Remedies {
 

@@ -1,3 +1,25 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import io.faultline.design.DesignValues;
+import io.faultline.design.GroupFigure;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.advisor.LinkSizing;
+import java.util.List;
+import java.util.Optional;
+import io.faultline.advisor.Piece;
+import java.util.function.Predicate;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.design.ReplicaTarget;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import io.faultline.advisor.ScenarioField;
+import static io.faultline.advisor.ScenarioField.TO_AZURE;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.design.Topology;
+import io.faultline.design.VmGroup;
+
 /// The link that replicated writes cross, and the load on it.
 ///
 /// @param field    the scenario field that holds its speed

@@ -1,3 +1,12 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Need;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.advisor.Technology;
+import io.faultline.design.Topology;
+import io.faultline.design.VmGroup;
+
 /// One need of one group of VMs, and the technology that a design uses for it.
 record Requirement(VmGroup group, Demand demand, Technology technology) {
 

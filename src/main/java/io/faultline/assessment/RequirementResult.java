@@ -1,3 +1,11 @@
+package io.faultline.assessment;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import io.faultline.advisor.Piece;
+import java.util.stream.Stream;
+
 /// The checks on one requirement of one design.
 final class RequirementResult {
 

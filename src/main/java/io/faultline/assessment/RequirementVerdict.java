@@ -1,3 +1,12 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Demand;
+import java.util.List;
+import io.faultline.advisor.Need;
+import java.util.Optional;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Technology;
+
 /// The verdict on one need of one workload, with its evidence.
 ///
 /// @param group      index into the groups of the design

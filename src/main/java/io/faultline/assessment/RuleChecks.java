@@ -1,3 +1,49 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.PROCESSORS;
+
+import io.faultline.advisor.Answer;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import static io.faultline.advisor.ScenarioField.DECISION;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.DesignReview;
+import io.faultline.design.DesignValues;
+import java.util.EnumMap;
+import io.faultline.advisor.Finding;
+import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
+import static io.faultline.advisor.ScenarioField.GUEST_CLUSTERS;
+import io.faultline.design.GroupFigure;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Line;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Option;
+import java.util.Optional;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Prerequisite;
+import static io.faultline.advisor.ScenarioField.RESILIENCY;
+import io.faultline.design.ReplicaTarget;
+import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import java.util.Set;
+import io.faultline.design.StorageLayout;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.design.Topology;
+import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import io.faultline.design.VmGroup;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WITNESS_APART;
+import static io.faultline.advisor.ScenarioField.WRITES;
+import io.faultline.fabric.Witness;
+import io.faultline.advisor.Workload;
+
 /// Runs the rules on a finished design and turns what blocks it into checks.
 ///
 /// The rules see one kind of workload at a time, with only the requirements and technologies that apply to it, so that

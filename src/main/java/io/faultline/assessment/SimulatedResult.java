@@ -1,3 +1,8 @@
+package io.faultline.assessment;
+
+import java.time.Duration;
+import java.util.Optional;
+
 /// What the simulation measured for one requirement.
 ///
 /// @param runs     0 when it is not simulated

@@ -1,5 +1,23 @@
 package io.faultline.assessment;
 
+import java.util.ArrayList;
+import java.math.BigDecimal;
+import static io.faultline.advisor.ScenarioField.DECISION;
+import io.faultline.design.DesignValues;
+import java.time.Duration;
+import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
+import io.faultline.advisor.LinkSizing;
+import java.util.List;
+import java.math.MathContext;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
+import java.math.RoundingMode;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
+import io.faultline.fabric.WindowsVersion;
+
 import io.faultline.assessment.RecoveryEstimate.Part;
 import io.faultline.assessment.RecoveryEstimate.Phase;
 

@@ -1,3 +1,9 @@
+package io.faultline.assessment;
+
+import java.util.List;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
+
 /// The last value of one input at which a design still holds.
 ///
 /// @param key     of the scenario field, or of the need whose target it is

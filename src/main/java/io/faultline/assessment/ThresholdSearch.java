@@ -1,3 +1,48 @@
+package io.faultline.assessment;
+
+import io.faultline.design.Architecture;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import java.math.BigDecimal;
+import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
+import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
+import static io.faultline.advisor.ScenarioField.DECISION;
+import static io.faultline.advisor.ScenarioField.DOMAIN;
+import io.faultline.advisor.Demand;
+import java.util.Deque;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.function.Function;
+import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import java.util.HashSet;
+import io.faultline.design.InfrastructureDesign;
+import static io.faultline.advisor.ScenarioField.LARGEST_VM;
+import io.faultline.advisor.LinkSizing;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import java.util.Optional;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import java.util.Set;
+import java.util.stream.Stream;
+import static io.faultline.advisor.ScenarioField.TO_AZURE;
+import io.faultline.advisor.Times;
+import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WRITES;
+
 /// Finds, for each input of a design, the value at which the design stops meeting a requirement. The design and its
 /// settings stay as they are. One input is searched per step; not thread-safe.
 public final class ThresholdSearch {

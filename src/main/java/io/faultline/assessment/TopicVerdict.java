@@ -1,3 +1,26 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
+import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
+import java.util.stream.Collectors;
+import io.faultline.design.DesignValues;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import io.faultline.design.InfrastructureDesign;
+import java.util.List;
+import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
+import io.faultline.advisor.Need;
+import java.util.Optional;
+import static io.faultline.advisor.ScenarioField.PROCESSORS;
+import io.faultline.quorum.QuorumPlan;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import io.faultline.advisor.ScenarioField;
+import java.util.stream.Stream;
+import io.faultline.advisor.Technology;
+import io.faultline.design.Topology;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WITNESS_APART;
+import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+
 /// The verdict on CPU compatibility or on quorum.
 ///
 /// @param state empty when the topic does not apply to the design

@@ -1,3 +1,28 @@
+package io.faultline.assessment;
+
+import java.util.function.BinaryOperator;
+
+import io.faultline.advisor.Advice;
+import io.faultline.advisor.Advisor;
+import io.faultline.design.Architecture;
+import java.util.ArrayList;
+import java.util.Comparator;
+import io.faultline.advisor.Demand;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import io.faultline.advisor.Finding;
+import java.util.HashMap;
+import io.faultline.design.InfrastructureDesign;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import java.util.Optional;
+import io.faultline.advisor.Piece;
+import java.util.Set;
+import io.faultline.advisor.Technology;
+import io.faultline.design.VmGroup;
+
 /// Turns a plan into verdicts, and finds out which of its changes each requirement depends on.
 final class VerdictBuilder {
 

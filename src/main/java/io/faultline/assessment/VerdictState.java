@@ -1,3 +1,5 @@
+package io.faultline.assessment;
+
 /// The verdict on one requirement, from the best to the worst.
 public enum VerdictState {
     MET("Met"),

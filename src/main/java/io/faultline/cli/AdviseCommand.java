@@ -1,10 +1,13 @@
 package io.faultline.cli;
 
-import io.faultline.advisor.Advice;
-import io.faultline.advisor.AdviceJson;
+import io.faultline.assessment.Assessment;
+import io.faultline.assessment.AssessmentJson;
+import io.faultline.assessment.Assessor;
+import io.faultline.proof.DesignProof;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.proof.Proof;
+
 import io.faultline.advisor.Advisor;
-import io.faultline.advisor.Proposal;
-import io.faultline.advisor.ProposalJson;
 import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.RuleLibrary;
 import io.faultline.advisor.Scenario;

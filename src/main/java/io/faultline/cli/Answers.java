@@ -36,6 +36,10 @@ final class Answers {
         }
     }
 
+    static void warn(Object warning) {
+        new PrintStream(System.err, true, StandardCharsets.UTF_8).println("Warning: " + warning);
+    }
+
     static String text(Path file) {
         if (!Files.isRegularFile(file)) {
             throw Yaml.noFile(file);

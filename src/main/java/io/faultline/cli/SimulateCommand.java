@@ -6,8 +6,6 @@ import io.faultline.rehearsal.Outcomes;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.RunJson;
 import io.faultline.source.Quantity;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,8 +52,7 @@ final class SimulateCommand implements Callable<Integer> {
     public Integer call() {
         return Answers.orProblems(() -> {
             Script read = Script.read(file);
-            PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-            read.blueprint().warnings().forEach(warning -> err.println("Warning: " + warning));
+            read.blueprint().warnings().forEach(Answers::warn);
             Script script = new Script(
                     read.blueprint(),
                     seed.orElse(read.seed()),

@@ -10,6 +10,7 @@
             "grading",
             "lab",
             "advisor",
+            "assessment",
             "console",
             "blueprint",
             "ledger",

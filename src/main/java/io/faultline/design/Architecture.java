@@ -1,3 +1,13 @@
+package io.faultline.design;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import java.util.Optional;
+import io.faultline.advisor.Technology;
+
 /// Which technology covers which requirement, before anything is sized.
 ///
 /// @param technologies the technology for each need; a need without one is not covered

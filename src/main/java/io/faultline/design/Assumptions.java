@@ -1,3 +1,9 @@
+package io.faultline.design;
+
+import io.faultline.advisor.Holdings;
+import java.util.Optional;
+import io.faultline.advisor.ScenarioField;
+
 /// Collects the values that are assumed while a design is built.
 final class Assumptions {
 

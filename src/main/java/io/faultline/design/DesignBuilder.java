@@ -1,3 +1,67 @@
+package io.faultline.design;
+
+import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
+import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
+import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import static io.faultline.advisor.ScenarioField.CLUSTER_NETWORKS;
+import io.faultline.fabric.ClusterSettings;
+import java.util.Collections;
+import java.util.Comparator;
+import io.faultline.fabric.CpuVendor;
+import static io.faultline.advisor.ScenarioField.DECISION;
+import io.faultline.advisor.Demand;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.HOST_CORES;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import io.faultline.advisor.Holdings;
+import java.util.stream.IntStream;
+import static io.faultline.advisor.ScenarioField.LARGEST_VM;
+import io.faultline.advisor.LinkSizing;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
+import java.util.Optional;
+import static io.faultline.advisor.ScenarioField.PROCESSORS;
+import io.faultline.advisor.Processor;
+import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
+import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import static io.faultline.advisor.ScenarioField.RESILIENCY;
+import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+import io.faultline.spaces.Resiliency;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import java.util.Set;
+import java.util.stream.Stream;
+import static io.faultline.advisor.ScenarioField.TO_AZURE;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
+import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+import static io.faultline.advisor.ScenarioField.WRITES;
+import io.faultline.fabric.WindowsVersion;
+import io.faultline.fabric.Witness;
+
 /// Turns a scenario and an architecture into an [InfrastructureDesign], assuming only what the design needs.
 final class DesignBuilder {
 

@@ -1,3 +1,8 @@
+package io.faultline.design;
+
+import io.faultline.advisor.Processor;
+import io.faultline.fabric.WindowsVersion;
+
 /// One host of a design.
 ///
 /// @param primarySite  false for a host at the second site

@@ -1,3 +1,12 @@
+package io.faultline.design;
+
+import java.util.NoSuchElementException;
+
+import io.faultline.advisor.Holdings;
+import java.util.Optional;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
+
 /// The scalar values of a design with their [Origin].
 ///
 /// @param given   what the scenario states

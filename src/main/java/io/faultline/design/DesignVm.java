@@ -1,3 +1,5 @@
+package io.faultline.design;
+
 /// One VM of a design.
 ///
 /// @param group  index into [InfrastructureDesign#groups()]

@@ -1,3 +1,9 @@
+package io.faultline.design;
+
+import java.util.function.Function;
+import java.util.List;
+import java.util.function.Predicate;
+
 /// The memory or the write rate of one group of VMs, and how well it is known.
 ///
 /// @param amount bytes, or bytes per second

@@ -1,3 +1,20 @@
+package io.faultline.design;
+
+import io.faultline.advisor.Answer;
+import java.util.ArrayList;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import java.util.Optional;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Told;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
+import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import static io.faultline.advisor.ScenarioField.WRITES;
+import io.faultline.advisor.Workload;
+
 /// A group of VMs with its requirements, before it is sized.
 public record GroupOutline(int index, Workload workload, List<Demand> demands) {
 

@@ -1,3 +1,26 @@
+package io.faultline.design;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import io.faultline.advisor.Holdings;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.quorum.QuorumPlan;
+import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import java.util.Set;
+import java.util.stream.Stream;
+import io.faultline.advisor.Technology;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+import io.faultline.fabric.Witness;
+
 /// One concrete design. Hosts and VMs are lists, and may all differ.
 ///
 /// @param scenario  the scenario with the design's required changes applied

@@ -1,3 +1,5 @@
+package io.faultline.design;
+
 /// Where a value of a design comes from.
 public enum Origin {
     /// The scenario states it.

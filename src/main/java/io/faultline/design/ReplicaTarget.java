@@ -1,3 +1,5 @@
+package io.faultline.design;
+
 /// Where Hyper-V Replica or Azure Site Recovery keeps the replicas of a group of VMs.
 public enum ReplicaTarget {
     NONE,

@@ -1,3 +1,8 @@
+package io.faultline.design;
+
+import java.util.Arrays;
+import java.util.stream.LongStream;
+
 /// Divides totals exactly, so that the parts always add up to what the scenario states.
 final class Shares {
 

@@ -1,3 +1,36 @@
+package io.faultline.design;
+
+import java.util.Arrays;
+import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
+import static io.faultline.advisor.ScenarioField.CACHE_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
+import java.util.Comparator;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import io.faultline.advisor.Holdings;
+import java.util.stream.IntStream;
+import static io.faultline.advisor.ScenarioField.LARGEST_DISK;
+import java.util.List;
+import java.util.Map;
+import io.faultline.spaces.MediaType;
+import java.util.Optional;
+import io.faultline.advisor.PoolSize;
+import java.util.PriorityQueue;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import static io.faultline.advisor.ScenarioField.RESILIENCY;
+import io.faultline.spaces.Resiliency;
+import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
+import static io.faultline.advisor.ScenarioField.STRETCHED;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Sizes;
+import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
+import io.faultline.pool.VolumeLimits;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import io.faultline.fabric.WindowsVersion;
+
 /// Sizes the virtual disks, the volumes and the pool of a design.
 final class StorageBuilder {
 

@@ -1,3 +1,9 @@
+package io.faultline.design;
+
+import java.util.List;
+import java.util.Optional;
+import io.faultline.advisor.PoolSize;
+
 /// What the virtual disks of a design are stored on.
 ///
 /// @param volumeBytes the size of each shared volume; empty on local disks

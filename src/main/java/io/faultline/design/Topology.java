@@ -1,3 +1,5 @@
+package io.faultline.design;
+
 /// How the hosts of a design are arranged.
 ///
 /// @param secondaryHosts 0 when the design uses no second site

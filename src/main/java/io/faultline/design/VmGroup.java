@@ -1,3 +1,12 @@
+package io.faultline.design;
+
+import io.faultline.advisor.Demand;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Workload;
+
 /// The VMs of one workload, or all VMs that belong to no named workload.
 ///
 /// @param name         empty when the scenario names no workloads

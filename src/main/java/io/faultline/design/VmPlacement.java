@@ -1,3 +1,15 @@
+package io.faultline.design;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.function.BiConsumer;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.PriorityQueue;
+
 /// Places VMs on hosts, and calculates whether they still fit after hosts are lost.
 public final class VmPlacement {
 

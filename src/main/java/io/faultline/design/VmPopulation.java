@@ -1,3 +1,21 @@
+package io.faultline.design;
+
+import io.faultline.advisor.Answer;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.function.Function;
+import io.faultline.advisor.Holdings;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import static io.faultline.advisor.ScenarioField.LARGEST_VM;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.ScenarioField;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
+import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import static io.faultline.advisor.ScenarioField.WRITES;
+import io.faultline.advisor.Workload;
+
 /// Derives the number, memory and write rate of the VMs in each group from what the scenario states.
 ///
 /// Stated figures are kept exactly. What is missing is assumed small enough that it cannot by itself overload stated

@@ -1,8 +1,8 @@
 package io.faultline.proof;
 
-import io.faultline.advisor.Design;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.Technology;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.source.ProblemException;
+
 import io.faultline.fabric.Command;
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;

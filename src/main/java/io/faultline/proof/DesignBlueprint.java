@@ -1,3 +1,43 @@
+package io.faultline.proof;
+
+import static io.faultline.advisor.ScenarioField.AUTHENTICATION;
+import java.util.ArrayList;
+import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import static io.faultline.advisor.ScenarioField.CLUSTER_NETWORKS;
+import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
+import io.faultline.processor.CpuCompatibility;
+import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
+import static io.faultline.advisor.ScenarioField.DECISION;
+import static io.faultline.advisor.ScenarioField.DOMAIN;
+import io.faultline.design.DesignValues;
+import io.faultline.design.DesignVm;
+import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
+import io.faultline.design.InfrastructureDesign;
+import java.util.stream.IntStream;
+import java.util.List;
+import static io.faultline.advisor.ScenarioField.MEMORY_WRITES;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import static io.faultline.advisor.ScenarioField.OWN_MIGRATION_NETWORK;
+import java.util.Optional;
+import static io.faultline.advisor.ScenarioField.PERFORMANCE_OPTION;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import io.faultline.advisor.Processor;
+import io.faultline.source.Quantity;
+import static io.faultline.advisor.ScenarioField.RDMA;
+import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
+import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+import io.faultline.design.ReplicaTarget;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.TO_AZURE;
+import io.faultline.design.VmPlacement;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import static io.faultline.advisor.ScenarioField.WITNESS_APART;
+import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+import io.faultline.fabric.Witness;
+
 /// Writes the blueprint of a design, in the format that `simulate` reads. VM number n of the design is VM number n of
 /// the blueprint.
 final class DesignBlueprint {

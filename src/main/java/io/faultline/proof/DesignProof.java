@@ -1,3 +1,13 @@
+package io.faultline.proof;
+
+import io.faultline.assessment.AssessedDesign;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import io.faultline.source.ProblemException;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.assessment.SimulatedResult;
+
 /// A design after its simulation.
 ///
 /// @param design   with verdicts that take the runs into account

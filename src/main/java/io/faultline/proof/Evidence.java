@@ -1,3 +1,8 @@
+package io.faultline.proof;
+
+import java.util.List;
+import io.faultline.advisor.Need;
+
 /// The simulated runs for one need, in the order of their numbers.
 public record Evidence(Need need, List<Measured> runs) {
 

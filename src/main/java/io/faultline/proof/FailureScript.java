@@ -1,3 +1,21 @@
+package io.faultline.proof;
+
+import java.util.ArrayList;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignVm;
+import io.faultline.fabric.Drive;
+import java.time.Duration;
+import io.faultline.design.InfrastructureDesign;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import io.faultline.fabric.Replication;
+import io.faultline.design.StorageLayout;
+import java.util.function.ToIntFunction;
+import java.util.TreeMap;
+import io.faultline.fabric.VmId;
+import io.faultline.design.VmPlacement;
+
 /// Causes the failure, or carries out the planned work, that a need stands for.
 final class FailureScript {
 

@@ -1,3 +1,9 @@
+package io.faultline.proof;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
 /// One simulated run and its outcome for the VMs whose requirement it tests.
 ///
 /// @param withinEstimate whether no VM did worse than was calculated

@@ -1,5 +1,7 @@
 package io.faultline.proof;
 
+import io.faultline.source.Quantity;
+
 import io.faultline.fabric.Event;
 import io.faultline.kernel.SimTime;
 import java.time.Duration;

@@ -1,3 +1,31 @@
+package io.faultline.proof;
+
+import java.util.ArrayList;
+import io.faultline.assessment.AssessedDesign;
+import java.util.stream.Collectors;
+import io.faultline.fabric.Command;
+import java.util.Comparator;
+import io.faultline.design.DesignVm;
+import java.time.Duration;
+import java.util.EnumMap;
+import io.faultline.fabric.Event;
+import io.faultline.fabric.FabricState;
+import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
+import io.faultline.design.InfrastructureDesign;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import io.faultline.advisor.Need;
+import java.util.Objects;
+import java.util.Optional;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.SimulatedResult;
+import io.faultline.kernel.Simulation;
+import io.faultline.fabric.Timer;
+import java.util.TreeMap;
+
 /// Simulates a design: for each need, a number of seeded runs in which its failure or planned work occurs. The design
 /// runs once, and each run forks from it at the moment of its failure. Not thread-safe.
 public final class Proof {

@@ -1,3 +1,12 @@
+package io.faultline.proof;
+
+import tools.jackson.databind.node.ArrayNode;
+import java.time.Duration;
+import io.faultline.design.InfrastructureDesign;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import io.faultline.source.Quantity;
+
 /// The simulation of a design as JSON, for `advise FILE --prove`. Field names are public API.
 public final class ProofJson {
 

@@ -1,3 +1,13 @@
+package io.faultline.proof;
+
+import io.faultline.advisor.Demand;
+import java.time.Duration;
+import java.util.Optional;
+import io.faultline.assessment.RecoveryEstimate;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.SimulatedResult;
+import io.faultline.advisor.Technology;
+
 /// Adds up the runs for one requirement.
 final class RequirementTally {
 

@@ -1,5 +1,11 @@
 package io.faultline.proof;
 
+import io.faultline.fabric.MigrationEvent;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import io.faultline.fabric.ReplicationEvent;
+import io.faultline.fabric.VmEvent;
+
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
 import io.faultline.fabric.MigrationEvent.LiveMigrationCompleted;

@@ -1,3 +1,24 @@
+package io.faultline.proof;
+
+import java.util.ArrayList;
+import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
+import static io.faultline.advisor.ScenarioField.CACHE_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
+import java.util.stream.Collectors;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignVm;
+import io.faultline.design.InfrastructureDesign;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.faultline.spaces.MediaType;
+import io.faultline.source.Quantity;
+import static io.faultline.advisor.ScenarioField.REFS;
+import static io.faultline.advisor.ScenarioField.RESILIENCY;
+import io.faultline.design.StorageLayout;
+import io.faultline.advisor.Technology;
+
 /// Writes the storage of a design for its blueprint.
 final class StorageBlueprint {
 

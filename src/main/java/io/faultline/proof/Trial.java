@@ -1,5 +1,8 @@
 package io.faultline.proof;
 
+import java.util.function.Predicate;
+import io.faultline.fabric.VmId;
+
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.fabric.Command;
 import io.faultline.fabric.Event;
@@ -13,7 +16,6 @@ import io.faultline.rehearsal.Stage;
 import io.faultline.simulation.FabricSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 

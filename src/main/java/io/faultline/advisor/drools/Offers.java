@@ -1,5 +1,7 @@
 package io.faultline.advisor.drools;
 
+import io.faultline.advisor.ScenarioField;
+
 import io.faultline.advisor.Claim;
 import io.faultline.advisor.Claim.Part;
 import io.faultline.advisor.Elsewhere;
@@ -36,6 +38,7 @@ final class Offers {
     private final Duration silence;
     private final Duration silenceOfASite;
     private final Duration wait;
+    private final Duration usualWait;
     private final ProductLimits limits;
     private final WindowsVersion version;
     private final Part boot;
@@ -50,7 +53,8 @@ final class Offers {
         ClusterSettings defaults = ClusterSettings.defaultsOf(version);
         silence = defaults.detection(Route.SAME_SUBNET);
         silenceOfASite = defaults.detection(Route.CROSS_SUBNET);
-        wait = defaults.resiliency(version);
+        usualWait = defaults.resiliency(version);
+        wait = have.get(ScenarioField.RESILIENCY_PERIOD).filter(_ -> version.hasComputeResiliency()).orElse(usualWait);
         boot = new Part(
                 BOOT,
                 have.guestBoot().or(limits.get(ProductLimit.GUEST_BOOT)),
@@ -68,7 +72,7 @@ final class Offers {
         offers.add(new Span(Span.Kind.DECISION, offers.decision.length().toSeconds(), offers.decision.chosen()));
         int silent = (int) offers.silence.toSeconds();
         int left = (int) offers.wait.toSeconds();
-        offers.add(new Detection("", silent, left, silent, left));
+        offers.add(new Detection("", silent, left, silent, (int) offers.usualWait.toSeconds()));
     }
 
     private void add(Need need) {

@@ -9,7 +9,6 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.HasDynamicTitle;
-import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.advisor.Scenario;
@@ -30,6 +29,7 @@ class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicTitle, H
     static final String ROUTE = "advisor";
 
     private final Advisors advisors;
+    private final AnalysisQueue queue;
     private final Errands errands;
     private final RunPlayer player;
     private final Visitor visitor;
@@ -37,8 +37,9 @@ class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicTitle, H
     private final Anchor give = new Anchor("", "Give it to a class");
     private String title = "Advisor";
 
-    AdvisorView(Advisors advisors, Errands errands, Workbench workbench, Visitor visitor) {
+    AdvisorView(Advisors advisors, AnalysisQueue queue, Errands errands, Workbench workbench, Visitor visitor) {
         this.advisors = advisors;
+        this.queue = queue;
         this.errands = errands;
         this.visitor = visitor;
         give.addClassName("btn");
@@ -84,17 +85,14 @@ class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicTitle, H
     }
 
     private void ask(Scenario scenario) {
-        var seal = Seal.of(advisors.current().review(scenario));
-        UI.getCurrent().navigate(ROUTE, QueryParameters.fromString(Asking.query(scenario, seal)));
+        UI.getCurrent().navigate(ROUTE, Asking.address(scenario, false));
     }
 
     private void answer(Asking.Answered asked) {
         var scenario = asked.scenario();
         title = scenario.name().isEmpty() ? "Advice" : scenario.name();
-        add(new AnswerPage(asked, one -> {
-            give.setHref("/give?s=" + ScenarioLink.of(one.scenario()));
-            return new Choice(advisors.current(), one, errands, player, this::ask, () -> edit(one.scenario()));
-        }));
+        var services = new AnswerBody.Services(advisors.current(), queue, errands, player, this::ask, AdvisorView::edit);
+        add(new AnswerPage(asked, services, shown -> give.setHref("/give?s=" + ScenarioLink.of(shown))));
         give.setVisible(visitor.teaches());
         projector.setVisible(true);
     }

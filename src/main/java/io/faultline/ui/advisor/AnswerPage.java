@@ -1,36 +1,40 @@
 package io.faultline.ui.advisor;
 
+import java.util.function.Consumer;
 import com.vaadin.flow.component.html.Div;
-import io.faultline.advisor.Scenario;
 import java.util.Optional;
-import java.util.function.Function;
+import io.faultline.advisor.Scenario;
 
 /// One scenario and its answer. Its facts are changed where they stand, and the answer follows at once.
 final class AnswerPage extends Div {
 
-    private final Function<Asking.Answered, Choice> answer;
+    private final AnswerBody.Services services;
+    private final Consumer<Scenario> shown;
     private final Strip strip;
-    private Choice choice;
+    private AnswerBody body;
 
-    AnswerPage(Asking.Answered asked, Function<Asking.Answered, Choice> answer) {
-        this.answer = answer;
+    /// @param shown hears of each scenario that is answered
+    AnswerPage(Asking.Answered asked, AnswerBody.Services services, Consumer<Scenario> shown) {
+        this.services = services;
+        this.shown = shown;
         strip = new Strip(asked.scenario(), this::follow);
-        choice = turning(asked);
+        body = answer(asked);
         addClassName("answer");
-        add(strip, choice);
+        add(strip, body);
         if (asked.shared().isEmpty()) {
-            choice.keepAddress();
+            body.keepAddress();
         }
     }
 
-    private Choice turning(Asking.Answered asked) {
-        return answer.apply(asked).turning(strip::tell, strip::mark);
+    private AnswerBody answer(Asking.Answered asked) {
+        shown.accept(asked.scenario());
+        return new AnswerBody(services, asked, strip::tell, strip::mark);
     }
 
     private void follow(Scenario scenario) {
-        var next = turning(new Asking.Answered(scenario, Optional.empty()));
-        replace(choice, next);
-        choice = next;
-        choice.keepAddress();
+        var next = answer(new Asking.Answered(scenario, Optional.empty(), Optional.empty()));
+        replace(body, next);
+        body = next;
+        body.keepAddress();
     }
 }

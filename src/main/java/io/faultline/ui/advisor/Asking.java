@@ -1,14 +1,12 @@
 package io.faultline.ui.advisor;
 
 import com.vaadin.flow.router.QueryParameters;
-import io.faultline.advisor.Proposal.Aim;
 import io.faultline.advisor.Scenario;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,12 +26,8 @@ sealed interface Asking {
     record Form(Scenario scenario) implements Asking {}
 
     /// @param shared what the link remembers of an earlier answer
-    /// @param aim    of the design that was chosen, if one was
-    record Answered(Scenario scenario, Optional<Seal> shared, Optional<Aim> aim) implements Asking {
-        Answered(Scenario scenario, Optional<Seal> shared) {
-            this(scenario, shared, Optional.empty());
-        }
-    }
+    /// @param design the word by which the link names the design that was chosen, if it names one
+    record Answered(Scenario scenario, Optional<Seal> shared, Optional<String> design) implements Asking {}
 
     record Unreadable(List<Problem> problems) implements Asking {}
 
@@ -44,7 +38,7 @@ sealed interface Asking {
             if (edit) {
                 return new Form(scenario.orElseGet(Asking::blank));
             }
-            return scenario.<Asking>map(one -> new Answered(one, seal(query), aim(query)))
+            return scenario.<Asking>map(one -> new Answered(one, seal(query), query.getSingleParameter(AIM)))
                     .orElseGet(Start::new);
         } catch (ProblemException unreadable) {
             return new Unreadable(unreadable.problems());
@@ -68,33 +62,13 @@ sealed interface Asking {
         return new QueryParameters(parameters);
     }
 
-    /// What the address of an answer asks for, to be shared.
-    static String query(Scenario scenario, Seal seal) {
-        return address(scenario, false).getQueryString() + "&" + SEAL + "=" + seal.text();
+    /// What the address of an answer asks for, to be shared: with the design that was chosen.
+    static String query(DesignSelection selection) {
+        return query(selection, Seal.of(selection.advice()));
     }
 
-    /// With the design that was chosen.
-    static String query(Matter matter) {
-        return query(matter, Seal.of(matter.asked()));
-    }
-
-    static String query(Matter matter, Seal seal) {
-        return query(matter.asked().scenario(), seal)
-                + matter.chosen()
-                        .map(one -> "&" + AIM + "=" + word(one.aims().getFirst()))
-                        .orElse("");
-    }
-
-    /// As it stands in an address: `least-cost`.
-    static String word(Aim aim) {
-        return aim.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    private static Optional<Aim> aim(QueryParameters query) {
-        return query.getSingleParameter(AIM)
-                .flatMap(told -> Arrays.stream(Aim.values())
-                        .filter(aim -> word(aim).equals(told))
-                        .findFirst());
+    static String query(DesignSelection selection, Seal seal) {
+        return address(selection.scenario(), false).getQueryString() + "&" + SEAL + "=" + seal.text() + "&" + AIM + "=" + selection.word();
     }
 
     private static Optional<Seal> seal(QueryParameters query) {

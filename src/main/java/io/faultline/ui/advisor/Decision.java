@@ -1,5 +1,12 @@
 package io.faultline.ui.advisor;
 
+import java.util.function.BinaryOperator;
+
+import io.faultline.assessment.AssessedDesign;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import io.faultline.assessment.VerdictState;
+
 import io.faultline.advisor.Need;
 import io.faultline.proof.Evidence;
 import java.time.Duration;
@@ -17,12 +24,16 @@ import tools.jackson.databind.json.JsonMapper;
 /// What people add to an answer when they take it along, and what the record remembers of that day.
 ///
 /// @param design   as it was called when it was chosen; empty while nothing is recorded
+/// @param key      identifies that design; empty while nothing is recorded
+/// @param verdicts the worst verdict for each need; none in a record of an earlier release
 /// @param why      in their own words
 /// @param dissent  in its own words
 /// @param review   when it is to be looked at again
 /// @param measured the worst of each need in the simulator
 record Decision(
         String design,
+        Optional<DesignKey> key,
+        Map<Need, VerdictState> verdicts,
         String why,
         String by,
         String dissent,
@@ -32,7 +43,7 @@ record Decision(
 
     static final int LONGEST = 700;
     static final Decision NONE =
-            new Decision("", "", "", "", Optional.empty(), Optional.empty(), new EnumMap<>(Need.class));
+            new Decision("", Optional.empty(), Map.of(), "", "", "", Optional.empty(), Optional.empty(), new EnumMap<>(Need.class));
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -58,9 +69,7 @@ record Decision(
         }
 
         String words() {
-            return back.map(time -> time.isZero() ? "nothing stopped" : "back after " + Spoken.time(time))
-                            .orElse("never back")
-                    + (lost.isZero() ? ", nothing lost" : ", " + Spoken.time(lost) + " lost");
+            return "RPO " + Spoken.time(lost) + ", " + back.map(time -> "RTO " + Spoken.time(time)).orElse("no recovery");
         }
     }
 
@@ -69,30 +78,40 @@ record Decision(
     }
 
     /// One that is made today, to be looked at again in a year.
-    static Decision of(String design, LocalDate today) {
+    static Decision of(AssessedDesign design, LocalDate today) {
         return NONE.said("", "", "", Optional.of(today.plusYears(1))).on(design, today);
     }
 
-    Decision on(String title, LocalDate day) {
-        return new Decision(title, why, by, dissent, Optional.of(day), review, measured);
+    Decision on(AssessedDesign chosen, LocalDate day) {
+        return new Decision(
+                chosen.title(), Optional.of(DesignKey.of(chosen)), verdictsOf(chosen), why, by, dissent, Optional.of(day), review, measured);
+    }
+
+    static Map<Need, VerdictState> verdictsOf(AssessedDesign design) {
+        Map<Need, VerdictState> worst = new EnumMap<>(Need.class);
+        design.requirements().forEach(verdict -> worst.merge(verdict.need(), verdict.state(), BinaryOperator.maxBy(Comparator.naturalOrder())));
+        return worst;
     }
 
     Decision with(List<Evidence> evidence) {
         Map<Need, Worst> worst = new EnumMap<>(Need.class);
         evidence.stream()
                 .filter(one -> !one.runs().isEmpty())
-                .forEach(one -> worst.put(one.demand().need(), Worst.of(one)));
-        return new Decision(design, why, by, dissent, on, review, worst);
+                .forEach(one -> worst.put(one.need(), Worst.of(one)));
+        return new Decision(design, key, verdicts, why, by, dissent, on, review, worst);
     }
 
     Decision said(String reason, String who, String other, Optional<LocalDate> again) {
-        return new Decision(design, reason, who, other, on, again, measured);
+        return new Decision(design, key, verdicts, reason, who, other, on, again, measured);
     }
 
     /// As a part of an address.
     String text() {
         var node = JSON.createObjectNode();
         node.put("design", design).put("why", why).put("by", by).put("dissent", dissent);
+        key.filter(one -> !one.coarse()).ifPresent(one -> node.put("key", one.text()));
+        var states = node.putObject("verdicts");
+        verdicts.forEach((need, state) -> states.put(need.key(), state.name()));
         on.ifPresent(day -> node.put("on", day.toString()));
         review.ifPresent(day -> node.put("review", day.toString()));
         var all = node.putObject("measured");
@@ -120,6 +139,10 @@ record Decision(
             }
             return Optional.of(new Decision(
                     words(node, "design"),
+                    node.has("key")
+                            ? Optional.of(DesignKey.parse(words(node, "key")))
+                            : Optional.of(words(node, "design")).filter(title -> !title.isEmpty()).map(DesignKey::ofReleasedTitle),
+                    verdicts(node.path("verdicts")),
                     words(node, "why"),
                     words(node, "by"),
                     words(node, "dissent"),
@@ -129,6 +152,16 @@ record Decision(
         } catch (IllegalArgumentException | JacksonException damaged) {
             return Optional.empty();
         }
+    }
+
+    private static Map<Need, VerdictState> verdicts(JsonNode node) {
+        Map<Need, VerdictState> verdicts = new EnumMap<>(Need.class);
+        for (var need : Need.values()) {
+            Stream.of(VerdictState.values())
+                    .filter(state -> state.name().equals(node.path(need.key()).asString("")))
+                    .forEach(state -> verdicts.put(need, state));
+        }
+        return verdicts;
     }
 
     private static String words(JsonNode node, String name) {

@@ -18,10 +18,9 @@ final class DecisionBar extends Section {
         add(Pieces.div("chosen-it", aim, design), record);
     }
 
-    void show(Matter matter) {
-        aim.setText(matter.looked().map(Whole::title).orElse("As it is"));
-        design.setText(Headline.of(matter.shown()).title());
-        record.setHref("/" + RecordView.address(matter));
-        setVisible(!matter.shown().scenario().together().wanted().isEmpty());
+    void show(DesignSelection selection) {
+        aim.setText(VerdictText.aims(selection.design()));
+        design.setText(selection.design().title());
+        record.setHref("/" + RecordView.address(selection));
     }
 }

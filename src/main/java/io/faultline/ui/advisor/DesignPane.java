@@ -1,9 +1,10 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.assessment.AssessedDesign;
+
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Aside;
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
@@ -19,25 +20,21 @@ final class DesignPane extends Aside {
     private final Explained explained;
     private final Div notes = Pieces.div("notes");
 
-    DesignPane(Headline headline, Explained explained, Component... actions) {
+    DesignPane(AssessedDesign assessed, Explained explained) {
         this.explained = explained;
-        var design = headline.design();
+        var design = assessed.advice().design();
         addClassName("rec");
-        getElement().setAttribute("aria-label", "The recommended design");
-        var verdict = new Paragraph(headline.verdict().sign(), new Span(headline.summary()));
-        verdict.addClassName("verdict");
+        getElement().setAttribute("aria-label", "Reasons for the selected design");
         add(
-                Pieces.span("over", "By the rules as of " + headline.advice().revision()),
-                new H1(unbroken(headline.title())),
-                verdict,
-                Pieces.div("actions", actions),
+                Pieces.span("over", "Rules revision " + assessed.advice().revision()),
+                Pieces.in(new Paragraph(unbroken(assessed.title())), "design-title"),
                 notes);
-        part("up", Verdict.MEETS.sign(), "Because", design.because());
-        part("isolated", Verdict.COST.sign(), "Despite", design.despite());
+        part("up", Verdict.MEETS.sign(), "Reasons", design.because());
+        part("isolated", Verdict.COST.sign(), "Trade-offs", design.despite());
         part(
                 "",
                 new Sign("down", "<path class='gl-s' d='M6 1.5v5.5M6 9.8v.4' stroke-width='2.1'/>"),
-                "It does not protect from",
+                "Does not protect against",
                 design.doesNotProtect());
     }
 

@@ -1,5 +1,8 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.advisor.Line;
+import io.faultline.advisor.Scenario;
+
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableCell;
@@ -20,17 +23,17 @@ final class Matrix extends NativeTable {
 
     private static final int ROOMY = 2;
 
-    private final Advice advice;
+    private final Scenario whole;
     private final Design design;
     private final Explained explained;
     private final List<Need> needs;
     private final List<Option> columns;
 
     Matrix(Advice advice, Explained explained) {
-        this.advice = advice;
+        whole = advice.scenario().together();
         design = advice.design();
         this.explained = explained;
-        needs = advice.scenario().wanted();
+        needs = whole.wanted();
         columns = Stream.concat(
                         design.core().stream(),
                         advice.options().stream()
@@ -38,7 +41,7 @@ final class Matrix extends NativeTable {
                 .toList();
         addClassName("mx");
         setClassName("roomy", needs.size() <= ROOMY);
-        getElement().setAttribute("aria-label", "Options against requirements");
+        getElement().setAttribute("aria-label", "Technology comparison");
         getHead().add(head());
         needs.forEach(need -> getBody().add(row(need)));
         getFoot().add(foot());
@@ -46,7 +49,7 @@ final class Matrix extends NativeTable {
 
     private NativeTableRow head() {
         var row = new NativeTableRow();
-        row.add(header("col", "It must survive"));
+        row.add(header("col", "Requirement"));
         for (var option : columns) {
             var header = header("col", option.technology().title());
             header.setClassName("core", design.core().contains(option));
@@ -58,7 +61,7 @@ final class Matrix extends NativeTable {
     private NativeTableRow row(Need need) {
         var row = new NativeTableRow();
         var header = header("row", Wording.title(need));
-        header.add(new Span(Wording.asked(advice.scenario().demand(need))));
+        header.add(new Span(Wording.asked(whole.demand(need))));
         row.add(header);
         columns.forEach(option -> row.add(cell(Cell.of(option, need))));
         return row;
@@ -67,8 +70,8 @@ final class Matrix extends NativeTable {
     private NativeTableCell cell(Cell cell) {
         var words = Pieces.span("words", "");
         words.add(Pieces.span("word", Verdict.of(cell.kind()).word()));
-        if (!Headline.note(cell).isEmpty()) {
-            words.add(Pieces.span("note", Headline.note(cell)));
+        if (!note(cell).isEmpty()) {
+            words.add(Pieces.span("note", note(cell)));
         }
         if (needs.size() <= ROOMY && !cell.lines().isEmpty()) {
             words.add(Pieces.span("line", cell.lines().getFirst().text()));
@@ -83,13 +86,21 @@ final class Matrix extends NativeTable {
         return data;
     }
 
+    /// A technology can be suitable for a need and still not meet it here; the requirements table has the verdict.
+    private String note(Cell cell) {
+        if (cell.kind() != Line.Kind.ANSWERS || cell.equals(design.carried().get(cell.need()))) {
+            return "";
+        }
+        return design.unmet().contains(cell.need()) ? "not sufficient here" : "not used";
+    }
+
     private NativeTableRow foot() {
         var row = new NativeTableRow();
         row.add(header("row", "Role in the design"));
         for (var option : columns) {
             var core = design.core().contains(option);
             var data =
-                    new NativeTableCell(design.spare().contains(option) ? "could replace" : Wording.fit(option.fit()));
+                    new NativeTableCell(Others.role(option, design));
             data.setClassName("core", core);
             row.add(data);
         }

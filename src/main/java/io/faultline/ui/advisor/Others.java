@@ -1,5 +1,7 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.advisor.Design;
+
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Article;
 import com.vaadin.flow.component.html.H2;
@@ -26,17 +28,19 @@ final class Others extends Section {
         this.explained = explained;
         var design = advice.design();
         addClassName("others");
-        add(Pieces.div("h", new H2(design.core().isEmpty() ? "Why none of them" : "Why not the others")));
-        advice.options().stream()
+        add(Pieces.div("h", new H2("Other technologies")));
+        Stream.concat(advice.options().stream(), advice.further().stream())
                 .filter(option -> !design.core().contains(option))
-                .forEach(option -> {
-                    boolean spare = design.spare().contains(option);
-                    add(article(option, spare ? "could replace" : Wording.fit(option.fit()), spare));
-                });
-        if (!advice.further().isEmpty()) {
-            add(Pieces.div("h", new H2("Further answers")));
-            advice.further().forEach(option -> add(article(option, Wording.fit(option.fit()), true)));
+                .forEach(option -> add(article(
+                        option, role(option, design), design.spare().contains(option) || !option.technology().isFounding())));
+    }
+
+    /// Returns what a technology is to a design, in a word or two.
+    static String role(Option option, Design design) {
+        if (design.core().contains(option)) {
+            return "in this design";
         }
+        return option.fit().compareTo(Option.Fit.LIKELY) <= 0 ? "not used" : Wording.fit(option.fit());
     }
 
     private Component article(Option option, String role, boolean isAnswer) {

@@ -11,7 +11,6 @@ import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.workbench.Advisors;
-import io.faultline.workbench.Errands;
 import io.faultline.workbench.Workbench;
 import java.time.InstantSource;
 
@@ -26,7 +25,7 @@ class RecordView extends Div implements BeforeEnterObserver, HasDynamicTitle {
     private static final String SAID = "n";
 
     private final Advisors advisors;
-    private final Errands errands;
+    private final AnalysisQueue queue;
     private final InstantSource clock;
     private final Visitor visitor;
     private final Assignments assignments;
@@ -35,7 +34,7 @@ class RecordView extends Div implements BeforeEnterObserver, HasDynamicTitle {
 
     RecordView(
             Advisors advisors,
-            Errands errands,
+            AnalysisQueue queue,
             InstantSource clock,
             Visitor visitor,
             Assignments assignments,
@@ -44,19 +43,19 @@ class RecordView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         this.assignments = assignments;
         this.workbench = workbench;
         this.advisors = advisors;
-        this.errands = errands;
+        this.queue = queue;
         this.clock = clock;
         addClassName("advisor");
     }
 
     /// Of a record that is to be written.
-    static String address(Matter matter) {
-        return ROUTE + "?" + Asking.query(matter);
+    static String address(DesignSelection selection) {
+        return ROUTE + "?" + Asking.query(selection);
     }
 
     /// @param seal of the answer on the day of the decision
-    static String address(Matter matter, Seal seal, Decision decision) {
-        return ROUTE + "?" + Asking.query(matter, seal) + "&" + SAID + "=" + decision.text();
+    static String address(DesignSelection selection, Seal seal, Decision decision) {
+        return ROUTE + "?" + Asking.query(selection, seal) + "&" + SAID + "=" + decision.text();
     }
 
     @Override
@@ -65,8 +64,7 @@ class RecordView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         var query = event.getLocation().getQueryParameters();
         if (Asking.of(query) instanceof Asking.Answered asked) {
             var today = LocalTimes.ofBrowser().local(clock.instant()).toLocalDate();
-            var page = new RecordPage(
-                    advisors.current(), asked, query.getSingleParameter(SAID).flatMap(Decision::read), today, errands);
+            var page = new RecordPage(queue.open(advisors.current(), asked.scenario()), asked, query.getSingleParameter(SAID).flatMap(Decision::read), today);
             if (visitor.isIn()) {
                 page.beside(new HandIn(assignments, workbench, page::markdown));
             }

@@ -1,5 +1,10 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.assessment.AssessedDesign;
+import java.util.List;
+import java.util.Optional;
+import io.faultline.assessment.VerdictState;
+
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -12,13 +17,12 @@ final class Revisited extends Section {
     private final H2 title = new H2();
     private final UnorderedList changes = new UnorderedList();
     private final NativeButton anew;
-    private String when = "";
 
     /// @param again records what is true today
     Revisited(Runnable again) {
         addClassName("since");
         getElement().setAttribute("role", "status");
-        anew = new NativeButton("Record what is true today", _ -> {
+        anew = new NativeButton("Update the record", _ -> {
             again.run();
             setVisible(false);
         });
@@ -27,38 +31,44 @@ final class Revisited extends Section {
         setVisible(false);
     }
 
-    /// @param today what the design is called now
-    void judged(Decision then, String today, Seal before, Seal now) {
-        when = then.on().map(Written::day).orElse("an unknown day");
-        if (!then.design().isEmpty() && !then.design().equals(today)) {
-            say("Chosen was “" + then.design() + "”. The rules no longer propose it. What stands here is about “"
-                    + today + "”.");
+    /// Compares designs by their technologies and verdicts, never by their wording.
+    ///
+    /// @param measured the record as it would be written now; empty until the simulation has finished
+    void show(Decision then, AssessedDesign design, List<String> ruleChanges, Optional<Decision> measured) {
+        changes.removeAll();
+        if (then.key().filter(key -> !key.matches(design)).isPresent()) {
+            say("“" + then.design() + "” was chosen and is no longer proposed. This record shows “" + design.title() + "”.");
         }
-        before.changes(now).forEach(this::say);
-        setVisible(true);
-        sum();
-    }
-
-    void measured(Decision then, Decision now) {
-        now.measured().forEach((need, worst) -> {
+        measured.ifPresent(now -> then.verdicts().forEach((need, was) -> {
+            var state = now.verdicts().getOrDefault(need, was);
+            if (state != was) {
+                say(Wording.title(need) + " was “" + was.title() + "” and is now “" + state.title() + "”.");
+            }
+        }));
+        if (then.verdicts().isEmpty()) {
+            // A record of an earlier release has no verdicts, but runs for each need that it counted as met.
+            Decision.verdictsOf(design).forEach((need, state) -> {
+                if (state == VerdictState.NOT_MET && then.measured().containsKey(need)) {
+                    say(Wording.title(need) + " counted as met and is now “" + state.title() + "”.");
+                }
+            });
+        }
+        ruleChanges.forEach(this::say);
+        boolean same = changes.getComponentCount() == 0;
+        measured.ifPresent(now -> now.measured().forEach((need, worst) -> {
             var was = then.measured().get(need);
             if (was != null && !was.equals(worst)) {
-                say(Wording.title(need) + " was measured as “" + was.words() + "”, and is now “" + worst.words()
-                        + "”.");
+                say(Wording.title(need) + " was simulated with " + was.words() + ", and now with " + worst.words() + ".");
             }
-        });
-        sum();
+        }));
+        title.setText("Recorded on " + then.on().map(DecisionRecord::day).orElse("an unknown date") + " and reassessed now: "
+                + (same ? "the decision is unchanged." : "the result has changed."));
+        changes.setVisible(changes.getComponentCount() > 0);
+        anew.setVisible(changes.isVisible());
+        setVisible(true);
     }
 
     private void say(String change) {
         changes.add(new ListItem(change));
-    }
-
-    private void sum() {
-        boolean same = changes.getComponentCount() == 0;
-        title.setText("Recorded on " + when + " and judged anew now: "
-                + (same ? "nothing has changed." : "this has changed."));
-        changes.setVisible(!same);
-        anew.setVisible(!same);
     }
 }

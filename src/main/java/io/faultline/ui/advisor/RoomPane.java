@@ -1,10 +1,12 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.advisor.Finding;
+
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.advisor.Advice;
 import io.faultline.advisor.Finding.About;
 import io.faultline.advisor.PoolSize;
 import io.faultline.advisor.Sizes;
@@ -20,16 +22,26 @@ final class RoomPane extends Section {
     private final long wanted;
     private final long end;
 
-    RoomPane(Advice advice, Explained explained) {
-        var sizes = advice.pool();
-        var findings = advice.findings(About.CAPACITY);
+    RoomPane(AssessedDesign design, Explained explained) {
+        var advice = design.advice();
+        var sizes = hasOnePool(design) ? advice.pool() : List.<PoolSize>of();
+        var findings = findings(design);
         wanted = advice.scenario().have().pool().usableCapacity().or(0L);
         end = sizes.stream().mapToLong(PoolSize::usableBytes).reduce(wanted, Math::max);
         addClassNames("chart", "room-pane");
         setVisible(!sizes.isEmpty() || !findings.isEmpty());
-        add(Pieces.div("h", new H2("What the pool holds"), Pieces.span("dim xs", remark(sizes))));
+        add(Pieces.div("h", new H2("Pool capacity"), Pieces.span("dim xs", remark(sizes))));
         sizes.forEach(size -> add(row(size)));
         add(new FindingList(findings, explained));
+    }
+
+    /// The rules size one pool at one site; a design across two sites has its capacity under Sizing.
+    private static boolean hasOnePool(AssessedDesign design) {
+        return design.design().storage().pool().isPresent() && !design.design().topology().stretched();
+    }
+
+    static List<Finding> findings(AssessedDesign design) {
+        return hasOnePool(design) ? design.advice().findings(About.CAPACITY) : List.of();
     }
 
     private static String remark(List<PoolSize> sizes) {

@@ -21,6 +21,19 @@ record Seal(String revision, Map<Technology, Fit> fits, List<String> rules) {
     private static final Pattern FORM =
             Pattern.compile("([0-9a-f]{12})\\.([0-9]{1,100})\\.((?:[A-Z0-9]{2,3}-\\d{3}~?)*)");
 
+    /// The order of the digits in released links. It must not follow the declaration order of the enums.
+    private static final List<Technology> TECHNOLOGIES = List.of(
+            Technology.LIVE_MIGRATION,
+            Technology.FAILOVER_CLUSTERING,
+            Technology.STORAGE_SPACES_DIRECT,
+            Technology.HYPER_V_REPLICA,
+            Technology.AZURE_SITE_RECOVERY,
+            Technology.STORAGE_LIVE_MIGRATION);
+
+    /// The meaning of each digit in released links. New fits are appended.
+    private static final List<Fit> FITS =
+            List.of(Fit.RECOMMENDED, Fit.LIKELY, Fit.LACKING, Fit.SUPPORTS, Fit.BLOCKED, Fit.NOT_ITS_JOB);
+
     static Seal of(Advice advice) {
         Map<Technology, Fit> fits = new EnumMap<>(Technology.class);
         advice.options().forEach(option -> fits.put(option.technology(), option.fit()));
@@ -37,15 +50,15 @@ record Seal(String revision, Map<Technology, Fit> fits, List<String> rules) {
         }
         Map<Technology, Fit> fits = new EnumMap<>(Technology.class);
         var told = form.group(2);
-        for (var technology : Technology.FOUNDING) {
-            if (technology.ordinal() >= told.length()) {
+        for (var technology : TECHNOLOGIES) {
+            if (TECHNOLOGIES.indexOf(technology) >= told.length()) {
                 break; // the link is older than this technology
             }
-            int fit = told.charAt(technology.ordinal()) - '0';
-            if (fit >= Fit.values().length) {
+            int fit = told.charAt(TECHNOLOGIES.indexOf(technology)) - '0';
+            if (fit >= FITS.size()) {
                 return Optional.empty();
             }
-            fits.put(technology, Fit.values()[fit]);
+            fits.put(technology, FITS.get(fit));
         }
         var rules = form.group(3).isEmpty()
                 ? List.<String>of()
@@ -63,8 +76,8 @@ record Seal(String revision, Map<Technology, Fit> fits, List<String> rules) {
 
     String text() {
         var digits = new StringBuilder();
-        for (var technology : Technology.FOUNDING) {
-            digits.append(fits.getOrDefault(technology, Fit.NOT_ITS_JOB).ordinal());
+        for (var technology : TECHNOLOGIES) {
+            digits.append(FITS.indexOf(fits.getOrDefault(technology, Fit.NOT_ITS_JOB)));
         }
         return Packed.of(revision + "." + digits + "." + String.join("~", rules));
     }
@@ -72,15 +85,18 @@ record Seal(String revision, Map<Technology, Fit> fits, List<String> rules) {
     /// What is another now, in words; nothing when the answer is the same.
     List<String> changes(Seal now) {
         List<String> changes = new ArrayList<>();
-        for (var technology : Technology.FOUNDING) {
+        for (var technology : TECHNOLOGIES) {
             var before = fits.getOrDefault(technology, Fit.NOT_ITS_JOB);
             var after = now.fits.getOrDefault(technology, Fit.NOT_ITS_JOB);
             if (fits.containsKey(technology) && before != after) {
                 changes.add(technology.title() + " was " + said(before) + ", and is now " + said(after) + ".");
             }
         }
-        listed(changes, "Rules that speak now and did not: ", now.rules, rules);
-        listed(changes, "Rules that spoke and no longer do: ", rules, now.rules);
+        if (!changes.isEmpty()) {
+            // Which rules report is no change by itself: rules are split, merged and reworded.
+            listed(changes, "Rules that report now and did not: ", now.rules, rules);
+            listed(changes, "Rules that no longer report: ", rules, now.rules);
+        }
         return changes;
     }
 

@@ -1,16 +1,15 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.advisor.Finding;
+import java.util.List;
+import io.faultline.advisor.ScenarioField;
+
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Section;
-import io.faultline.advisor.Advice;
-import io.faultline.advisor.Answer;
 import io.faultline.advisor.Finding.About;
-import io.faultline.advisor.Holdings;
-import io.faultline.advisor.Told;
-import io.faultline.fabric.WindowsVersion;
 import io.faultline.quorum.QuorumPlan;
-import java.util.Optional;
 
 /// The votes of the cluster that the hosts would make: a coin each, hollow where it does not count now, and an upright
 /// behind those that are enough.
@@ -19,20 +18,24 @@ final class VotesPane extends Section {
     /// More coins than this are a number.
     private static final int COINS = 16;
 
-    VotesPane(Advice advice, Explained explained) {
+    VotesPane(AssessedDesign design, Explained explained) {
         addClassName("votes-pane");
-        var findings = advice.findings(About.QUORUM);
-        setVisible(!findings.isEmpty());
-        add(Pieces.div("h", new H2("Votes, and what they survive")));
-        plan(advice.scenario().have()).ifPresent(plan -> add(coins(plan)));
+        var findings = findings(design);
+        var plan = design.design()
+                .quorum()
+                .filter(votes -> votes.nodes() <= COINS && design.design().values().isStated(ScenarioField.HOSTS));
+        setVisible(!findings.isEmpty() || plan.isPresent());
+        add(Pieces.div("h", new H2("Quorum votes")));
+        plan.ifPresent(votes -> add(coins(votes)));
         add(new FindingList(findings, explained));
     }
 
-    private static Optional<QuorumPlan> plan(Holdings have) {
-        return have.hosts() instanceof Answer.Known<Integer>(Integer hosts) && hosts > 1 && hosts <= COINS
-                ? Optional.of(QuorumPlan.of(
-                        hosts, have.witness() == Told.YES, have.windows().or(WindowsVersion.WS2025)))
-                : Optional.empty();
+    /// The rules count one vote per host, so their findings apply only to a cluster in which every node votes.
+    static List<Finding> findings(AssessedDesign design) {
+        int nodes = design.design().topology().nodes();
+        return design.design().quorum().filter(votes -> votes.nodes() == nodes).isPresent()
+                ? design.advice().findings(About.QUORUM)
+                : List.of();
     }
 
     private static Div coins(QuorumPlan plan) {
@@ -53,8 +56,7 @@ final class VotesPane extends Section {
             coins.add(Pieces.span("witness", "witness"));
             coins.add(Pieces.span(votes ? "coin" : "coin hollow", votes ? "1" : "0"));
         }
-        var words = plan.nodes() + " nodes" + (plan.witness() ? " and a witness" : "") + ": " + plan.total()
-                + (plan.total() == 1 ? " vote, " : " votes, ") + needed + (needed == 1 ? " is enough" : " are enough");
+        var words = "Quorum: " + needed + " of " + plan.total() + " votes required";
         coins.getElement().setAttribute("role", "img").setAttribute("aria-label", words);
         return coins;
     }

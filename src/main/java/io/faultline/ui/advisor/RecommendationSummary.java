@@ -1,0 +1,61 @@
+package io.faultline.ui.advisor;
+
+import io.faultline.assessment.AssessedDesign;
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.ListItem;
+import java.util.Locale;
+import com.vaadin.flow.component.html.OrderedList;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.assessment.TopicVerdict;
+
+/// The top of the answer: the recommendation in one sentence, the requirements, CPU compatibility, quorum and the
+/// required changes of the selected design.
+final class RecommendationSummary extends Section {
+
+    private final RunPlayer player;
+    private final Span label = Pieces.span("over", "");
+    private final H1 sentence = new H1();
+    private final Div body = new Div();
+
+    RecommendationSummary(RunPlayer player, Component status, Component... actions) {
+        this.player = player;
+        addClassName("summary");
+        add(label, sentence, Pieces.div("toolbar", status, Pieces.div("actions", actions)), body);
+    }
+
+    void show(DesignSelection selection) {
+        AssessedDesign design = selection.design();
+        label.setText((selection.index() == 0 ? "Recommended design: " : "Selected design: ") + VerdictText.aims(design).toLowerCase(Locale.ROOT));
+        sentence.setText(DesignPane.unbroken(design.recommendation()));
+        body.removeAll();
+        selection.scenario().warnings().forEach(warning -> body.add(Pieces.in(new Paragraph("Warning: " + warning), "warning")));
+        body.add(
+                new RequirementsTable(
+                        design.requirements(), need -> selection.proof().ifPresent(proof -> new RunsDialog(need, proof, player).open())),
+                Pieces.div("topics", topic("CPU compatibility", design.cpuCompatibility()), topic("Quorum", design.quorum()), changes(design)));
+    }
+
+    private static Section topic(String title, TopicVerdict verdict) {
+        Component badge = verdict.state()
+                .<Component>map(state -> new VerdictBadge(state, state.title()))
+                .orElseGet(() -> Pieces.span("dim", VerdictText.topic(verdict)));
+        return Pieces.section("topic", Pieces.div("h", new H2(title), badge), new Paragraph(verdict.text()));
+    }
+
+    private static Section changes(AssessedDesign design) {
+        Section section = Pieces.section("topic changes", Pieces.div("h", new H2("Required changes")));
+        if (design.changes().isEmpty()) {
+            section.add(new Paragraph(design.questions().isEmpty() ? "None." : "None so far; the open questions may add some."));
+            return section;
+        }
+        OrderedList list = new OrderedList();
+        design.changes().forEach(change -> list.add(new ListItem(new Span(change.text() + "."), Pieces.span("note", change.reason()))));
+        section.add(list);
+        return section;
+    }
+}
