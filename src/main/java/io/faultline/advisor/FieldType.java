@@ -1,14 +1,14 @@
 package io.faultline.advisor;
 
-import io.faultline.source.ProblemException;
-import io.faultline.source.Yaml;
-import java.util.Optional;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.source.ProblemException;
 import io.faultline.source.Quantity;
+import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -17,7 +17,12 @@ import java.util.stream.Collectors;
 /// @param choices every permitted value of a `YES_NO` or `CHOICE` field; otherwise empty
 /// @param range the limits of a figure for error messages, such as `1 to 1000`; empty if it has none
 public record FieldType<T>(
-        Kind kind, Function<YamlNode, T> reader, Function<T, String> writer, Function<T, String> formatter, List<T> choices, String range) {
+        Kind kind,
+        Function<YamlNode, T> reader,
+        Function<T, String> writer,
+        Function<T, String> formatter,
+        List<T> choices,
+        String range) {
 
     /// What a form must offer for the value.
     public enum Kind {
@@ -67,7 +72,12 @@ public record FieldType<T>(
             pieces -> pieces.isEmpty() ? NOTHING : join(pieces, Piece::title),
             List.of());
 
-    private FieldType(Kind kind, Function<YamlNode, T> reader, Function<T, String> writer, Function<T, String> formatter, List<T> choices) {
+    private FieldType(
+            Kind kind,
+            Function<YamlNode, T> reader,
+            Function<T, String> writer,
+            Function<T, String> formatter,
+            List<T> choices) {
         this(kind, reader, writer, formatter, choices, "");
     }
 
@@ -82,28 +92,42 @@ public record FieldType<T>(
 
     static FieldType<Integer> count(int least, int most) {
         return new FieldType<>(
-                Kind.COUNT, node -> (int) node.number(least, most), String::valueOf, String::valueOf, List.of(), least + " to " + most);
+                Kind.COUNT,
+                node -> (int) node.number(least, most),
+                String::valueOf,
+                String::valueOf,
+                List.of(),
+                least + " to " + most);
     }
 
     /// Returns the type of a size from 1 GB to the given number of bytes.
     static FieldType<Long> size(long most) {
         return new FieldType<>(
-                Kind.SIZE, node -> node.bytes(GB, most), bytes -> Quantity.print(bytes), Sizes::words, List.of(), "1 GB to " + Sizes.words(most));
+                Kind.SIZE,
+                node -> node.bytes(GB, most),
+                bytes -> Quantity.print(bytes),
+                Sizes::words,
+                List.of(),
+                "1 GB to " + Sizes.words(most));
     }
 
     static FieldType<Duration> duration(Duration most, String suggestion) {
-        return duration(node -> {
-            Duration value = node.duration();
-            if (value.compareTo(most) > 0) {
-                node.report(
-                        node.path() + " (" + node.text() + ") is longer than " + Quantity.print(most) + ".", suggestion);
-            }
-            return value;
-        }, "0 to " + Times.words(most));
+        return duration(
+                node -> {
+                    Duration value = node.duration();
+                    if (value.compareTo(most) > 0) {
+                        node.report(
+                                node.path() + " (" + node.text() + ") is longer than " + Quantity.print(most) + ".",
+                                suggestion);
+                    }
+                    return value;
+                },
+                "0 to " + Times.words(most));
     }
 
     private static FieldType<Duration> duration(Function<YamlNode, Duration> reader, String range) {
-        return new FieldType<>(Kind.DURATION, reader, time -> Quantity.print(time), time -> Times.words(time), List.of(), range);
+        return new FieldType<>(
+                Kind.DURATION, reader, time -> Quantity.print(time), time -> Times.words(time), List.of(), range);
     }
 
     static FieldType<Duration> oneOf(List<Duration> permitted) {

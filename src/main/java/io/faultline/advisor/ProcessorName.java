@@ -44,7 +44,8 @@ public record ProcessorName(String text, Processor processor) {
                 return of(new Processor(CpuVendor.INTEL, ""));
             });
         }
-        CpuVendor vendor = node.onlyKeys("maker", "generation").required("maker").oneOf(CpuVendor.class);
+        CpuVendor vendor =
+                node.onlyKeys("maker", "generation").required("maker").oneOf(CpuVendor.class);
         Optional<YamlNode> generation = node.optional("generation").filter(given -> !ScenarioReader.isUnknown(given));
         Optional<ProcessorName> named = generation
                 .flatMap(given -> parse(given.text()))

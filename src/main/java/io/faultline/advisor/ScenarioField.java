@@ -1,11 +1,11 @@
 package io.faultline.advisor;
 
-import io.faultline.spaces.MediaType;
 import io.faultline.fabric.MigrationAuthentication;
 import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.ReplicationSettings;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
+import io.faultline.spaces.MediaType;
 import io.faultline.spaces.Resiliency;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,74 +46,228 @@ public final class ScenarioField<T> {
     private static final long LARGEST_DISK_BYTES = 64L << 40;
     private static final long LARGEST_TOTAL = 16L << 50;
 
-    public static final ScenarioField<WindowsVersion> WINDOWS = field("windows", Group.HOSTS, "Windows Server version", FieldType.WINDOWS);
-    public static final ScenarioField<Boolean> DATACENTER_EDITION = field("datacenterEdition", Group.HOSTS, "Datacenter edition on every host", FieldType.YES_NO);
-    public static final ScenarioField<Integer> HOSTS = field("hosts", Group.HOSTS, "Hosts at the primary site", FieldType.count(1, 1_000), "1, 2, 3, 4, 6, 8, 12, 16");
-    public static final ScenarioField<Long> HOST_MEMORY = field("hostMemory", Group.HOSTS, "Memory per host", FieldType.size(LARGEST_HOST), "128 GB, 256 GB, 384 GB, 512 GB, 768 GB, 1 TB, 2 TB");
-    public static final ScenarioField<Integer> HOST_CORES = field("hostCores", Group.HOSTS, "Cores per host", FieldType.count(1, 2_048), "16, 24, 32, 48, 64, 128");
-    public static final ScenarioField<List<ProcessorName>> PROCESSORS = field("processors", Group.HOSTS, "Processors", FieldType.PROCESSOR_LIST);
-    public static final ScenarioField<ProcessorName> NEW_HOSTS = field("newHosts", Group.HOSTS, "Processor of planned replacement hosts", FieldType.PROCESSOR);
-    public static final ScenarioField<Boolean> SPARE_MEMORY_FOR_ONE_HOST = field("spareMemoryForOneHost", Group.HOSTS, "Spare memory for one failed host (N+1)", FieldType.YES_NO);
-    public static final ScenarioField<Boolean> DOMAIN = field("domain", Group.HOSTS, "Hosts are joined to a domain", FieldType.YES_NO);
+    public static final ScenarioField<WindowsVersion> WINDOWS =
+            field("windows", Group.HOSTS, "Windows Server version", FieldType.WINDOWS);
+    public static final ScenarioField<Boolean> DATACENTER_EDITION =
+            field("datacenterEdition", Group.HOSTS, "Datacenter edition on every host", FieldType.YES_NO);
+    public static final ScenarioField<Integer> HOSTS = field(
+            "hosts", Group.HOSTS, "Hosts at the primary site", FieldType.count(1, 1_000), "1, 2, 3, 4, 6, 8, 12, 16");
+    public static final ScenarioField<Long> HOST_MEMORY = field(
+            "hostMemory",
+            Group.HOSTS,
+            "Memory per host",
+            FieldType.size(LARGEST_HOST),
+            "128 GB, 256 GB, 384 GB, 512 GB, 768 GB, 1 TB, 2 TB");
+    public static final ScenarioField<Integer> HOST_CORES =
+            field("hostCores", Group.HOSTS, "Cores per host", FieldType.count(1, 2_048), "16, 24, 32, 48, 64, 128");
+    public static final ScenarioField<List<ProcessorName>> PROCESSORS =
+            field("processors", Group.HOSTS, "Processors", FieldType.PROCESSOR_LIST);
+    public static final ScenarioField<ProcessorName> NEW_HOSTS =
+            field("newHosts", Group.HOSTS, "Processor of planned replacement hosts", FieldType.PROCESSOR);
+    public static final ScenarioField<Boolean> SPARE_MEMORY_FOR_ONE_HOST =
+            field("spareMemoryForOneHost", Group.HOSTS, "Spare memory for one failed host (N+1)", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> DOMAIN =
+            field("domain", Group.HOSTS, "Hosts are joined to a domain", FieldType.YES_NO);
 
-    public static final ScenarioField<Integer> VM_COUNT = field("vmCount", Group.VMS, "Number of VMs", FieldType.count(1, 50_000), "10, 25, 50, 100, 250, 500, 1000");
-    public static final ScenarioField<Long> VM_MEMORY = field("vmMemory", Group.VMS, "Total VM memory", FieldType.size(LARGEST_TOTAL), "128 GB, 256 GB, 512 GB, 1 TB, 2 TB, 4 TB");
-    public static final ScenarioField<Long> LARGEST_VM = field("largestVm", Group.VMS, "Memory of the largest VM", FieldType.size(LARGEST_HOST), "8 GB, 16 GB, 32 GB, 64 GB, 128 GB, 256 GB");
-    public static final ScenarioField<Long> VM_STORAGE = field("vmStorage", Group.VMS, "Total size of VM disks", FieldType.size(LARGEST_TOTAL), "1 TB, 5 TB, 10 TB, 20 TB, 50 TB, 100 TB");
-    public static final ScenarioField<Long> LARGEST_DISK = field("largestDisk", Group.VMS, "Largest virtual disk", FieldType.size(LARGEST_DISK_BYTES), "100 GB, 300 GB, 500 GB, 1 TB, 2 TB, 4 TB");
-    public static final ScenarioField<Long> WRITES = field("writes", Group.VMS, "Peak write rate of all VMs", FieldType.WRITE_RATE, "1 MB/s, 5 MB/s, 10 MB/s, 20 MB/s, 50 MB/s, 200 MB/s");
-    public static final ScenarioField<Duration> GUEST_BOOT = field("guestBoot", Group.VMS, "VM boot time", FieldType.DURATION, "30 s, 45 s, 1 min, 2 min, 5 min");
-    public static final ScenarioField<Boolean> MACHINES_APART = field("machinesApart", Group.VMS, "Some VMs need anti-affinity", FieldType.YES_NO);
-    public static final ScenarioField<Boolean> GUEST_CLUSTERS = field("guestClusters", Group.VMS, "Some VMs form a guest cluster", FieldType.YES_NO);
+    public static final ScenarioField<Integer> VM_COUNT =
+            field("vmCount", Group.VMS, "Number of VMs", FieldType.count(1, 50_000), "10, 25, 50, 100, 250, 500, 1000");
+    public static final ScenarioField<Long> VM_MEMORY = field(
+            "vmMemory",
+            Group.VMS,
+            "Total VM memory",
+            FieldType.size(LARGEST_TOTAL),
+            "128 GB, 256 GB, 512 GB, 1 TB, 2 TB, 4 TB");
+    public static final ScenarioField<Long> LARGEST_VM = field(
+            "largestVm",
+            Group.VMS,
+            "Memory of the largest VM",
+            FieldType.size(LARGEST_HOST),
+            "8 GB, 16 GB, 32 GB, 64 GB, 128 GB, 256 GB");
+    public static final ScenarioField<Long> VM_STORAGE = field(
+            "vmStorage",
+            Group.VMS,
+            "Total size of VM disks",
+            FieldType.size(LARGEST_TOTAL),
+            "1 TB, 5 TB, 10 TB, 20 TB, 50 TB, 100 TB");
+    public static final ScenarioField<Long> LARGEST_DISK = field(
+            "largestDisk",
+            Group.VMS,
+            "Largest virtual disk",
+            FieldType.size(LARGEST_DISK_BYTES),
+            "100 GB, 300 GB, 500 GB, 1 TB, 2 TB, 4 TB");
+    public static final ScenarioField<Long> WRITES = field(
+            "writes",
+            Group.VMS,
+            "Peak write rate of all VMs",
+            FieldType.WRITE_RATE,
+            "1 MB/s, 5 MB/s, 10 MB/s, 20 MB/s, 50 MB/s, 200 MB/s");
+    public static final ScenarioField<Duration> GUEST_BOOT =
+            field("guestBoot", Group.VMS, "VM boot time", FieldType.DURATION, "30 s, 45 s, 1 min, 2 min, 5 min");
+    public static final ScenarioField<Boolean> MACHINES_APART =
+            field("machinesApart", Group.VMS, "Some VMs need anti-affinity", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> GUEST_CLUSTERS =
+            field("guestClusters", Group.VMS, "Some VMs form a guest cluster", FieldType.YES_NO);
 
-    public static final ScenarioField<Boolean> SECOND_SITE = field("secondSite", Group.SECOND_SITE, "Second site with hosts", FieldType.YES_NO);
-    public static final ScenarioField<Integer> SECOND_SITE_HOSTS = field("secondSiteHosts", Group.SECOND_SITE, "Hosts at the second site", FieldType.count(1, 1_000), "1, 2, 3, 4, 6, 8");
-    public static final ScenarioField<Long> SECOND_SITE_HOST_MEMORY = field("secondSiteHostMemory", Group.SECOND_SITE, "Memory per host at the second site", FieldType.size(LARGEST_HOST), "128 GB, 256 GB, 384 GB, 512 GB, 768 GB, 1 TB, 2 TB");
-    public static final ScenarioField<Boolean> SECOND_SITE_CAPACITY = field("secondSiteCapacity", Group.SECOND_SITE, "The second site can run all protected VMs", FieldType.YES_NO);
-    public static final ScenarioField<WindowsVersion> SECOND_SITE_WINDOWS = field("secondSiteWindows", Group.SECOND_SITE, "Windows Server version at the second site", FieldType.WINDOWS);
-    public static final ScenarioField<Long> BETWEEN_SITES = field("betweenSites", Group.SECOND_SITE, "WAN link between the sites", FieldType.BANDWIDTH, "20 Mbit/s, 50 Mbit/s, 100 Mbit/s, 200 Mbit/s, 500 Mbit/s, 1 Gbit/s, 10 Gbit/s");
-    public static final ScenarioField<Duration> ROUND_TRIP = field("roundTrip", Group.SECOND_SITE, "Round-trip latency between the sites", FieldType.duration(Duration.ofSeconds(10), "ms are meant: 5ms."), "1 ms, 2 ms, 5 ms, 10 ms, 20 ms, 50 ms");
-    public static final ScenarioField<Boolean> STRETCHED = field("stretched", Group.SECOND_SITE, "One stretch cluster spans both sites", FieldType.YES_NO);
-    public static final ScenarioField<Boolean> COPIED_DISKS = field("copiedDisks", Group.SECOND_SITE, "Storage Replica or the SAN replicates the volumes", FieldType.YES_NO);
-    public static final ScenarioField<Boolean> AZURE = field("azure", Group.SECOND_SITE, "Azure may be used", FieldType.YES_NO);
-    public static final ScenarioField<Long> TO_AZURE = field("toAzure", Group.SECOND_SITE, "Upload bandwidth to Azure", FieldType.BANDWIDTH, "20 Mbit/s, 50 Mbit/s, 100 Mbit/s, 500 Mbit/s, 1 Gbit/s");
+    public static final ScenarioField<Boolean> SECOND_SITE =
+            field("secondSite", Group.SECOND_SITE, "Second site with hosts", FieldType.YES_NO);
+    public static final ScenarioField<Integer> SECOND_SITE_HOSTS = field(
+            "secondSiteHosts",
+            Group.SECOND_SITE,
+            "Hosts at the second site",
+            FieldType.count(1, 1_000),
+            "1, 2, 3, 4, 6, 8");
+    public static final ScenarioField<Long> SECOND_SITE_HOST_MEMORY = field(
+            "secondSiteHostMemory",
+            Group.SECOND_SITE,
+            "Memory per host at the second site",
+            FieldType.size(LARGEST_HOST),
+            "128 GB, 256 GB, 384 GB, 512 GB, 768 GB, 1 TB, 2 TB");
+    public static final ScenarioField<Boolean> SECOND_SITE_CAPACITY = field(
+            "secondSiteCapacity", Group.SECOND_SITE, "The second site can run all protected VMs", FieldType.YES_NO);
+    public static final ScenarioField<WindowsVersion> SECOND_SITE_WINDOWS = field(
+            "secondSiteWindows", Group.SECOND_SITE, "Windows Server version at the second site", FieldType.WINDOWS);
+    public static final ScenarioField<Long> BETWEEN_SITES = field(
+            "betweenSites",
+            Group.SECOND_SITE,
+            "WAN link between the sites",
+            FieldType.BANDWIDTH,
+            "20 Mbit/s, 50 Mbit/s, 100 Mbit/s, 200 Mbit/s, 500 Mbit/s, 1 Gbit/s, 10 Gbit/s");
+    public static final ScenarioField<Duration> ROUND_TRIP = field(
+            "roundTrip",
+            Group.SECOND_SITE,
+            "Round-trip latency between the sites",
+            FieldType.duration(Duration.ofSeconds(10), "ms are meant: 5ms."),
+            "1 ms, 2 ms, 5 ms, 10 ms, 20 ms, 50 ms");
+    public static final ScenarioField<Boolean> STRETCHED =
+            field("stretched", Group.SECOND_SITE, "One stretch cluster spans both sites", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> COPIED_DISKS = field(
+            "copiedDisks", Group.SECOND_SITE, "Storage Replica or the SAN replicates the volumes", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> AZURE =
+            field("azure", Group.SECOND_SITE, "Azure may be used", FieldType.YES_NO);
+    public static final ScenarioField<Long> TO_AZURE = field(
+            "toAzure",
+            Group.SECOND_SITE,
+            "Upload bandwidth to Azure",
+            FieldType.BANDWIDTH,
+            "20 Mbit/s, 50 Mbit/s, 100 Mbit/s, 500 Mbit/s, 1 Gbit/s");
 
-    public static final ScenarioField<Boolean> SHARED_STORAGE = field("sharedStorage", Group.STORAGE, "Shared storage (SAN or SMB 3)", FieldType.YES_NO);
-    public static final ScenarioField<Integer> SHARED_VOLUMES = field("sharedVolumes", Group.STORAGE, "Cluster Shared Volumes (CSV)", FieldType.count(1, 1_000), "1, 2, 3, 4, 6, 8, 16");
-    public static final ScenarioField<Boolean> REFS = field("refs", Group.STORAGE, "ReFS on the shared volumes", FieldType.YES_NO);
-    public static final ScenarioField<Boolean> SECOND_VOLUME = field("secondVolume", Group.STORAGE, "Destination volume with free space for a storage move", FieldType.YES_NO);
-    public static final ScenarioField<Boolean> LOCAL_DRIVES = field("localDrives", Group.STORAGE, "Local drives in every host", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> SHARED_STORAGE =
+            field("sharedStorage", Group.STORAGE, "Shared storage (SAN or SMB 3)", FieldType.YES_NO);
+    public static final ScenarioField<Integer> SHARED_VOLUMES = field(
+            "sharedVolumes",
+            Group.STORAGE,
+            "Cluster Shared Volumes (CSV)",
+            FieldType.count(1, 1_000),
+            "1, 2, 3, 4, 6, 8, 16");
+    public static final ScenarioField<Boolean> REFS =
+            field("refs", Group.STORAGE, "ReFS on the shared volumes", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> SECOND_VOLUME = field(
+            "secondVolume", Group.STORAGE, "Destination volume with free space for a storage move", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> LOCAL_DRIVES =
+            field("localDrives", Group.STORAGE, "Local drives in every host", FieldType.YES_NO);
 
-    public static final ScenarioField<Integer> CAPACITY_DRIVES = field("capacityDrives", Group.POOL, "Capacity drives per host", FieldType.count(1, 400), "4, 6, 8, 12, 16, 24");
-    public static final ScenarioField<Long> CAPACITY_DRIVE_SIZE = field("capacityDriveSize", Group.POOL, "Capacity drive size", FieldType.size(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB, 8 TB, 16 TB");
-    public static final ScenarioField<MediaType> CAPACITY_MEDIA = field("capacityMedia", Group.POOL, "Capacity drive type", FieldType.oneOf(MediaType.class));
-    public static final ScenarioField<Integer> CACHE_DRIVES = field("cacheDrives", Group.POOL, "Cache drives per host", FieldType.count(0, 100), "0, 2, 4, 6");
-    public static final ScenarioField<Long> CACHE_DRIVE_SIZE = field("cacheDriveSize", Group.POOL, "Cache drive size", FieldType.size(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
-    public static final ScenarioField<Resiliency> RESILIENCY = field("resiliency", Group.POOL, "Volume resiliency", FieldType.oneOf(Resiliency.class));
-    public static final ScenarioField<Long> USABLE_CAPACITY = field("usableCapacity", Group.POOL, "Required usable capacity", FieldType.size(LARGEST_TOTAL), "5 TB, 10 TB, 20 TB, 50 TB, 100 TB, 200 TB");
+    public static final ScenarioField<Integer> CAPACITY_DRIVES = field(
+            "capacityDrives", Group.POOL, "Capacity drives per host", FieldType.count(1, 400), "4, 6, 8, 12, 16, 24");
+    public static final ScenarioField<Long> CAPACITY_DRIVE_SIZE = field(
+            "capacityDriveSize",
+            Group.POOL,
+            "Capacity drive size",
+            FieldType.size(LARGEST_TOTAL),
+            "1 TB, 2 TB, 4 TB, 8 TB, 16 TB");
+    public static final ScenarioField<MediaType> CAPACITY_MEDIA =
+            field("capacityMedia", Group.POOL, "Capacity drive type", FieldType.oneOf(MediaType.class));
+    public static final ScenarioField<Integer> CACHE_DRIVES =
+            field("cacheDrives", Group.POOL, "Cache drives per host", FieldType.count(0, 100), "0, 2, 4, 6");
+    public static final ScenarioField<Long> CACHE_DRIVE_SIZE =
+            field("cacheDriveSize", Group.POOL, "Cache drive size", FieldType.size(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
+    public static final ScenarioField<Resiliency> RESILIENCY =
+            field("resiliency", Group.POOL, "Volume resiliency", FieldType.oneOf(Resiliency.class));
+    public static final ScenarioField<Long> USABLE_CAPACITY = field(
+            "usableCapacity",
+            Group.POOL,
+            "Required usable capacity",
+            FieldType.size(LARGEST_TOTAL),
+            "5 TB, 10 TB, 20 TB, 50 TB, 100 TB, 200 TB");
 
-    public static final ScenarioField<Boolean> ONE_CLUSTER = field("oneCluster", Group.CLUSTER, "Hosts are nodes of one failover cluster", FieldType.YES_NO);
-    public static final ScenarioField<Boolean> WITNESS = field("witness", Group.CLUSTER, "Quorum witness", FieldType.YES_NO);
-    public static final ScenarioField<Witness.Kind> WITNESS_KIND = field("witnessKind", Group.CLUSTER, "Witness type", FieldType.oneOf(Witness.Kind.class));
-    public static final ScenarioField<Boolean> WITNESS_APART = field("witnessApart", Group.CLUSTER, "Witness is in a separate location", FieldType.YES_NO);
-    public static final ScenarioField<Boolean> BALANCED_VOTES = field("balancedVotes", Group.CLUSTER, "NodeWeight gives both sites equal votes", FieldType.YES_NO);
-    public static final ScenarioField<Integer> CLUSTER_NETWORKS = field("clusterNetworks", Group.CLUSTER, "Cluster networks for heartbeats", FieldType.count(1, 100), "1, 2, 3, 4");
-    public static final ScenarioField<Duration> RESILIENCY_PERIOD = field("resiliencyPeriod", Group.CLUSTER, "ResiliencyDefaultPeriod", FieldType.duration(Duration.ofDays(1), "seconds are meant: 240s."), "0 s, 10 s, 30 s, 1 min, 4 min");
+    public static final ScenarioField<Boolean> ONE_CLUSTER =
+            field("oneCluster", Group.CLUSTER, "Hosts are nodes of one failover cluster", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> WITNESS =
+            field("witness", Group.CLUSTER, "Quorum witness", FieldType.YES_NO);
+    public static final ScenarioField<Witness.Kind> WITNESS_KIND =
+            field("witnessKind", Group.CLUSTER, "Witness type", FieldType.oneOf(Witness.Kind.class));
+    public static final ScenarioField<Boolean> WITNESS_APART =
+            field("witnessApart", Group.CLUSTER, "Witness is in a separate location", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> BALANCED_VOTES =
+            field("balancedVotes", Group.CLUSTER, "NodeWeight gives both sites equal votes", FieldType.YES_NO);
+    public static final ScenarioField<Integer> CLUSTER_NETWORKS = field(
+            "clusterNetworks", Group.CLUSTER, "Cluster networks for heartbeats", FieldType.count(1, 100), "1, 2, 3, 4");
+    public static final ScenarioField<Duration> RESILIENCY_PERIOD = field(
+            "resiliencyPeriod",
+            Group.CLUSTER,
+            "ResiliencyDefaultPeriod",
+            FieldType.duration(Duration.ofDays(1), "seconds are meant: 240s."),
+            "0 s, 10 s, 30 s, 1 min, 4 min");
 
-    public static final ScenarioField<Long> STORAGE_NETWORK = field("storageNetwork", Group.MIGRATION, "Network speed between hosts", FieldType.BANDWIDTH, "1 Gbit/s, 10 Gbit/s, 25 Gbit/s, 100 Gbit/s");
-    public static final ScenarioField<Boolean> COMPATIBILITY_MODE = field("compatibilityMode", Group.MIGRATION, "Processor compatibility mode", FieldType.YES_NO);
-    public static final ScenarioField<MigrationAuthentication> AUTHENTICATION = field("authentication", Group.MIGRATION, "Live migration authentication", FieldType.oneOf(MigrationAuthentication.class));
-    public static final ScenarioField<MigrationPerformance> PERFORMANCE_OPTION = field("performanceOption", Group.MIGRATION, "Live migration performance option", FieldType.oneOf(MigrationPerformance.class));
-    public static final ScenarioField<Boolean> RDMA = field("rdma", Group.MIGRATION, "RDMA adapters in every host", FieldType.YES_NO);
-    public static final ScenarioField<Boolean> OWN_MIGRATION_NETWORK = field("ownMigrationNetwork", Group.MIGRATION, "Dedicated live migration network", FieldType.YES_NO);
-    public static final ScenarioField<Long> MEMORY_WRITES = field("memoryWrites", Group.MIGRATION, "Memory write rate of the busiest VM", FieldType.WRITE_RATE, "10 MB/s, 50 MB/s, 200 MB/s, 500 MB/s, 1000 MB/s");
+    public static final ScenarioField<Long> STORAGE_NETWORK = field(
+            "storageNetwork",
+            Group.MIGRATION,
+            "Network speed between hosts",
+            FieldType.BANDWIDTH,
+            "1 Gbit/s, 10 Gbit/s, 25 Gbit/s, 100 Gbit/s");
+    public static final ScenarioField<Boolean> COMPATIBILITY_MODE =
+            field("compatibilityMode", Group.MIGRATION, "Processor compatibility mode", FieldType.YES_NO);
+    public static final ScenarioField<MigrationAuthentication> AUTHENTICATION = field(
+            "authentication",
+            Group.MIGRATION,
+            "Live migration authentication",
+            FieldType.oneOf(MigrationAuthentication.class));
+    public static final ScenarioField<MigrationPerformance> PERFORMANCE_OPTION = field(
+            "performanceOption",
+            Group.MIGRATION,
+            "Live migration performance option",
+            FieldType.oneOf(MigrationPerformance.class));
+    public static final ScenarioField<Boolean> RDMA =
+            field("rdma", Group.MIGRATION, "RDMA adapters in every host", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> OWN_MIGRATION_NETWORK =
+            field("ownMigrationNetwork", Group.MIGRATION, "Dedicated live migration network", FieldType.YES_NO);
+    public static final ScenarioField<Long> MEMORY_WRITES = field(
+            "memoryWrites",
+            Group.MIGRATION,
+            "Memory write rate of the busiest VM",
+            FieldType.WRITE_RATE,
+            "10 MB/s, 50 MB/s, 200 MB/s, 500 MB/s, 1000 MB/s");
 
-    public static final ScenarioField<Duration> DECISION = field("decision", Group.RECOVERY, "Time to detect and decide on failover", FieldType.DURATION, "5 min, 10 min, 15 min, 30 min, 1 h");
-    public static final ScenarioField<Duration> REPLICATION_FREQUENCY = field("replicationFrequency", Group.RECOVERY, "Replication frequency", FieldType.oneOf(ReplicationSettings.INTERVALS));
-    public static final ScenarioField<Integer> RECOVERY_POINTS = field("recoveryPoints", Group.RECOVERY, "Hourly recovery points to keep", FieldType.count(0, 1_000), "0, 4, 8, 12, 24");
-    public static final ScenarioField<Duration> BACKUP_INTERVAL = field("backupInterval", Group.RECOVERY, "Interval between off-site backups", FieldType.DURATION, "1 h, 4 h, 12 h, 24 h");
-    public static final ScenarioField<Duration> RESTORE_TIME = field("restoreTime", Group.RECOVERY, "Time to restore all VMs from backup", FieldType.DURATION, "2 h, 4 h, 8 h, 24 h, 48 h");
-    public static final ScenarioField<List<Piece>> BUY = field("buy", Group.RECOVERY, "Permitted purchases", FieldType.PURCHASE_LIST);
+    public static final ScenarioField<Duration> DECISION = field(
+            "decision",
+            Group.RECOVERY,
+            "Time to detect and decide on failover",
+            FieldType.DURATION,
+            "5 min, 10 min, 15 min, 30 min, 1 h");
+    public static final ScenarioField<Duration> REPLICATION_FREQUENCY = field(
+            "replicationFrequency",
+            Group.RECOVERY,
+            "Replication frequency",
+            FieldType.oneOf(ReplicationSettings.INTERVALS));
+    public static final ScenarioField<Integer> RECOVERY_POINTS = field(
+            "recoveryPoints",
+            Group.RECOVERY,
+            "Hourly recovery points to keep",
+            FieldType.count(0, 1_000),
+            "0, 4, 8, 12, 24");
+    public static final ScenarioField<Duration> BACKUP_INTERVAL = field(
+            "backupInterval",
+            Group.RECOVERY,
+            "Interval between off-site backups",
+            FieldType.DURATION,
+            "1 h, 4 h, 12 h, 24 h");
+    public static final ScenarioField<Duration> RESTORE_TIME = field(
+            "restoreTime",
+            Group.RECOVERY,
+            "Time to restore all VMs from backup",
+            FieldType.DURATION,
+            "2 h, 4 h, 8 h, 24 h, 48 h");
+    public static final ScenarioField<List<Piece>> BUY =
+            field("buy", Group.RECOVERY, "Permitted purchases", FieldType.PURCHASE_LIST);
 
     private final int index;
     private final String key;

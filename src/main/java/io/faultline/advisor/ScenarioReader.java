@@ -1,8 +1,7 @@
 package io.faultline.advisor;
 
-import io.faultline.source.Problem;
-import java.util.stream.Stream;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.source.Problem;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlEntry;
 import io.faultline.source.YamlNode;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Reads a scenario file. An answer that is left out, and one that says `unknown` or `don't know`, are the same.
 public final class ScenarioReader {
@@ -31,7 +31,8 @@ public final class ScenarioReader {
     public static List<Problem> warnings(String file, String text) {
         YamlNode root = Yaml.read(file, text);
         Stream<YamlNode> owners = Stream.concat(
-                root.optional("have").stream(), root.optional("workloads").stream().flatMap(all -> all.list().stream()));
+                root.optional("have").stream(),
+                root.optional("workloads").stream().flatMap(all -> all.list().stream()));
         return owners.flatMap(owner -> Stream.of("writes", "memoryWrites").flatMap(key -> owner.optional(key).stream()))
                 .filter(rate -> rate.text().strip().endsWith("b/s"))
                 .map(rate -> Problem.at(

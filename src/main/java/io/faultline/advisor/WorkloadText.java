@@ -20,8 +20,10 @@ final class WorkloadText {
                         .orElse(Workload.Kind.OTHER),
                 node.optional("needs").map(ScenarioReader::demands).orElse(Map.of()),
                 ScenarioReader.answer(node.optional("writes"), YamlNode::bytesPerSecond),
-                ScenarioReader.answer(node.optional("memory"), ScenarioField.VM_MEMORY.type().reader()),
-                ScenarioReader.answer(node.optional("vms"), ScenarioField.VM_COUNT.type().reader()),
+                ScenarioReader.answer(
+                        node.optional("memory"), ScenarioField.VM_MEMORY.type().reader()),
+                ScenarioReader.answer(
+                        node.optional("vms"), ScenarioField.VM_COUNT.type().reader()),
                 ScenarioReader.told(node.optional("applicationReplication")));
     }
 

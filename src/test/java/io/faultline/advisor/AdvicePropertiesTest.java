@@ -137,7 +137,8 @@ class AdvicePropertiesTest {
     void namesAndTheOrderOfListsChangeNothing() {
         reviewed.forEach(advice -> {
             Scenario other = have(
-                    renamed(advice.scenario()), have -> have.with(ScenarioField.PROCESSORS, shuffled(have.answer(ScenarioField.PROCESSORS))));
+                    renamed(advice.scenario()),
+                    have -> have.with(ScenarioField.PROCESSORS, shuffled(have.answer(ScenarioField.PROCESSORS))));
             assertThat(words(advisor.review(other))).isEqualTo(words(advice));
         });
     }

@@ -44,9 +44,11 @@ class AdvisorFormIT extends Journey {
 
         var download = page.waitForDownload(() -> button("Save scenario file").click());
         assertEquals(
-                Scenario.of("expected", HEADER + "needs: { siteDisaster: { rpo: 10m, rto: 2h } }\n"
-                        + "have: { hosts: 5, secondSite: yes, secondSiteHosts: 2, vmCount: 140,"
-                        + " betweenSites: 500Mbit/s, processors: '" + XEON + "' }"),
+                Scenario.of(
+                        "expected",
+                        HEADER + "needs: { siteDisaster: { rpo: 10m, rto: 2h } }\n"
+                                + "have: { hosts: 5, secondSite: yes, secondSiteHosts: 2, vmCount: 140,"
+                                + " betweenSites: 500Mbit/s, processors: '" + XEON + "' }"),
                 Scenario.of("saved", Files.readString(download.path())));
         button("Get recommendation").click();
         assertThat(strip()).containsText("RPO 10 min, RTO 2 h");

@@ -45,7 +45,9 @@ record Asked(List<Row> rows) {
     }
 
     private static <T> Row row(ScenarioField<T> field, Holdings have) {
-        String answer = have.get(field).map(value -> QuantityFormat.format(field.type(), value)).orElse("");
+        String answer = have.get(field)
+                .map(value -> QuantityFormat.format(field.type(), value))
+                .orElse("");
         return new Row(field.key(), field.label(), answer);
     }
 

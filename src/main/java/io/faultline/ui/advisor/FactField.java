@@ -1,17 +1,17 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.advisor.ScenarioField;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Focusable;
 import com.vaadin.flow.component.HasElement;
 import com.vaadin.flow.component.HasValue;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -41,7 +41,8 @@ final class FileButton extends Span {
         var button = new NativeButton(label);
         button.addClassName("btn");
         add(button);
-        getElement().appendChild(new Element("input").setAttribute("type", "file").setAttribute("hidden", true));
+        getElement()
+                .appendChild(new Element("input").setAttribute("type", "file").setAttribute("hidden", true));
         getElement().addEventListener("file-too-large", _ -> failed.accept(tooLarge));
         getElement().addEventListener("upload-failed", _ -> failed.accept("The upload failed. Try again."));
         getElement().setAttribute("data-target", new UploadHandler() {

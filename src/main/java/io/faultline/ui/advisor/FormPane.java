@@ -31,7 +31,8 @@ final class FormPane extends Div {
     private Inputs inputs;
 
     /// The inputs for one scenario; opening a file replaces them.
-    private record Inputs(List<NeedRow> needs, EnvironmentForm environment, WorkloadsForm workloads, List<String> off) {}
+    private record Inputs(
+            List<NeedRow> needs, EnvironmentForm environment, WorkloadsForm workloads, List<String> off) {}
 
     FormPane(Scenario scenario, Consumer<Scenario> answered) {
         this.answered = answered;
@@ -49,7 +50,8 @@ final class FormPane extends Div {
         var submit = new NativeButton("Get recommendation", _ -> submit());
         submit.addClassNames("btn", "primary", "big");
         submit.addClickShortcut(Key.ENTER, KeyModifier.CONTROL);
-        boolean isNew = scenario.name().isEmpty() && Asked.of(scenario).answered().isEmpty();
+        boolean isNew =
+                scenario.name().isEmpty() && Asked.of(scenario).answered().isEmpty();
         add(
                 Pieces.div(
                         "h",
@@ -80,7 +82,8 @@ final class FormPane extends Div {
                 Pieces.section(
                         "block",
                         new H2("Workloads"),
-                        Pieces.span("dim", "Optional. Add a workload that has its own requirements, such as a database."),
+                        Pieces.span(
+                                "dim", "Optional. Add a workload that has its own requirements, such as a database."),
                         workloads));
         return new Inputs(needs, environment, workloads, scenario.off());
     }

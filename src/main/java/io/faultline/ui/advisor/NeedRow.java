@@ -1,20 +1,22 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.ui.field.SuggestionField;
-import io.faultline.advisor.FieldType;
-import java.util.List;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
+import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Told;
+import io.faultline.ui.field.SuggestionField;
 import java.time.Duration;
+import java.util.List;
 
 /// One need of the form; how much may be lost and how soon it must run is asked once it is wanted.
 final class NeedRow extends Div {
 
-    private static final List<String> RPO_SUGGESTIONS = List.of("0 s", "30 s", "1 min", "5 min", "15 min", "1 h", "4 h", "24 h");
-    private static final List<String> RTO_SUGGESTIONS = List.of("1 min", "5 min", "15 min", "30 min", "1 h", "2 h", "4 h", "8 h", "24 h");
+    private static final List<String> RPO_SUGGESTIONS =
+            List.of("0 s", "30 s", "1 min", "5 min", "15 min", "1 h", "4 h", "24 h");
+    private static final List<String> RTO_SUGGESTIONS =
+            List.of("1 min", "5 min", "15 min", "30 min", "1 h", "2 h", "4 h", "8 h", "24 h");
 
     private final Need need;
     private final Demand before;
@@ -34,8 +36,10 @@ final class NeedRow extends Div {
         addClassName("need-row");
         wanted = new Tell(of + need.key() + "-wanted", "", demand.wanted());
         wanted.setAriaLabel(Wording.title(need) + ". " + Wording.question(need));
-        rpo = QuantityFields.of(of + need.key() + "-rpo", "RPO (data loss)", FieldType.DURATION, RPO_SUGGESTIONS, demand.rpo());
-        rto = QuantityFields.of(of + need.key() + "-rto", "RTO (downtime)", FieldType.DURATION, RTO_SUGGESTIONS, demand.rto());
+        rpo = QuantityFields.of(
+                of + need.key() + "-rpo", "RPO (data loss)", FieldType.DURATION, RPO_SUGGESTIONS, demand.rpo());
+        rto = QuantityFields.of(
+                of + need.key() + "-rto", "RTO (downtime)", FieldType.DURATION, RTO_SUGGESTIONS, demand.rto());
         var targets = Pieces.div("targets", rpo, rto);
         var words = Pieces.div(
                 "words", Pieces.span("title", Wording.title(need)), Pieces.span("dim", Wording.question(need)));

@@ -30,7 +30,8 @@ final class OpenScenarioFile {
 
     OpenScenarioFile(Listener listener) {
         this.listener = listener;
-        button = new FileButton("Open scenario file", MOST_MEGABYTES, this::open, reason -> refuse("The file", List.of(reason)));
+        button = new FileButton(
+                "Open scenario file", MOST_MEGABYTES, this::open, reason -> refuse("The file", List.of(reason)));
         messages.getElement().setAttribute("role", "alert");
     }
 

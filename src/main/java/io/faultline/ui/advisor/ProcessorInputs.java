@@ -38,7 +38,8 @@ final class ProcessorInputs {
     /// Creates one text field per name and a button that adds another. Clearing a field removes its name.
     static ScenarioInput list(ScenarioField<List<ProcessorName>> field, Holdings initial) {
         var names = new NameList(field, initial.get(field).orElse(List.of()));
-        var add = new NativeButton("Add processor", _ -> names.add(Optional.empty()).focus());
+        var add = new NativeButton(
+                "Add processor", _ -> names.add(Optional.empty()).focus());
         add.addClassNames("btn", "small");
         return new ScenarioInput(
                 Pieces.div("processors", names.rows, add),

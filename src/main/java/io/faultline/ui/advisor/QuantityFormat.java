@@ -32,7 +32,10 @@ final class QuantityFormat {
             return IntStream.rangeClosed(0, MOST_DECIMALS)
                     .mapToObj(decimals -> value.divide(factor, decimals, RoundingMode.HALF_UP))
                     .filter(amount -> amount.compareTo(BigDecimal.ONE) >= 0)
-                    .filter(amount -> amount.multiply(factor).setScale(0, RoundingMode.HALF_UP).compareTo(value) == 0)
+                    .filter(amount -> amount.multiply(factor)
+                                    .setScale(0, RoundingMode.HALF_UP)
+                                    .compareTo(value)
+                            == 0)
                     .limit(1)
                     .map(amount -> NUMBERS.shown(amount) + " " + symbol);
         }
@@ -76,7 +79,9 @@ final class QuantityFormat {
     /// Returns the units from the largest to the smallest, which is the order of preference.
     private static List<Unit> units(BigDecimal smallest, int step, String... symbols) {
         return IntStream.range(0, symbols.length)
-                .mapToObj(power -> new Unit(symbols[power], smallest.multiply(BigDecimal.valueOf(step).pow(power))))
+                .mapToObj(power -> new Unit(
+                        symbols[power],
+                        smallest.multiply(BigDecimal.valueOf(step).pow(power))))
                 .toList()
                 .reversed();
     }

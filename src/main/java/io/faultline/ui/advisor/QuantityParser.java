@@ -122,7 +122,8 @@ final class QuantityParser<T> {
     }
 
     private static BigDecimal factor(int base, String prefix) {
-        return BigDecimal.valueOf(base).pow(prefix.isEmpty() ? 0 : PREFIXES.indexOf(prefix.toLowerCase(Locale.ROOT)) + 1);
+        return BigDecimal.valueOf(base)
+                .pow(prefix.isEmpty() ? 0 : PREFIXES.indexOf(prefix.toLowerCase(Locale.ROOT)) + 1);
     }
 
     private static Optional<Long> microseconds(String unit) {
@@ -143,7 +144,8 @@ final class QuantityParser<T> {
         long limit = 999_999_999_999_999L; // the file format allows 15 digits
         BigDecimal whole = total.setScale(0, RoundingMode.HALF_UP);
         String fileText = type.kind() == Kind.SIZE && whole.compareTo(BigDecimal.valueOf(limit)) > 0
-                ? whole.divide(BigDecimal.valueOf(1_024), 9, RoundingMode.HALF_UP).toPlainString() + "KB"
+                ? whole.divide(BigDecimal.valueOf(1_024), 9, RoundingMode.HALF_UP)
+                                .toPlainString() + "KB"
                 : whole.toPlainString() + baseUnit();
         return type.parse(fileText)
                 .<Typed<T>>map(Typed.Read::new)

@@ -41,7 +41,11 @@ record ScenarioInput(Component component, UnaryOperator<Holdings> writer, Consum
 
     private static <T> ScenarioInput choice(ScenarioField<T> field, Holdings initial) {
         var select = new Pick<>(
-                field.key(), field.label(), initial.answer(field), field.type().choices(), field.type().formatter());
+                field.key(),
+                field.label(),
+                initial.answer(field),
+                field.type().choices(),
+                field.type().formatter());
         return new ScenarioInput(
                 select,
                 holdings -> holdings.with(field, select.getValue()),

@@ -1,10 +1,10 @@
 package io.faultline.ui.advisor;
 
-import java.util.Optional;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioText;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import java.util.Optional;
 
 /// A scenario as a part of an address: its file's text, packed.
 public final class ScenarioLink {

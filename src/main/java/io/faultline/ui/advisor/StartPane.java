@@ -1,6 +1,5 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.advisor.Scenario;
 import com.vaadin.flow.component.Svg;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Article;
@@ -9,6 +8,7 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Paragraph;
+import io.faultline.advisor.Scenario;
 
 /// The first look: a founding scenario, or the form.
 final class StartPane extends Div {
@@ -30,13 +30,14 @@ final class StartPane extends Div {
                         Pieces.prose(
                                 "Enter your availability requirements and describe your environment. The advisor recommends a"
                                         + " design, checks it against your RPO and RTO, and cites its sources."),
-                        Pieces.div("start", own, file.button()),
+                        Pieces.div("start-actions", own, file.button()),
                         file.messages()),
                 new H2("Example scenarios"),
                 cards);
     }
 
-    /// Goes to the answer, or to the form if the file has no requirement. Warnings stay visible until the user continues.
+    /// Goes to the answer, or to the form if the file has no requirement. Warnings stay visible until the user
+    /// continues.
     private void open(Scenario scenario, boolean hasWarnings) {
         var address = Asking.address(scenario, scenario.together().wanted().isEmpty());
         if (hasWarnings) {

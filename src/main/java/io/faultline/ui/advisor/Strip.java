@@ -80,9 +80,8 @@ final class Strip extends Div {
         var asked = Asked.of(scenario);
         lead.setText(scenario.name().isEmpty() ? "Scenario" : scenario.name());
         all.setText(asked.count());
-        more.setItems(asked.rows().stream()
-                .filter(row -> row.answer().isEmpty())
-                .toList());
+        more.setItems(
+                asked.rows().stream().filter(row -> row.answer().isEmpty()).toList());
         entries.removeAll();
         buttons.clear();
         for (var row : asked.answered()) {
@@ -103,8 +102,7 @@ final class Strip extends Div {
         var group = Pieces.div("plain", new Span(title));
         rows.stream()
                 .filter(row -> isPlain(row) && row.answer().equals(answer))
-                .forEach(row -> group.add(
-                        entry(row, Pieces.span("told-it", row.question()))));
+                .forEach(row -> group.add(entry(row, Pieces.span("told-it", row.question()))));
         if (group.getComponentCount() > 1) {
             entries.add(group);
         }

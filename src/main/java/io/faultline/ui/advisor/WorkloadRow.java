@@ -1,9 +1,5 @@
 package io.faultline.ui.advisor;
 
-import com.vaadin.flow.data.value.ValueChangeMode;
-import io.faultline.ui.field.SuggestionField;
-import io.faultline.advisor.ScenarioField;
-import java.util.ArrayList;
 import com.vaadin.flow.component.HasValue;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
@@ -11,10 +7,14 @@ import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.component.textfield.TextField;
+import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Workload;
 import io.faultline.advisor.Workload.Kind;
+import io.faultline.ui.field.SuggestionField;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +51,21 @@ final class WorkloadRow extends Div {
         kind.setValue(workload.kind());
         name.setId(id + "name");
         name.setValueChangeMode(ValueChangeMode.EAGER); // Ctrl+Enter submits without leaving the field
-        vms = QuantityFields.of(id + "vms", "Number of VMs", ScenarioField.VM_COUNT.type(), List.of("1", "2", "4", "10", "50"), workload.vms());
-        memory = QuantityFields.of(id + "memory", "Total VM memory", ScenarioField.VM_MEMORY.type(), ScenarioField.LARGEST_VM.suggestions(), workload.memory());
+        vms = QuantityFields.of(
+                id + "vms",
+                "Number of VMs",
+                ScenarioField.VM_COUNT.type(),
+                List.of("1", "2", "4", "10", "50"),
+                workload.vms());
+        memory = QuantityFields.of(
+                id + "memory",
+                "Total VM memory",
+                ScenarioField.VM_MEMORY.type(),
+                ScenarioField.LARGEST_VM.suggestions(),
+                workload.memory());
         writes = QuantityFields.of(id + "writes", "Peak write rate", ScenarioField.WRITES, workload.writes());
-        replication = new Tell(id + "applicationReplication", "Application-level replication", workload.applicationReplication());
+        replication = new Tell(
+                id + "applicationReplication", "Application-level replication", workload.applicationReplication());
         initialDemands = workload.demands();
         name.getElement().addEventListener("change", _ -> change.run());
         Stream.of(vms, memory, writes).forEach(field -> field.addCommitListener(change));
@@ -103,6 +114,13 @@ final class WorkloadRow extends Div {
     /// One without a name is called after its kind.
     Workload told() {
         var called = name.getValue().isBlank() ? WorkloadWords.kind(kind.getValue()) : name.getValue();
-        return new Workload(called, kind.getValue(), demands(), QuantityFields.value(writes), QuantityFields.value(memory), QuantityFields.value(vms), replication.getValue());
+        return new Workload(
+                called,
+                kind.getValue(),
+                demands(),
+                QuantityFields.value(writes),
+                QuantityFields.value(memory),
+                QuantityFields.value(vms),
+                replication.getValue());
     }
 }

@@ -1,10 +1,10 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
+import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import java.util.ArrayList;

@@ -36,14 +36,22 @@ class EnvironmentFormTest extends BrowserlessTest {
                 .flatMap(component -> component.getId().stream())
                 .toList();
         assertThat(ids).doesNotHaveDuplicates().containsAll(Holdings.KEYS);
-        assertThat(Asked.of(scenario("needs: {}")).rows()).extracting(Asked.Row::key).containsAll(Holdings.KEYS);
+        assertThat(Asked.of(scenario("needs: {}")).rows())
+                .extracting(Asked.Row::key)
+                .containsAll(Holdings.KEYS);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "", "vmMemory: 1399GB, cacheDriveSize: 1.92TB, writes: 1234567B/s, betweenSites: 155520Kbit/s, roundTrip: 750us",
-        "buy: nothing", "buy: [memory, azure]", "processors: []", "newHosts: { maker: amd }",
-        "processors: ['Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz', Intel Xeon Z9, { maker: intel }, Milan, Milan]"})
+    @ValueSource(
+            strings = {
+                "",
+                "vmMemory: 1399GB, cacheDriveSize: 1.92TB, writes: 1234567B/s, betweenSites: 155520Kbit/s, roundTrip: 750us",
+                "buy: nothing",
+                "buy: [memory, azure]",
+                "processors: []",
+                "newHosts: { maker: amd }",
+                "processors: ['Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz', Intel Xeon Z9, { maker: intel }, Milan, Milan]"
+            })
     void unchangedValuesComeBackExactly(String values) {
         Holdings have = have(values);
         assertThat(new EnvironmentForm(have).value()).isEqualTo(have);
@@ -117,7 +125,8 @@ class EnvironmentFormTest extends BrowserlessTest {
 
     @Test
     void aScenarioTooLargeForALinkIsRefusedWithAMessage() {
-        var form = new FormPane(scenario("name: " + "x".repeat(130_000) + "\nneeds: { siteDisaster: yes }"), submitted::add);
+        var form = new FormPane(
+                scenario("name: " + "x".repeat(130_000) + "\nneeds: { siteDisaster: yes }"), submitted::add);
         press(form, "Get recommendation");
         assertThat(submitted).isEmpty();
         assertThat(Screens.text(form)).contains("too large for a link");

@@ -28,7 +28,8 @@ class FlipWordsTest extends BrowserlessTest {
                 List.of(new Change("betweenSites", Side.DOWN), new Change("azure", Side.HERE)),
                 scenario.with("betweenSites", "100Mbit/s").with("azure", "yes"),
                 Map.of(Need.SITE_DISASTER, Technology.AZURE_SITE_RECOVERY));
-        assertThat(FlipWords.condition(line)).isEqualTo("WAN link between the sites: 100 Mbit/s or less, and Azure may be used: yes");
+        assertThat(FlipWords.condition(line))
+                .isEqualTo("WAN link between the sites: 100 Mbit/s or less, and Azure may be used: yes");
         assertThat(FlipWords.result(line, NOW)).isEqualTo("“Site failure” is met by Azure Site Recovery");
         var target = new Flip(List.of(new Change("siteDisaster", Side.DOWN)), scenario, Map.of());
         assertThat(FlipWords.condition(target)).isEqualTo("Site failure: RPO 15 min, RTO 1 h");

@@ -1,13 +1,13 @@
 package io.faultline.ui.advisor;
 
-import com.vaadin.flow.component.html.NativeDetails;
-import com.vaadin.flow.component.ComponentUtil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.ComponentUtil;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
@@ -87,6 +87,18 @@ class FormPaneTest extends BrowserlessTest {
         assertThat(answered).hasSize(1);
         press(new FormPane(scenario("needs: {}\nworkloads: [{ name: Desks }]"), answered::add), "Get recommendation");
         assertThat(answered).hasSize(1);
+    }
+
+    @Test
+    void aLongListOfWorkloadsGetsInputsOnlyWhereItIsEdited() {
+        var many = FormInputs.withWorkloads(200);
+        var form = new FormPane(many, answered::add);
+        assertThat(Screens.all(form, WorkloadRow.class)).isEmpty();
+        press(form, "Edit");
+        assertThat(form.told()).isEqualTo(many);
+        press(form, "Remove");
+        press(form, "Get recommendation");
+        assertThat(answered).containsExactly(many.withWorkloads(many.workloads().subList(1, 200)));
     }
 
     private static Scenario scenario(String facts) {

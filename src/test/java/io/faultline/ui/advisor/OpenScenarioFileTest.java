@@ -47,7 +47,8 @@ class OpenScenarioFileTest extends BrowserlessTest {
 
     @Test
     void refusesWhatIsTooLargeEmptyOrBinary() {
-        assertThat(open(ScenarioText.of(FormInputs.withWorkloads(700)).getBytes(UTF_8))).contains("too large for a link");
+        assertThat(open(ScenarioText.of(FormInputs.withWorkloads(700)).getBytes(UTF_8)))
+                .contains("too large for a link");
         assertThat(open(new byte[0])).contains("The file is empty");
         assertThat(open(new byte[] {'P', 'K', 3, 4, 20, 1, 6})).contains("not YAML");
         assertThat(opened).isEmpty();

@@ -77,7 +77,8 @@ class QuantityParserTest {
 
     @Test
     void blankTextIsUnknown() {
-        assertThat(new QuantityParser<>(FieldType.DURATION, "").parse(" \u00a0")).isInstanceOf(Typed.Blank.class);
+        assertThat(new QuantityParser<>(FieldType.DURATION, "").parse(" \u00a0"))
+                .isInstanceOf(Typed.Blank.class);
     }
 
     @Test
