@@ -40,10 +40,9 @@ public record FieldType<T>(
 
     private static final long GB = 1L << 30;
     private static final String NOTHING = "nothing";
-    private static final Function<Boolean, String> YES_OR_NO = yes -> yes ? "yes" : "no";
 
-    public static final FieldType<Boolean> YES_NO =
-            new FieldType<>(Kind.YES_NO, FieldType::readYesOrNo, YES_OR_NO, YES_OR_NO, List.of(true, false));
+    public static final FieldType<Boolean> YES_NO = new FieldType<>(
+            Kind.YES_NO, FieldType::readYesOrNo, FieldType::yesOrNo, FieldType::yesOrNo, List.of(true, false));
     public static final FieldType<Long> BANDWIDTH =
             new FieldType<>(Kind.BANDWIDTH, YamlNode::bitsPerSecond, Quantity::printBits, Rates::bits, List.of());
     public static final FieldType<Long> WRITE_RATE = new FieldType<>(
@@ -150,6 +149,10 @@ public record FieldType<T>(
                 ScenarioText::camel,
                 Enum::toString,
                 List.of(type.getEnumConstants()));
+    }
+
+    private static String yesOrNo(boolean yes) {
+        return yes ? "yes" : "no";
     }
 
     private static boolean readYesOrNo(YamlNode node) {

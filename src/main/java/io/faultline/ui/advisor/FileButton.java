@@ -59,7 +59,7 @@ final class FileButton extends Span {
                 });
             }
 
-            /// Vaadin recognizes its upload requests by this last path segment.
+            // Vaadin recognizes its upload requests by this last path segment.
             @Override
             public String getUrlPostfix() {
                 return "upload";
