@@ -1,5 +1,10 @@
 package io.faultline.advisor;
 
+import io.faultline.assessment.Assessor;
+import java.util.Optional;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.VerdictState;
+
 import static io.faultline.advisor.Technology.BACKUP;
 import static io.faultline.advisor.Technology.CAMPUS_CLUSTER;
 import static io.faultline.advisor.Technology.COLD_MOVE;
@@ -85,9 +90,11 @@ class FurtherAnswersTest {
                   - { name: Wiki, writes: 1MB/s, needs: { siteDisaster: { rpo: 1h } } }
                 """);
         assertThat(advice.design().unmet()).containsExactly(Need.SITE_DISASTER);
-        assertThat(advice.workloads())
-                .extracting(one -> one.design().unmet().isEmpty())
-                .containsExactly(false, true);
+        assertThat(new Assessor(Advisor.shipped()).assess(advice.scenario()).withoutPurchases().requirements())
+                .filteredOn(verdict -> verdict.technology().equals(Optional.of(HYPER_V_REPLICA)))
+                .filteredOn(verdict -> verdict.state() != VerdictState.NOT_MET)
+                .extracting(RequirementVerdict::workload)
+                .doesNotContain("Bank");
         assertThat(advice.option(HYPER_V_REPLICA).despite())
                 .extracting(Line::text)
                 .anyMatch(text -> text.startsWith("Bank: "));
@@ -112,7 +119,7 @@ class FurtherAnswersTest {
     }
 
     private static Told memory(String have) {
-        return scenario("{ unplannedHostFailure: yes }", have, "").have().memoryForOneHost();
+        return MemoryPlan.hasSpareMemory(scenario("{ unplannedHostFailure: yes }", have, "").have(), ProductLimits.shipped());
     }
 
     private static Advice review(String needs, String have, String more) {

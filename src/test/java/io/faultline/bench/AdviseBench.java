@@ -1,21 +1,38 @@
 package io.faultline.bench;
 
-import io.faultline.advisor.ReviewRun;
 import java.io.IOException;
+import java.util.List;
+import io.faultline.advisor.ReviewRun;
+import java.util.stream.Stream;
 
-/// A review, from the scenario to ranked and worded advice, beside the bare Drools evaluation in the same run.
+/// A review beside the bare Drools evaluation, and how an assessment and its simulation grow with the scenario.
 final class AdviseBench {
+    private static final double MOST_GROWTH = 15;
+
     private AdviseBench() {}
 
     static void run() throws IOException, InterruptedException {
         double[] run = FreshJvm.medians(ReviewRun.class, "src/test/resources/advisor/payroll.yaml");
-        double bare = run[2];
-        Table table = new Table(
-                "whole review, µs", "facts, rules and ranking, µs", "Drools alone, µs", "what would turn it, ms");
-        table.row(run[0], run[1], bare, run[3] / 1e3);
+        Table table = new Table("review, µs", "Drools alone, µs", "assessment of all designs, ms");
+        table.row(run[0], run[1], run[2] / 1e3);
         table.print();
-        Goal.atMost("facts, rules and ranking against Drools alone", run[1] / bare, 1.3);
-        Goal.atMost("what would turn the answer, against a review", run[3] / run[0], 300);
-        Goal.atMost("whole review, ms, median", run[0] / 1e3, 5);
+        Goal.atMost("review against Drools alone", run[0] / run[1], 1.3);
+        growth("10 x the workloads", List.of(8, 400, 20), List.of(8, 400, 200));
+        growth("10 x the VMs and hosts", List.of(6, 750, 0), List.of(60, 7_500, 0));
+    }
+
+    /// @param small hosts per site, VMs and workloads
+    private static void growth(String what, List<Integer> small, List<Integer> large)
+            throws IOException, InterruptedException {
+        List<String> figures = List.of("assessment, ms", "assessment, MB", "simulation, ms", "simulation, MB");
+        Table table = new Table(Stream.concat(Stream.of("hosts, VMs, workloads"), figures.stream()).toArray(String[]::new));
+        double[] before = FreshJvm.medians(1, AdviseScaleRun.class, small.toArray());
+        double[] after = FreshJvm.medians(1, AdviseScaleRun.class, large.toArray());
+        table.row(small, before[0], before[1], before[2], before[3]);
+        table.row(large, after[0], after[1], after[2], after[3]);
+        table.print();
+        for (int i = 0; i < figures.size(); i++) {
+            Goal.atMost(what + ": " + figures.get(i), after[i] / before[i], MOST_GROWTH);
+        }
     }
 }

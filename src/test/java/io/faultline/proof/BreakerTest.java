@@ -2,7 +2,6 @@ package io.faultline.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.proof.Blow.Timing;
@@ -86,6 +85,6 @@ class BreakerTest {
     }
 
     private static Found searched(Scenario scenario) {
-        return searched(Breaker.of(scenario, Advisor.shipped().review(scenario).design()));
+        return searched(Breaker.of(Scenarios.recommended(scenario).design()));
     }
 }

@@ -62,8 +62,8 @@ class ProofTest {
             assertThat(run.done()).extracting(Outcome.Line::text).anyMatch(line -> line.endsWith("-Prepare"));
             assertThat(run.rpo()).isZero();
             assertThat(run.rto().orElseThrow()).isBetween(Duration.ofMinutes(1), Duration.ofMinutes(2));
-            assertThat(evidence.isWithinClaim(run)).isTrue();
-            assertThat(evidence.isWithinDemand(run)).isTrue();
+            assertThat(run.withinEstimate()).isTrue();
+            assertThat(run.withinTargets()).isTrue();
         });
     }
 

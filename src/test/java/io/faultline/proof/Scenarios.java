@@ -1,5 +1,9 @@
 package io.faultline.proof;
 
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.Assessor;
+import io.faultline.advisor.ProductLimits;
+
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioReader;
@@ -38,7 +42,11 @@ final class Scenarios {
     }
 
     static Proof proof(Scenario scenario, int runs, long seed) {
-        return Proof.of(scenario, Advisor.shipped().review(scenario).design(), runs, seed);
+        return new Proof(recommended(scenario), ProductLimits.shipped(), runs, seed);
+    }
+
+    static AssessedDesign recommended(Scenario scenario) {
+        return new Assessor(Advisor.shipped()).assess(scenario).recommended();
     }
 
     private static YamlNode read(Path file) throws IOException {
