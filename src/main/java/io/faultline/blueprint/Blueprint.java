@@ -19,14 +19,14 @@ public record Blueprint(String title, FabricState state, long seed, LocalTime st
 
     /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line
     public static Blueprint read(String file, String text) {
-        return Yaml.read(file, text, Blueprint::of);
+        return Yaml.readLarge(file, text, List.of(), Blueprint::of);
     }
 
     /// A text with some places set anew.
     ///
     /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line
     public static Blueprint read(String file, String text, List<Replacement> replaced) {
-        return Yaml.read(file, text, replaced, Blueprint::of);
+        return Yaml.readLarge(file, text, replaced, Blueprint::of);
     }
 
     /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line

@@ -4,13 +4,20 @@ import io.faultline.fabric.Host;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Vm;
 import io.faultline.fabric.Volume;
+import io.faultline.fabric.VolumeId;
 import io.faultline.source.YamlNode;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /// What a fabric cannot hold from the beginning: told at the VM that is one too many.
 final class Capacity {
     private final Draft draft;
+    /// Bytes that the VMs checked so far take.
+    private final Map<HostId, Long> memoryByHost = new LinkedHashMap<>();
+
+    private final Map<VolumeId, Long> disksByVolume = new LinkedHashMap<>();
 
     Capacity(Draft draft) {
         this.draft = draft;
@@ -21,6 +28,9 @@ final class Capacity {
         YamlNode place = fields.own().required("on");
         Host host = draft.hosts.get(vm.owner().index());
         long needed = vm.spec().memory().bytes();
+        if (vm.holdsMemory()) {
+            memoryByHost.merge(host.id(), needed, Long::sum);
+        }
         if (needed > host.memoryBytes()) {
             fields.find("memory")
                     .orElse(place)
@@ -41,10 +51,7 @@ final class Capacity {
     }
 
     private void memory(YamlNode place, Host host, long needed) {
-        long all = draft.vms.stream()
-                .filter(v -> v.owner().equals(host.id()) && v.holdsMemory())
-                .mapToLong(v -> v.spec().memory().bytes())
-                .sum();
+        long all = memoryByHost.getOrDefault(host.id(), 0L);
         if (all > host.memoryBytes() && all - needed <= host.memoryBytes()) {
             place.report(
                     "The running VMs on (" + host.id() + ") need " + gigabytes(all) + " up to here; it has "
@@ -55,10 +62,7 @@ final class Capacity {
 
     private void disks(YamlNode place, Vm vm) {
         Volume volume = draft.volumes.get(vm.spec().volume().index());
-        long all = draft.vms.stream()
-                .filter(v -> v.spec().volume().equals(volume.id()))
-                .mapToLong(v -> v.spec().disks().bytes())
-                .sum();
+        long all = disksByVolume.merge(volume.id(), vm.spec().disks().bytes(), Long::sum);
         if (all > volume.sizeBytes() && all - vm.spec().disks().bytes() <= volume.sizeBytes()) {
             place.report(
                     "The disks on (" + volume.id() + ") need " + gigabytes(all) + " up to " + vm.id() + "; it has "

@@ -27,6 +27,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Reads `replication:` of a VM: at time zero its replica is in place, and has everything unless `state:` says that
@@ -41,12 +43,20 @@ final class ReplicationReader {
             ReplicationState.WAITING_FOR_START_RESYNCHRONIZE);
 
     private final Draft draft;
+    /// Added to the fabric together at the end, because each addition rebuilds its indexes.
+    private final List<Vm> replicaVms = new ArrayList<>();
+
+    private final Set<String> takenNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
     ReplicationReader(Draft draft) {
         this.draft = draft;
     }
 
     FabricState read(FabricState begun) {
+        if (draft.replicated.isEmpty()) {
+            return begun;
+        }
+        begun.vms().forEach(vm -> takenNames.add(vm.id().name()));
         FabricState state = begun;
         for (VmId vm : draft.replicated.keySet()) {
             YamlNode node = draft.replicated.get(vm);
@@ -57,7 +67,7 @@ final class ReplicationReader {
                 state = with(state, state.vm(vm), host.get(), fields, to);
             }
         }
-        return state;
+        return state.withResidents(state.residents().plusAll(state.hosts(), replicaVms));
     }
 
     private static Optional<HostId> receiver(FabricState state, YamlNode to, HostId from) {
@@ -78,7 +88,7 @@ final class ReplicationReader {
         return takers.stream().findFirst();
     }
 
-    private static FabricState with(FabricState begun, Vm vm, HostId host, Fields fields, YamlNode to) {
+    private FabricState with(FabricState begun, Vm vm, HostId host, Fields fields, YamlNode to) {
         FabricState state = served(begun, ReplicaReceiver.named(begun, to.text()));
         Optional<VolumeId> volume = ReplicaReceiver.volume(state, vm.owner(), host);
         if (volume.isEmpty()) {
@@ -95,27 +105,33 @@ final class ReplicationReader {
             to.report(refusal.text(), "another value is meant.");
         }
         Volume there = state.volume(volume.get());
-        VmId replica = ReplicaNames.of(state, vm.id().title(), to.text());
+        String name = ReplicaNames.onServer(vm.id().title(), to.text(), takenNames::contains);
+        takenNames.add(name);
+        VmId replica =
+                new VmId(name, state.vms().size() + replicaVms.size(), vm.id().title());
         ReplicationState primary = fields.get("state", n -> Fields.word(n, STATES), ReplicationState.REPLICATING);
         boolean copied = primary != ReplicationState.READY_FOR_INITIAL_REPLICATION;
         double rate = vm.isRunning() && copied
                 ? vm.spec().disks().without(settings.excluded()).changes()
                 : 0;
-        FabricState next = state.plusVm(ReplicaVm.of(state, vm, settings, replica, there, host));
-        return next.withReplicas(next.replicas()
-                .with(Replication.begin(
-                        next.replicas().next(),
-                        vm.id(),
-                        replica,
-                        settings,
-                        new ReplicationEnds(
-                                primary,
-                                copied
-                                        ? ReplicationState.REPLICATING
-                                        : ReplicationState.WAITING_FOR_INITIAL_REPLICATION),
-                        ChangeLog.begin(rate, SimTime.ZERO),
-                        SimTime.ZERO,
-                        copied)));
+        replicaVms.add(ReplicaVm.of(state, vm, settings, replica, there, host));
+        return state.withReplicas(state.replicas()
+                .plus(
+                        Replication.begin(
+                                state.replicas().next(),
+                                vm.id(),
+                                replica,
+                                settings,
+                                new ReplicationEnds(
+                                        primary,
+                                        copied
+                                                ? ReplicationState.REPLICATING
+                                                : ReplicationState.WAITING_FOR_INITIAL_REPLICATION),
+                                ChangeLog.begin(rate, SimTime.ZERO),
+                                SimTime.ZERO,
+                                copied),
+                        vm.owner(),
+                        host));
     }
 
     /// Hosts of which nothing is said take it: the one that was named, or all nodes of a cluster, where the replica may

@@ -31,7 +31,7 @@ public record Script(Blueprint blueprint, long seed, Optional<SimTime> until, Li
     ///
     /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line
     public static Script read(String file, String text) {
-        return Yaml.read(file, text, root -> of(root, Optional.empty()));
+        return Yaml.readLarge(file, text, List.of(), root -> of(root, Optional.empty()));
     }
 
     private static Script of(YamlNode root, Optional<Path> folder) {

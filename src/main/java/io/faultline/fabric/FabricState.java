@@ -258,7 +258,8 @@ public record FabricState(
 
     private FabricState withVm(Vm was, Vm next) {
         Residents now = residents.with(was, next);
-        return new FabricState(places, clusters, hosts, shelf, now, moves, maintenance, directory, storage, replicas);
+        Replicas indexed = replicas.moved(next.id(), next.owner());
+        return new FabricState(places, clusters, hosts, shelf, now, moves, maintenance, directory, storage, indexed);
     }
 
     public FabricState withVm(VmId id, Function<Vm, Vm> change) {
@@ -268,17 +269,13 @@ public record FabricState(
 
     /// The memory of a VM, and what its guest does to it now.
     public GuestMemory memory(VmId vm) {
-        return vm(vm).spec().memory().under(load(vm));
-    }
-
-    private VmLoad load(VmId vm) {
-        return residents.loads().get(vm.index());
+        return vm(vm).spec().memory().under(residents.loads().get(vm.index()));
     }
 
     /// What a copy of a VM begins with.
     public VmSpec copied(VmId vm) {
         VmSpec spec = vm(vm).spec();
-        return spec.withMemory(spec.memory().withFirst(load(vm)));
+        return spec.withMemory(spec.memory().withFirst(residents.loads().get(vm.index())));
     }
 
     public FabricState withLoad(VmId vm, VmLoad load) {
@@ -313,7 +310,7 @@ public record FabricState(
         return withMoves(moves.with(next));
     }
 
-    private FabricState withMoves(Moves next) {
+    public FabricState withMoves(Moves next) {
         return new FabricState(
                 places, clusters, hosts, shelf, residents, next, maintenance, directory, storage, replicas);
     }
@@ -335,7 +332,7 @@ public record FabricState(
         return new FabricState(places, clusters, hosts, shelf, residents, moves, maintenance, directory, storage, next);
     }
 
-    private FabricState withResidents(Residents next) {
+    public FabricState withResidents(Residents next) {
         return new FabricState(places, clusters, hosts, shelf, next, moves, maintenance, directory, storage, replicas);
     }
 

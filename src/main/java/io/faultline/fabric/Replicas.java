@@ -1,9 +1,11 @@
 package io.faultline.fabric;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// Hyper-V Replica in this fabric. Most have none.
 ///
@@ -11,10 +13,16 @@ import java.util.Optional;
 /// @param sending those that ship something now
 /// @param of      id of each VM's relationship, by the VM's index; 0 for none
 /// @param recovery plans over them, and their runs
+/// @param queues   the relationships by the host of their primary VM
 public record Replicas(
-        ReplicaGround ground, Table<Replication> all, List<Integer> sending, Table<Integer> of, Recovery recovery) {
+        ReplicaGround ground,
+        Table<Replication> all,
+        List<Integer> sending,
+        Table<Integer> of,
+        Recovery recovery,
+        SendQueues queues) {
     public static final Replicas NONE =
-            new Replicas(ReplicaGround.NONE, Table.empty(), List.of(), Table.empty(), Recovery.NONE);
+            new Replicas(ReplicaGround.NONE, Table.empty(), List.of(), Table.empty(), Recovery.NONE, SendQueues.EMPTY);
 
     public Replicas {
         sending = List.copyOf(sending);
@@ -46,19 +54,63 @@ public record Replicas(
     }
 
     public Replicas with(ReplicaGround next) {
-        return new Replicas(next, all, sending, of, recovery);
+        return new Replicas(next, all, sending, of, recovery, queues);
     }
 
     public Replicas with(Recovery next) {
-        return new Replicas(ground, all, sending, of, next);
+        return new Replicas(ground, all, sending, of, next, queues);
     }
 
-    /// Adds one, or replaces the one with its id.
+    /// Adds the next relationship.
+    ///
+    /// @param primaryHost the owner of its primary VM
+    /// @param replicaHost the owner of its replica VM
+    public Replicas plus(Replication added, HostId primaryHost, HostId replicaHost) {
+        return new Replicas(
+                ground,
+                all.plus(added),
+                sending(added, false),
+                marked(added),
+                recovery,
+                queues.track(added.primary(), primaryHost)
+                        .track(added.replica(), replicaHost)
+                        .add(added));
+    }
+
+    /// Replaces the one with its id.
     public Replicas with(Replication next) {
-        boolean known = next.id() <= all.size();
-        Table<Replication> now = known ? all.with(next.id() - 1, next) : all.plus(next);
-        boolean sent = known && get(next.id()).shipment() != null;
-        return new Replicas(ground, now, sending(next, sent), known && next.isWhole() ? of : marked(next), recovery);
+        Replication previous = get(next.id());
+        return new Replicas(
+                ground,
+                all.with(next.id() - 1, next),
+                sending(next, previous.shipment() != null),
+                next.isWhole() ? of : marked(next),
+                recovery,
+                queues.replace(previous, next));
+    }
+
+    /// Records the current owner of a VM.
+    Replicas moved(VmId vm, HostId owner) {
+        SendQueues next = queues.move(vm, owner);
+        return next == queues ? this : new Replicas(ground, all, sending, of, recovery, next);
+    }
+
+    /// Returns the number of shipments that a host is sending.
+    public int countSending(HostId host) {
+        return queues.of(host).sending().size();
+    }
+
+    /// Returns the id of the relationship on a host that has a cycle due and the oldest log.
+    public OptionalInt findNextToSend(HostId host, SimTime now, Residents residents) {
+        for (SendQueues.Entry entry : queues.of(host).waiting()) {
+            // The VM of a test failover can be replicated, and is deleted when the test ends.
+            if (entry.dueAt() <= now.micros()
+                    && of.get(entry.vm()) == entry.replication()
+                    && !residents.rows().removed().contains(entry.vm())) {
+                return OptionalInt.of(entry.replication());
+            }
+        }
+        return OptionalInt.empty();
     }
 
     private List<Integer> sending(Replication next, boolean sent) {

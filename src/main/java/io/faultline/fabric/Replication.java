@@ -108,9 +108,9 @@ public record Replication(
         return begun.plusMicros(now.microsSince(begun) / interval * interval);
     }
 
-    /// Whether a cycle is due whose changes have not been put together yet.
-    public boolean isLate(SimTime now) {
-        return isReplicating() && shipment == null && due(now).isAfter(log.closedAt());
+    /// Returns when the first cycle after the last closed log is due.
+    SimTime nextCycle() {
+        return begun.isAfter(log.closedAt()) ? begun : due(log.closedAt()).plus(settings.interval());
     }
 
     /// Both sides know of it.

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// All VMs, and what follows from them: kept beside them, so that asking a host costs its own VMs and not everybody's.
 ///
@@ -106,6 +107,23 @@ public record Residents(
                 Guests.plus(guests, vm.id(), vm.owner()),
                 held,
                 leftOver);
+    }
+
+    /// Returns the VMs with this unique name (`SQL01@HV03`), whatever its case, in order of their indexes.
+    public Stream<Vm> named(String name) {
+        return index.named(name).map(id -> rows.all().get(id.index()));
+    }
+
+    /// With many more, whose indexes continue the table. The indexes by name and host are rebuilt once.
+    public Residents plusAll(Table<Host> hosts, List<Vm> added) {
+        Rows<Vm> moreRows = rows;
+        Table<VmLoad> moreLoads = loads;
+        for (Vm vm : added) {
+            moreRows = moreRows.with(vm.id().index(), vm);
+            moreLoads = moreLoads.plus(vm.spec().memory().atFirst());
+        }
+        return new Residents(moreRows, moreLoads, fixed, VmIndex.of(moreRows.there()), guests, held, leftOver)
+                .counted(hosts);
     }
 
     /// Without one that is off.

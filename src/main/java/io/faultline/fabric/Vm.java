@@ -62,7 +62,7 @@ public record Vm(
     }
 
     /// Bytes that it holds there.
-    long memoryHeld() {
+    public long memoryHeld() {
         return holdsMemory() ? spec.memory().bytes() : 0;
     }
 

@@ -1,7 +1,5 @@
 package io.faultline.kernel;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /// Progressive filling over one connected part: all unfrozen transfers grow alike until a link is full or a transfer
@@ -9,100 +7,71 @@ import java.util.List;
 /// what each puts on the link that it uses most: a compressed transfer takes its part of the wire, and sends more by
 /// it.
 final class FairShares {
-    private final List<Flow> part;
-    private final long[] links;
-    private final double[] free;
-    private final int[] growing;
-    private final double[] growth;
-    private final int[][] uses;
-    private final double[][] weights;
-    private final double[] gains;
-    private final double[] rates;
-    private final boolean[] frozen;
+    private FairShares() {}
 
-    /// @param links    the links of the part, in rising order
-    /// @param capacity bytes a second of each
-    FairShares(List<Flow> part, long[] links, double[] capacity) {
-        this.part = part;
-        this.links = links;
-        this.free = new double[links.length];
-        Arrays.setAll(free, link -> Math.max(0, capacity[link]));
-        this.growing = new int[links.length];
-        this.growth = new double[links.length];
-        this.uses = new int[part.size()][];
-        this.weights = new double[part.size()][];
-        this.gains = new double[part.size()];
-        this.rates = new double[part.size()];
-        this.frozen = new boolean[part.size()];
-        for (int f = 0; f < uses.length; f++) {
-            Flow flow = part.get(f);
-            gains[f] = flow.gain();
-            uses[f] = new int[flow.resources().size()];
-            weights[f] = new double[uses[f].length];
-            for (int u = 0; u < uses[f].length; u++) {
-                uses[f][u] = Arrays.binarySearch(links, flow.resources().get(u));
-                weights[f][u] = flow.shares().get(u) * gains[f];
-                growing[uses[f][u]]++;
-                growth[uses[f][u]] += weights[f][u];
+    /// Sets [ActiveFlow#fairRate] of each flow. Sums are formed in the order of the flows, so that order is part of
+    /// the result.
+    ///
+    /// @param links all that the flows use, each with its capacity
+    static void calculate(List<ActiveFlow> part, List<SharedLink> links) {
+        for (SharedLink link : links) {
+            link.free = Math.max(0, link.capacity);
+            link.growing = 0;
+            link.growth = 0;
+        }
+        ActiveFlow[] open = part.toArray(new ActiveFlow[0]);
+        double lowestCap = Double.MAX_VALUE;
+        for (ActiveFlow flow : open) {
+            lowestCap = Math.min(lowestCap, flow.capLevel);
+            for (int use = 0; use < flow.links.length; use++) {
+                flow.links[use].growing++;
+                flow.links[use].growth += flow.shares[use] * flow.gain;
             }
         }
-    }
-
-    /// Bytes a second of each transfer, in the order of the part.
-    double[] rates() {
         double level = 0;
-        for (int open = part.size(); open > 0; ) {
-            double next = nextLevel(level);
-            for (int link = 0; link < links.length; link++) {
-                free[link] -= (next - level) * growth[link];
+        for (int count = open.length; count > 0; ) {
+            double next = nextLevel(links, level, lowestCap);
+            for (SharedLink link : links) {
+                link.free -= (next - level) * link.growth;
             }
             level = next;
-            open -= freeze(level);
+            lowestCap = Double.MAX_VALUE;
+            int kept = 0;
+            for (int i = 0; i < count; i++) {
+                ActiveFlow flow = open[i];
+                if (flow.capLevel <= level || isFull(flow.links, level)) {
+                    freeze(flow, level);
+                } else {
+                    open[kept++] = flow;
+                    lowestCap = Math.min(lowestCap, flow.capLevel);
+                }
+            }
+            count = kept;
         }
-        return rates;
     }
 
-    private double nextLevel(double level) {
-        double next = Double.MAX_VALUE;
-        for (int link = 0; link < links.length; link++) {
-            if (growing[link] > 0) {
-                next = Math.min(next, level + Math.max(0, free[link]) / growth[link]);
-            }
-        }
-        for (int f = 0; f < rates.length; f++) {
-            if (!frozen[f]) {
-                next = Math.min(next, capLevel(f));
+    private static double nextLevel(List<SharedLink> links, double level, double lowestCap) {
+        double next = lowestCap;
+        for (SharedLink link : links) {
+            if (link.growing > 0) {
+                next = Math.min(next, level + Math.max(0, link.free) / link.growth);
             }
         }
         return Math.max(level, next);
     }
 
-    private int freeze(double level) {
-        List<Integer> now = new ArrayList<>();
-        for (int f = 0; f < rates.length; f++) {
-            if (!frozen[f] && (capLevel(f) <= level || isFull(uses[f], level))) {
-                now.add(f);
-            }
+    private static void freeze(ActiveFlow flow, double level) {
+        flow.fairRate = level * flow.gain;
+        for (int use = 0; use < flow.links.length; use++) {
+            SharedLink link = flow.links[use];
+            link.growing--;
+            link.growth = link.growing == 0 ? 0 : link.growth - flow.shares[use] * flow.gain;
         }
-        for (int f : now) {
-            frozen[f] = true;
-            rates[f] = level * gains[f];
-            for (int u = 0; u < uses[f].length; u++) {
-                int link = uses[f][u];
-                growing[link]--;
-                growth[link] = growing[link] == 0 ? 0 : growth[link] - weights[f][u];
-            }
-        }
-        return now.size();
     }
 
-    private double capLevel(int flow) {
-        return part.get(flow).cap() / gains[flow];
-    }
-
-    private boolean isFull(int[] path, double level) {
-        for (int link : path) {
-            if (free[link] <= level * 1e-9 + 1e-9) {
+    private static boolean isFull(SharedLink[] path, double level) {
+        for (SharedLink link : path) {
+            if (link.free <= level * 1e-9 + 1e-9) {
                 return true;
             }
         }

@@ -6,7 +6,7 @@ import java.util.List;
 ///
 /// @param shares     of each byte, how much takes the resource at the same place: 1 for all of it
 /// @param cap        bytes a second that it can use at most
-/// @param generation grows with each new rate; an end queued for an older one is void
+/// @param generation grows with each new rate; 0 before the first
 public record Flow(
         long id,
         List<Long> resources,
@@ -21,7 +21,11 @@ public record Flow(
         int line) {
 
     public double remainingAt(SimTime now) {
-        return Math.max(0, remaining - rate * now.microsSince(since) / 1e6);
+        return remaining(remaining, rate, now.microsSince(since));
+    }
+
+    static double remaining(double bytes, double rate, long elapsedMicros) {
+        return Math.max(0, bytes - rate * elapsedMicros / 1e6);
     }
 
     /// Bytes a second that it puts on a link or a disk.
@@ -37,17 +41,5 @@ public record Flow(
             most = Math.max(most, share);
         }
         return most > 0 ? 1 / most : 1;
-    }
-
-    Flow withRate(double newRate, SimTime now) {
-        return new Flow(
-                id, resources, shares, cap, whenDone, remainingAt(now), now, newRate, generation + 1, cause, line);
-    }
-
-    /// Microseconds until the last byte has arrived, rounded up, at least 1; never for a rate of 0.
-    long endAt() {
-        return rate <= 0
-                ? Long.MAX_VALUE
-                : since.micros() + Math.max(1, (long) Math.ceil(remaining / rate * 1e6 - 1e-6));
     }
 }

@@ -3,11 +3,13 @@ package io.faultline.kernel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +17,15 @@ import org.jspecify.annotations.Nullable;
 /// less (Bertsekas and Gallager, "Data Networks", 6.5.2, progressive filling). Rates are worked out once an instant,
 /// and only for the connected part that changed.
 final class FlowNetwork {
-    private final SortedMap<Long, Flow> flows = new TreeMap<>();
-    private final SortedMap<Long, SortedSet<Long>> users = new TreeMap<>();
-    private final SortedSet<Long> dirty = new TreeSet<>();
+    /// In order of their ids.
+    private final List<ActiveFlow> flows = new ArrayList<>();
+    private final Map<Long, SharedLink> links = new LinkedHashMap<>();
+    private final Set<Long> dirty = new LinkedHashSet<>();
+    private long visit;
+    private @Nullable ActiveFlow firstToEnd;
+    private boolean firstToEndKnown;
 
+    /// @param flows in order of their ids
     static FlowNetwork of(Collection<Flow> flows) {
         FlowNetwork network = new FlowNetwork();
         flows.forEach(network::put);
@@ -26,14 +33,41 @@ final class FlowNetwork {
     }
 
     List<Flow> all() {
-        return List.copyOf(flows.values());
+        Flow[] all = new Flow[flows.size()];
+        Arrays.setAll(all, i -> flows.get(i).toFlow());
+        return List.of(all);
+    }
+
+    /// Returns a view of the flows in order of their ids.
+    List<ActiveFlow> active() {
+        return Collections.unmodifiableList(flows);
+    }
+
+    List<ActiveFlow> copyOfActive() {
+        return new ArrayList<>(flows);
     }
 
     @Nullable
-    Flow find(long id) {
-        return flows.get(id);
+    ActiveFlow find(long id) {
+        int index = indexOf(id);
+        return index < 0 ? null : flows.get(index);
     }
 
+    private int indexOf(long id) {
+        int low = 0;
+        int high = flows.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (flows.get(middle).id < id) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low < flows.size() && flows.get(low).id == id ? low : -1;
+    }
+
+    /// @param flow with an id above all others
     void add(Flow flow) {
         put(flow);
         dirty.addAll(flow.resources());
@@ -41,17 +75,20 @@ final class FlowNetwork {
 
     @Nullable
     Flow remove(long id) {
-        Flow flow = flows.remove(id);
-        if (flow != null) {
-            for (long resource : flow.resources()) {
-                SortedSet<Long> of = users.get(resource);
-                if (of != null && of.remove(id) && of.isEmpty()) {
-                    users.remove(resource);
-                }
-            }
-            dirty.addAll(flow.resources());
+        int index = indexOf(id);
+        if (index < 0) {
+            return null;
         }
-        return flow;
+        ActiveFlow flow = flows.remove(index);
+        for (SharedLink link : flow.links) {
+            link.users.remove(flow);
+            if (link.users.isEmpty()) {
+                links.remove(link.id);
+            }
+            dirty.add(link.id);
+        }
+        firstToEndKnown &= flow != firstToEnd;
+        return flow.toFlow();
     }
 
     void touch(long resource) {
@@ -59,10 +96,31 @@ final class FlowNetwork {
     }
 
     private void put(Flow flow) {
-        flows.put(flow.id(), flow);
-        for (long resource : flow.resources()) {
-            users.computeIfAbsent(resource, r -> new TreeSet<>()).add(flow.id());
+        SharedLink[] path = new SharedLink[flow.resources().size()];
+        Arrays.setAll(path, use -> links.computeIfAbsent(flow.resources().get(use), SharedLink::new));
+        ActiveFlow active = new ActiveFlow(flow, path);
+        flows.add(active);
+        for (SharedLink link : path) {
+            link.users.add(active);
         }
+    }
+
+    /// Returns the flow that ends first at the current rates, or null if none ends.
+    @Nullable
+    ActiveFlow firstToEnd() {
+        if (!firstToEndKnown) {
+            ActiveFlow first = null;
+            for (ActiveFlow flow : flows) {
+                if (first == null
+                        ? flow.endAt() != ActiveFlow.NEVER
+                        : flow.endsBefore(first.endAt(), first.endSequence)) {
+                    first = flow;
+                }
+            }
+            firstToEnd = first;
+            firstToEndKnown = true;
+        }
+        return firstToEnd;
     }
 
     /// Whether every transfer has the rate that is its own.
@@ -70,74 +128,86 @@ final class FlowNetwork {
         return dirty.isEmpty();
     }
 
-    /// @return the transfers whose rate is now another
-    List<Flow> settle(SimTime now, LongToDoubleFunction capacity) {
-        SortedSet<Long> links = new TreeSet<>();
-        List<Flow> part = connected(links);
+    /// No rate changes if this throws.
+    ///
+    /// @param changed is given each transfer whose rate is now another, in order of their ids
+    void settle(SimTime now, LongToDoubleFunction capacity, Consumer<ActiveFlow> changed) {
+        List<SharedLink> partLinks = markConnected();
         dirty.clear();
-        if (part.isEmpty()) {
-            return List.of();
+        if (partLinks.isEmpty()) {
+            return;
         }
-        long[] path = new long[links.size()];
-        double[] limits = new double[path.length];
-        int at = 0;
-        for (long link : links) {
-            path[at] = link;
-            limits[at++] = capacity.applyAsDouble(link);
-        }
-        double[] rates = new FairShares(part, path, limits).rates();
-        check(path, rates, part, capacity, now);
-        List<Flow> changed = new ArrayList<>();
-        for (int i = 0; i < rates.length; i++) {
-            Flow flow = part.get(i);
-            if (flow.rate() != rates[i] || flow.generation() == 0) {
-                Flow next = flow.withRate(rates[i], now);
-                flows.put(next.id(), next);
-                changed.add(next);
+        List<ActiveFlow> part = new ArrayList<>(flows.size());
+        for (ActiveFlow flow : flows) {
+            if (flow.visit == visit) {
+                part.add(flow);
             }
         }
-        return changed;
+        for (SharedLink link : partLinks) {
+            link.capacity = capacity.applyAsDouble(link.id);
+            link.carried = 0;
+        }
+        FairShares.calculate(part, partLinks);
+        check(part, partLinks, capacity, now);
+        for (ActiveFlow flow : part) {
+            if (flow.applyFairRate(now)) {
+                firstToEndKnown = false;
+                changed.accept(flow);
+            }
+        }
     }
 
     /// A law of the kernel: no link carries more than it can, whatever the sharing was told.
     private static void check(
-            long[] path, double[] rates, List<Flow> part, LongToDoubleFunction capacity, SimTime now) {
-        double[] carried = new double[path.length];
-        for (int i = 0; i < rates.length; i++) {
-            Flow flow = part.get(i);
-            for (int use = 0; use < flow.resources().size(); use++) {
-                carried[Arrays.binarySearch(path, flow.resources().get(use))] +=
-                        rates[i] * flow.shares().get(use);
+            List<ActiveFlow> part, List<SharedLink> links, LongToDoubleFunction capacity, SimTime now) {
+        for (ActiveFlow flow : part) {
+            for (int use = 0; use < flow.links.length; use++) {
+                flow.links[use].carried += flow.fairRate * flow.shares[use];
             }
         }
-        for (int link = 0; link < path.length; link++) {
-            double limit = capacity.applyAsDouble(path[link]);
-            if (carried[link] > limit * (1 + 1e-9) + 1e-6) {
+        for (SharedLink link : links) {
+            double limit = capacity.applyAsDouble(link.id);
+            if (link.carried > limit * (1 + 1e-9) + 1e-6) {
                 throw new LawBroken(
                         "No link carries more than it can.",
-                        carried[link] + " of " + limit + " bytes a second on link " + path[link],
+                        link.carried + " of " + limit + " bytes a second on link " + link.id,
                         now,
                         "the sharing of rates");
             }
         }
     }
 
-    private List<Flow> connected(SortedSet<Long> links) {
-        SortedMap<Long, Flow> part = new TreeMap<>();
-        List<Long> open = new ArrayList<>(dirty);
-        while (!open.isEmpty()) {
-            long link = open.removeLast();
-            SortedSet<Long> of = users.get(link);
-            if (of == null || !links.add(link)) {
-                continue;
+    /// Marks the flows and links that are connected to a dirty link with a new [#visit].
+    ///
+    /// @return the marked links
+    private List<SharedLink> markConnected() {
+        visit++;
+        List<SharedLink> found = new ArrayList<>();
+        for (Long id : dirty) {
+            SharedLink link = links.get(id);
+            if (link != null) {
+                mark(link, found);
             }
-            for (long id : of) {
-                Flow flow = flows.get(id);
-                if (flow != null && part.put(id, flow) == null) {
-                    open.addAll(flow.resources());
+        }
+        int unmarked = flows.size();
+        for (int next = 0; next < found.size() && unmarked > 0; next++) {
+            for (ActiveFlow flow : found.get(next).users) {
+                if (flow.visit != visit) {
+                    flow.visit = visit;
+                    unmarked--;
+                    for (SharedLink link : flow.links) {
+                        mark(link, found);
+                    }
                 }
             }
         }
-        return List.copyOf(part.values());
+        return found;
+    }
+
+    private void mark(SharedLink link, List<SharedLink> found) {
+        if (link.visit != visit) {
+            link.visit = visit;
+            found.add(link);
+        }
     }
 }

@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 public final class History<E> {
     public static final int KEPT = 2_000;
 
+    /// The length of the ring unless a reader is behind: the power of two above [#KEPT].
+    private static final int USUAL_LENGTH = 2 * Integer.highestOneBit(KEPT);
+
     private final long begun;
+    /// Entries after this one are kept, however many they are.
+    private long retainedAfter = Long.MAX_VALUE;
     private long count;
     private long fingerprint;
     /// Entry `n` is in place `n` modulo the length, which is a power of two.
@@ -24,8 +29,8 @@ public final class History<E> {
     }
 
     Recorded<E> add(SimTime at, E event, long cause, int line) {
-        if (count - begun == recent.length && recent.length < KEPT) {
-            grow();
+        if (count - dropped() == recent.length) {
+            resize(2 * recent.length);
         }
         Recorded<E> entry = new Recorded<>(++count, at, event, cause, line);
         fingerprint =
@@ -34,10 +39,24 @@ public final class History<E> {
         return entry;
     }
 
+    /// Keeps all entries from now until the next call, even more than [#KEPT]. A reader that must not miss any calls it
+    /// each time it has caught up.
+    public void retainFromNow() {
+        retainedAfter = count;
+        if (recent.length > USUAL_LENGTH) {
+            resize(USUAL_LENGTH);
+        }
+    }
+
+    /// The number of the last entry that is no longer in memory.
+    private long dropped() {
+        return Math.max(begun, Math.min(retainedAfter, count - KEPT));
+    }
+
     /// Entries after `seq` that are still in memory, oldest first.
     public List<Recorded<E>> since(long seq) {
         List<Recorded<E>> found = new ArrayList<>();
-        for (long n = Math.max(Math.max(seq, begun), count - KEPT) + 1; n <= count; n++) {
+        for (long n = Math.max(seq, dropped()) + 1; n <= count; n++) {
             found.add(entry(n));
         }
         return List.copyOf(found);
@@ -50,7 +69,7 @@ public final class History<E> {
 
             @Override
             public boolean hasNext() {
-                return next > Math.max(begun, count - KEPT);
+                return next > dropped();
             }
 
             @Override
@@ -64,9 +83,9 @@ public final class History<E> {
         return Objects.requireNonNull(recent[(int) number & recent.length - 1]);
     }
 
-    private void grow() {
-        @Nullable Recorded<E>[] more = places(2 * recent.length);
-        for (long n = begun + 1; n <= count; n++) {
+    private void resize(int length) {
+        @Nullable Recorded<E>[] more = places(length);
+        for (long n = dropped() + 1; n <= count; n++) {
             more[(int) n & more.length - 1] = entry(n);
         }
         recent = more;

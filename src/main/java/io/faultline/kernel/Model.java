@@ -46,6 +46,11 @@ public interface Model<S, C, E, T> {
     /// Bytes a second that the link or disk can carry now.
     double capacity(S state, long resource);
 
+    /// Returns true only if every [#capacity] is the same in both states, so that it need not be calculated again.
+    default boolean hasSameCapacities(S before, S after) {
+        return false;
+    }
+
     /// Each with the events that can break it; now and then all are held against the whole state.
     Concerned<? extends Invariant<S, E>> laws();
 }

@@ -2,6 +2,8 @@ package io.faultline.kernel;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a [Model] through virtual time. One writer, no threads: whoever holds a simulation calls it from one thread.
@@ -13,7 +15,7 @@ public final class Simulation<S, C, E, T> {
     public static final int BUDGET = 500_000;
 
     private final Model<S, C, E, T> model;
-    private final Step<S, C, E, T> step;
+    private Step<S, C, E, T> step;
 
     private Simulation(Model<S, C, E, T> model, Snapshot<S> from) {
         this.model = model;
@@ -47,6 +49,18 @@ public final class Simulation<S, C, E, T> {
         return step.decide(command);
     }
 
+    /// Like [#submit], but if the model throws, the simulation is as it was before the command. Its history then holds
+    /// no entries in memory.
+    public int submitOrRollBack(C command) {
+        Supplier<Snapshot<S>> before = step.deferredSnapshot();
+        try {
+            return submit(command);
+        } catch (RuntimeException failure) {
+            step = new Step<>(model, before.get());
+            throw failure;
+        }
+    }
+
     /// Lets time pass. Everything due up to and including `until` happens.
     ///
     /// @throws BudgetExceeded when more than [#BUDGET] events happen
@@ -76,7 +90,13 @@ public final class Simulation<S, C, E, T> {
     }
 
     public Optional<SimTime> nextDue() {
-        return pending().stream().map(p -> new SimTime(p.dueAt())).findFirst();
+        long due = step.nextLiveDue();
+        return due == Long.MAX_VALUE ? Optional.empty() : Optional.of(new SimTime(due));
+    }
+
+    /// Returns whether a timer of this kind is queued, or ends a transfer, and is not stale.
+    public boolean hasPending(Predicate<? super T> kind) {
+        return step.hasPending(kind);
     }
 
     /// What is due, in order, without what has gone stale. Ends of transfers are among it.
@@ -89,7 +109,8 @@ public final class Simulation<S, C, E, T> {
     }
 
     public @Nullable Flow flow(long id) {
-        return step.flows.find(id);
+        ActiveFlow flow = step.flows.find(id);
+        return flow == null ? null : flow.toFlow();
     }
 
     public Snapshot<S> snapshot() {

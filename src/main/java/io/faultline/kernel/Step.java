@@ -3,22 +3,30 @@ package io.faultline.kernel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.LongToDoubleFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// The mutable inside of a [Simulation]: what one instant does.
 final class Step<S, C, E, T> implements Turn<S, E, T> {
     /// Minor events that are written into the state together at most.
     private static final int TOGETHER = 1_024;
 
-    /// The end of a transfer, void when its rate has changed since.
-    private record FlowEnd(long flow, int generation) {}
+    /// The end of a transfer in a snapshot. Ends move with every change of rate, so the [FlowNetwork] keeps them and
+    /// not the queue.
+    private record FlowEnd(long flow) {}
+
+    private static final Comparator<Snapshot.Pending> DUE_ORDER =
+            Comparator.comparingLong(Snapshot.Pending::dueAt).thenComparingLong(Snapshot.Pending::sequence);
 
     private final Model<S, C, E, T> model;
     private final Concerned<? extends Invariant<S, E>> laws;
-    private final LongToDoubleFunction capacity;
+    private final CapacityCache<S> capacities;
     private final TimerQueue queue;
     private final Dice dice;
     private final Deque<Recorded<E>> unanswered = new ArrayDeque<>();
@@ -40,14 +48,20 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
     Step(Model<S, C, E, T> model, Snapshot<S> from) {
         this.model = model;
         this.laws = model.laws();
-        this.capacity = link -> model.capacity(state(), link);
+        this.capacities = new CapacityCache<>(model, from.state());
         this.written = from.state();
         this.now = from.now();
         this.dice = new Dice(from.seed());
         this.queue = TimerQueue.of(from.pending().stream()
+                .filter(p -> !(p.what() instanceof FlowEnd))
                 .map(p -> new TimerQueue.Entry(p.dueAt(), p.sequence(), p.what(), p.cause(), p.line()))
                 .toList());
         this.flows = FlowNetwork.of(from.flows());
+        for (Snapshot.Pending pending : from.pending()) {
+            if (pending.what() instanceof FlowEnd end) {
+                Objects.requireNonNull(flows.find(end.flow)).endSequence = pending.sequence();
+            }
+        }
         this.nextSequence = from.nextSequence();
         this.nextFlow = from.nextFlow();
         this.history = new History<>(from.count(), from.fingerprint());
@@ -77,30 +91,37 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
     }
 
     long nextDue() {
-        return queue.nextDue();
+        return Math.min(queue.nextDue(), nextFlowEnd());
+    }
+
+    /// Like [#nextDue], without timers that are stale.
+    long nextLiveDue() {
+        return queue.nextDue(this::isLive, nextFlowEnd());
+    }
+
+    private long nextFlowEnd() {
+        ActiveFlow first = flows.firstToEnd();
+        return first == null ? Long.MAX_VALUE : first.endAt();
     }
 
     void runNext() {
-        TimerQueue.Entry entry = queue.poll();
-        now = new SimTime(entry.dueAt());
-        switch (entry.payload()) {
-            case FlowEnd end -> {
-                Flow flow = flows.find(end.flow);
-                if (flow != null && flow.generation() == end.generation) {
-                    flows.remove(end.flow);
-                    fire(flow.whenDone(), flow.cause(), flow.line());
-                }
-            }
-            case Object timer -> fire(timer, entry.cause(), entry.line());
+        ActiveFlow first = flows.firstToEnd();
+        if (first != null && (queue.size() == 0 || first.endsBefore(queue.nextDue(), queue.nextSequence()))) {
+            now = new SimTime(first.endAt());
+            Flow flow = Objects.requireNonNull(flows.remove(first.id));
+            fire(flow.whenDone(), flow.cause(), flow.line());
+        } else {
+            TimerQueue.Entry entry = queue.poll();
+            now = new SimTime(entry.dueAt());
+            fire(entry.payload(), entry.cause(), entry.line());
         }
-        if (queue.nextDue() > now.micros()) {
+        if (nextDue() > now.micros()) {
             settleRates();
         }
     }
 
-    @SuppressWarnings("unchecked")
     private void fire(Object what, long why, int byLine) {
-        T timer = (T) what;
+        T timer = timer(what);
         if (!model.isStale(state(), timer)) {
             set(why, byLine);
             model.due(timer, this);
@@ -132,12 +153,11 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
         if (flows.isSettled()) {
             return;
         }
-        for (Flow flow : flows.settle(now, capacity)) {
-            if (flow.endAt() != Long.MAX_VALUE) {
-                FlowEnd end = new FlowEnd(flow.id(), flow.generation());
-                queue.add(flow.endAt(), nextSequence++, end, flow.cause(), flow.line());
+        flows.settle(now, capacities.in(state()), flow -> {
+            if (flow.endAt() != ActiveFlow.NEVER) {
+                flow.endSequence = nextSequence++;
             }
-        }
+        });
     }
 
     /// A transfer that has just begun is due only once rates are worked out, which stale timers of this instant hold
@@ -151,51 +171,81 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
     }
 
     private boolean isSomethingDue() {
+        for (ActiveFlow flow : flows.active()) {
+            if (flow.endAt() != ActiveFlow.NEVER && !model.isPeriodic(timer(flow.whenDone))) {
+                return true;
+            }
+        }
         return queue.has(this::isWork);
     }
 
     /// Neither stale nor only an appointment in the calendar.
-    @SuppressWarnings("unchecked")
     private boolean isWork(Object payload) {
-        if (payload instanceof FlowEnd end) {
-            Flow flow = flows.find(end.flow);
-            return flow != null && flow.generation() == end.generation && !model.isPeriodic((T) flow.whenDone());
-        }
-        return !model.isPeriodic((T) payload) && !model.isStale(state(), (T) payload);
+        return !model.isPeriodic(timer(payload)) && isLive(payload);
+    }
+
+    private boolean isLive(Object payload) {
+        return !model.isStale(state(), timer(payload));
+    }
+
+    @SuppressWarnings("unchecked")
+    private T timer(Object payload) {
+        return (T) payload;
+    }
+
+    /// See [Simulation#hasPending].
+    boolean hasPending(Predicate<? super T> kind) {
+        Predicate<Object> matches = payload -> kind.test(timer(payload)) && isLive(payload);
+        return queue.has(matches) || flows.active().stream().anyMatch(flow -> matches.test(flow.whenDone));
     }
 
     /// Live entries in due order; the end of a transfer is shown as the timer that it will fire.
-    @SuppressWarnings("unchecked")
     List<Snapshot.Pending> pending() {
-        List<Snapshot.Pending> live = new ArrayList<>();
+        return entries(entry -> isLive(entry.payload()), flows.active(), flow -> flow.whenDone);
+    }
+
+    private List<Snapshot.Pending> entries(
+            Predicate<TimerQueue.Entry> included, List<ActiveFlow> active, Function<ActiveFlow, Object> endPayload) {
+        List<Snapshot.Pending> entries = new ArrayList<>();
         for (TimerQueue.Entry e : queue.entries()) {
-            if (e.payload() instanceof FlowEnd end) {
-                Flow flow = flows.find(end.flow);
-                if (flow != null && flow.generation() == end.generation) {
-                    live.add(new Snapshot.Pending(e.dueAt(), e.sequence(), flow.whenDone(), e.cause(), e.line()));
-                }
-            } else if (!model.isStale(state(), (T) e.payload())) {
-                live.add(new Snapshot.Pending(e.dueAt(), e.sequence(), e.payload(), e.cause(), e.line()));
+            if (included.test(e)) {
+                entries.add(new Snapshot.Pending(e.dueAt(), e.sequence(), e.payload(), e.cause(), e.line()));
             }
         }
-        return live;
+        for (ActiveFlow flow : active) {
+            if (flow.endAt() != ActiveFlow.NEVER) {
+                entries.add(flow.end(endPayload.apply(flow)));
+            }
+        }
+        entries.sort(DUE_ORDER);
+        return entries;
     }
 
     Snapshot<S> snapshot() {
-        List<Snapshot.Pending> raw = queue.entries().stream()
-                .map(e -> new Snapshot.Pending(e.dueAt(), e.sequence(), e.payload(), e.cause(), e.line()))
-                .toList();
-        return new Snapshot<>(
-                state(),
+        return deferredSnapshot().get();
+    }
+
+    /// Returns a snapshot of this moment that is only built when it is asked for. That may be after a command has
+    /// failed: a command only adds to the queue, and changes rates as its last step, which cannot fail.
+    Supplier<Snapshot<S>> deferredSnapshot() {
+        S state = state();
+        List<ActiveFlow> active = flows.copyOfActive();
+        long sequence = nextSequence;
+        long flowId = nextFlow;
+        long count = history.count();
+        Fingerprint fingerprint = history.fingerprint();
+        int commands = lines;
+        return () -> new Snapshot<>(
+                state,
                 now,
                 dice.seed(),
-                raw,
-                flows.all(),
-                nextSequence,
-                nextFlow,
-                history.count(),
-                history.fingerprint(),
-                lines);
+                List.copyOf(entries(entry -> entry.sequence() < sequence, active, flow -> new FlowEnd(flow.id))),
+                active.stream().map(ActiveFlow::toFlow).toList(),
+                sequence,
+                flowId,
+                count,
+                fingerprint,
+                commands);
     }
 
     @Override
@@ -268,7 +318,7 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
 
     @Override
     public double rate(long id) {
-        Flow flow = flows.find(id);
+        ActiveFlow flow = flows.find(id);
         return flow == null ? 0 : flow.rate();
     }
 

@@ -21,6 +21,8 @@ final class TimerQueue {
     private int[] line = new int[16];
     /// The places from `size` on hold the slots that are free.
     private int size;
+    /// The slot that [#has] found last.
+    private int lastMatch;
 
     TimerQueue() {
         Arrays.setAll(slots, slot -> slot);
@@ -41,6 +43,30 @@ final class TimerQueue {
     /// Due time of the earliest entry, or `Long.MAX_VALUE` when nothing is pending.
     long nextDue() {
         return size == 0 ? Long.MAX_VALUE : keys[0];
+    }
+
+    /// Returns the sequence number of the earliest entry. The queue must not be empty.
+    long nextSequence() {
+        return keys[1];
+    }
+
+    /// Returns the due time of the earliest entry whose payload matches, or `limit` if there is none before it.
+    long nextDue(Predicate<Object> kind, long limit) {
+        return earliestBelow(0, kind, limit);
+    }
+
+    private long earliestBelow(int place, Predicate<Object> kind, long limit) {
+        if (place >= size || keys[2 * place] >= limit) {
+            return limit;
+        }
+        if (matches(slots[place], kind)) {
+            return keys[2 * place];
+        }
+        long earliest = limit;
+        for (int child = 1; child <= 4; child++) {
+            earliest = earliestBelow((place << 2) + child, kind, earliest);
+        }
+        return earliest;
     }
 
     void add(long due, long seq, Object what, long why, int byLine) {
@@ -139,13 +165,22 @@ final class TimerQueue {
 
     /// Whether one of the entries is for something of this kind, asked in no order.
     boolean has(Predicate<Object> kind) {
-        for (int i = 0; i < size; i++) {
-            Object what = payload[slots[i]];
-            if (what != null && kind.test(what)) {
+        if (matches(lastMatch, kind)) {
+            return true;
+        }
+        // Entries at the end of the heap are due late, so a match there also answers the next calls.
+        for (int i = size - 1; i >= 0; i--) {
+            if (matches(slots[i], kind)) {
+                lastMatch = slots[i];
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean matches(int slot, Predicate<Object> kind) {
+        Object what = payload[slot];
+        return what != null && kind.test(what);
     }
 
     /// All entries in due order.

@@ -6,6 +6,8 @@ import io.faultline.fabric.Vm;
 import io.faultline.fabric.VmEvent;
 import io.faultline.fabric.VmId;
 import io.faultline.kernel.Invariant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +30,8 @@ record GuestsLaw() implements Invariant<FabricState, Event> {
 
     private static Optional<String> unknown(FabricState state, List<Vm> vms) {
         for (Vm vm : vms) {
-            if (!state.guests().get(vm.owner().index()).contains(vm.id())) {
+            List<VmId> guests = state.guests().get(vm.owner().index());
+            if (Collections.binarySearch(guests, vm.id(), Comparator.comparingInt(VmId::index)) < 0) {
                 return Optional.of(vm.owner() + " owns " + vm.id() + " and does not know it.");
             }
         }

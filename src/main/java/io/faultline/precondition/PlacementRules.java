@@ -49,6 +49,21 @@ public final class PlacementRules {
         return rows;
     }
 
+    /// Returns the row of the [#table] for one node of the VM's cluster.
+    public static Placement row(FabricState state, Vm vm, HostId node) {
+        return ask(state, vm, node, new NodeLoads(state));
+    }
+
+    /// Returns false if no node that takes roles has the memory for a VM, in which case no row of its [#table] is
+    /// possible. Much cheaper than the table.
+    public static boolean mayFit(FabricState state, Vm vm, NodeLoads loads) {
+        ClusterId cluster = vm.spec().cluster();
+        return cluster != null
+                && (vm.holdsMemory()
+                        || state.cluster(cluster).nodes().stream()
+                                .anyMatch(node -> state.takesRoles(node) && vm.needs() <= loads.free(state, node)));
+    }
+
     private static int compare(Placement one, Placement other) {
         if (one.isPossible() != other.isPossible()) {
             return one.isPossible() ? -1 : 1;

@@ -6,8 +6,10 @@ import io.faultline.console.Moment;
 import io.faultline.console.Reply;
 import io.faultline.console.Rows;
 import io.faultline.console.ScriptRun;
+import io.faultline.console.ScriptStep;
 import io.faultline.console.ShellError;
 import io.faultline.console.Variables;
+import io.faultline.fabric.Command;
 import io.faultline.fabric.FabricState;
 import io.faultline.fabric.HardwareCommand;
 import io.faultline.fabric.Incident;
@@ -36,12 +38,14 @@ final class Lines {
         Variables variables = new Variables();
         for (ScriptLine line : script.lines()) {
             if (line.hasCommand()) {
-                Reply reply = new ScriptRun(variables, line.command())
-                        .next(new Moment(script.blueprint().state(), SimTime.ZERO, List.of()))
-                        .reply();
-                changes |= changes(reply);
+                ScriptStep step = new ScriptRun(variables, line.command())
+                        .next(new Moment(script.blueprint().state(), SimTime.ZERO, List.of()));
+                if (step.isWaiting()) {
+                    changes |= changes(step.commands());
+                    continue;
+                }
                 boolean later = changes;
-                errors(reply).stream()
+                errors(step.reply()).stream()
                         .filter(error ->
                                 error.kind() != ShellError.Kind.NOT_MODELLED && error.kind() != ShellError.Kind.STATE)
                         .filter(error -> !later
@@ -61,7 +65,7 @@ final class Lines {
     }
 
     private static boolean exists(FabricState state, String name) {
-        return state.vms().stream().anyMatch(vm -> vm.id().name().equalsIgnoreCase(name))
+        return state.residents().named(name).findAny().isPresent()
                 || state.hosts().stream().anyMatch(host -> host.id().name().equalsIgnoreCase(name))
                 || state.volumes().stream()
                         .anyMatch(volume -> volume.id().name().equalsIgnoreCase(name));
@@ -69,23 +73,26 @@ final class Lines {
 
     /// Whether other names are known after a line.
     static boolean changes(Reply reply) {
-        return reply instanceof Reply.Commands(var commands, var _, var _)
-                && commands.stream()
-                        .anyMatch(command -> command instanceof OperatorCommand.CreateCluster
-                                || command instanceof OperatorCommand.RemoveCluster
-                                || command instanceof OperatorCommand.AddNode
-                                || command instanceof OperatorCommand.RemoveNode
-                                || command instanceof PoolCommand.EnableSpacesDirect
-                                || command instanceof PoolCommand.NewVolume
-                                || command instanceof PoolCommand.NewStorageTier
-                                || command instanceof PoolCommand.RemoveVirtualDisk
-                                || command instanceof PoolCommand.RemoveDrive
-                                || command instanceof HardwareCommand.NewVm
-                                || command instanceof HardwareCommand.RemoveVm
-                                || command instanceof HardwareCommand.NewFaultDomain
-                                || command instanceof HardwareCommand.RemoveFaultDomain
-                                || command instanceof Incident.MendDrive
-                                || command instanceof ReplicationCommand);
+        return reply instanceof Reply.Commands(var commands, var _, var _) && changes(commands);
+    }
+
+    private static boolean changes(List<Command> commands) {
+        return commands.stream()
+                .anyMatch(command -> command instanceof OperatorCommand.CreateCluster
+                        || command instanceof OperatorCommand.RemoveCluster
+                        || command instanceof OperatorCommand.AddNode
+                        || command instanceof OperatorCommand.RemoveNode
+                        || command instanceof PoolCommand.EnableSpacesDirect
+                        || command instanceof PoolCommand.NewVolume
+                        || command instanceof PoolCommand.NewStorageTier
+                        || command instanceof PoolCommand.RemoveVirtualDisk
+                        || command instanceof PoolCommand.RemoveDrive
+                        || command instanceof HardwareCommand.NewVm
+                        || command instanceof HardwareCommand.RemoveVm
+                        || command instanceof HardwareCommand.NewFaultDomain
+                        || command instanceof HardwareCommand.RemoveFaultDomain
+                        || command instanceof Incident.MendDrive
+                        || command instanceof ReplicationCommand);
     }
 
     private static List<ShellError> errors(Reply reply) {

@@ -36,7 +36,7 @@ public final class Stage {
     private final Optional<Faults> faults;
     private final Optional<Grader> grader;
     private final Witness witness;
-    private Simulation<FabricState, Command, Event, Timer> simulation;
+    private final Simulation<FabricState, Command, Event, Timer> simulation;
     private long seen;
     private boolean types;
     private final TreeMap<Integer, Variables> variables = new TreeMap<>();
@@ -45,6 +45,7 @@ public final class Stage {
         this.simulation = simulation;
         this.witness = witness;
         this.seen = simulation.history().count();
+        simulation.history().retainFromNow();
         this.grader = play.map(of -> Grader.of(of.lab(), of.variant(), of.mode()));
         this.faults = play.flatMap(of -> grader.map(judge -> new Faults(of, judge)));
     }
@@ -91,11 +92,10 @@ public final class Stage {
     ///
     /// @return the number that its events name as their line
     public int submit(Command command) {
-        Snapshot<FabricState> before = simulation.snapshot();
         try {
-            return simulation.submit(command);
+            return simulation.submitOrRollBack(command);
         } catch (RuntimeException fault) {
-            simulation = simulation.at(before);
+            simulation.history().retainFromNow();
             throw fault;
         }
     }
@@ -128,6 +128,7 @@ public final class Stage {
                     + " are more than the history keeps.\nMaybe the fabric is larger than this is made for.");
         }
         seen = history.count();
+        history.retainFromNow();
         for (Recorded<Event> entry : fresh) {
             grader.ifPresent(judge -> judge.accept(entry, state()));
             witness.saw(entry, state());
@@ -272,13 +273,7 @@ public final class Stage {
 
     /// Whether what a command has begun is still going on.
     public boolean isUnderWay(Command command) {
-        List<Timer> due = Stream.concat(
-                        pending().stream().map(Snapshot.Pending::what),
-                        flows().stream().map(Flow::whenDone))
-                .filter(Timer.class::isInstance)
-                .map(Timer.class::cast)
-                .toList();
-        return UnderWay.is(command, state(), due);
+        return UnderWay.is(command, state(), simulation::hasPending);
     }
 
     /// A simulation of its own that goes on from a snapshot; this one is not touched, and no lab is played on

@@ -2,6 +2,7 @@ package io.faultline.replica;
 
 import io.faultline.fabric.FabricState;
 import io.faultline.fabric.VmId;
+import java.util.function.Predicate;
 
 /// Names of VMs that are copies of others.
 public final class ReplicaNames {
@@ -11,15 +12,28 @@ public final class ReplicaNames {
 
     /// Of a replica on a server: `SQL01@HV03`, and `SQL01` is what its host shows.
     public static VmId of(FabricState state, String title, String server) {
-        return state.nextVm(free(state, title, "@" + ReplicaReceiver.bare(server)), title);
+        return state.nextVm(onServer(title, server, name -> isTaken(state, name)), title);
+    }
+
+    /// Returns the first name for a replica on a server that is not taken.
+    public static String onServer(String title, String server, Predicate<String> taken) {
+        return free(title, "@" + ReplicaReceiver.bare(server), taken);
     }
 
     /// A name that no VM has yet: `SQL01@HV03`, then `SQL01@HV03 2`.
     public static String free(FabricState state, String title, String tail) {
+        return free(title, tail, name -> isTaken(state, name));
+    }
+
+    private static boolean isTaken(FabricState state, String name) {
+        return state.residents().named(name).findAny().isPresent();
+    }
+
+    private static String free(String title, String tail, Predicate<String> taken) {
         for (int count = 1; ; count++) {
             String end = count == 1 ? tail : tail + " " + count;
             String name = title.substring(0, Math.min(title.length(), LONGEST - end.length())) + end;
-            if (state.vms().stream().noneMatch(vm -> vm.id().name().equalsIgnoreCase(name))) {
+            if (!taken.test(name)) {
                 return name;
             }
         }

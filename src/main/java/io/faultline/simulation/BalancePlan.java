@@ -6,6 +6,8 @@ import io.faultline.fabric.FabricState;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Migration;
 import io.faultline.fabric.MigrationType;
+import io.faultline.fabric.Migrations;
+import io.faultline.fabric.Moves;
 import io.faultline.fabric.Placement;
 import io.faultline.fabric.RoleState;
 import io.faultline.fabric.Vm;
@@ -25,11 +27,23 @@ record BalancePlan(List<Move> moves) {
     record Move(VmId vm, HostId from, HostId to, int percent) {}
 
     static BalancePlan of(FabricState state, Cluster cluster) {
+        return of(state, cluster, Integer.MAX_VALUE);
+    }
+
+    /// Returns whether the plan has any move, without working out the others.
+    static boolean hasMove(FabricState state, Cluster cluster) {
+        return !of(state, cluster, 1).moves().isEmpty();
+    }
+
+    private static BalancePlan of(FabricState state, Cluster cluster, int maxMoves) {
         List<Move> moves = new ArrayList<>();
-        FabricState planned = arrived(state);
         int limit = limit(cluster);
+        if (!canBalanceAfterMigrations(state, cluster, limit)) {
+            return new BalancePlan(moves);
+        }
+        FabricState planned = arrived(state);
         List<HostId> stuck = new ArrayList<>();
-        for (int i = 0; i < state.vms().size(); i++) {
+        for (int i = 0; i < state.vms().size() && moves.size() < maxMoves; i++) {
             FabricState now = planned;
             Optional<HostId> from = cluster.nodes().stream()
                     .filter(n -> !stuck.contains(n) && isOver(now, n, limit))
@@ -48,11 +62,32 @@ record BalancePlan(List<Move> moves) {
         return new BalancePlan(moves);
     }
 
+    /// Returns whether one node is over the limit and another is not once all migrations are done. This is asked after
+    /// each migration, of which thousands may be queued, so it only adds up memory.
+    private static boolean canBalanceAfterMigrations(FabricState state, Cluster cluster, int limit) {
+        long[] used =
+                state.residents().held().stream().mapToLong(Long::longValue).toArray();
+        for (Migration m : state.migrations()) {
+            Vm vm = state.vm(m.vm());
+            used[vm.owner().index()] -= vm.memoryHeld();
+            used[m.to().index()] += vm.memoryHeld();
+        }
+        boolean source = false;
+        boolean target = false;
+        for (HostId node : cluster.nodes()) {
+            boolean over = percent(state, node, used[node.index()]) > limit;
+            source |= over && state.node(node).isMember();
+            target |= !over && state.takesRoles(node);
+        }
+        return source && target;
+    }
+
     /// What is on its way counts where it goes.
     private static FabricState arrived(FabricState state) {
-        FabricState planned = state;
+        FabricState planned =
+                state.withMoves(new Moves(Migrations.NONE, state.moves().next(), state.policy()));
         for (Migration m : state.migrations()) {
-            planned = planned.withoutMigration(m.id()).withVm(m.vm(), vm -> vm.on(m.to()));
+            planned = planned.withVm(m.vm(), vm -> vm.on(m.to()));
         }
         return planned;
     }
@@ -63,7 +98,11 @@ record BalancePlan(List<Move> moves) {
     }
 
     static double load(FabricState state, HostId node) {
-        return 100.0 * state.memoryUsed(node) / state.host(node).memoryBytes();
+        return percent(state, node, state.memoryUsed(node));
+    }
+
+    private static double percent(FabricState state, HostId node, long bytes) {
+        return 100.0 * bytes / state.host(node).memoryBytes();
     }
 
     static boolean isOver(FabricState state, HostId node, int limit) {
@@ -74,7 +113,7 @@ record BalancePlan(List<Move> moves) {
         long memory = planned.host(from).memoryBytes();
         long spare = planned.memoryUsed(from) - memory / 100 * limit;
         List<Vm> vms = planned.vmsOn(from).stream()
-                .filter(vm -> vm.isRunning() && vm.role() == RoleState.ONLINE)
+                .filter(vm -> vm.isClustered() && vm.isRunning() && vm.role() == RoleState.ONLINE)
                 .filter(vm -> real.vm(vm.id()).owner().equals(from)
                         && real.migrationOf(vm.id()).isEmpty())
                 .sorted(Comparator.comparing((Vm vm) -> vm.spec().memory().bytes() < spare)
@@ -84,8 +123,15 @@ record BalancePlan(List<Move> moves) {
                         .thenComparing(vm -> vm.id().index()))
                 .toList();
         int percent = (int) load(planned, from);
+        long tooLarge = Long.MAX_VALUE;
         for (Vm vm : vms) {
-            Optional<HostId> to = destination(planned, vm, from, limit);
+            long bytes = vm.spec().memory().bytes();
+            List<HostId> candidates = bytes < tooLarge ? candidates(planned, vm, from, limit) : List.of();
+            if (candidates.isEmpty()) {
+                tooLarge = Math.min(tooLarge, bytes);
+            }
+            Optional<HostId> to =
+                    candidates.stream().filter(n -> accepts(planned, vm, n)).findFirst();
             if (to.isPresent()) {
                 return Optional.of(new Move(vm.id(), from, to.get(), percent));
             }
@@ -93,20 +139,26 @@ record BalancePlan(List<Move> moves) {
         return Optional.empty();
     }
 
-    private static Optional<HostId> destination(FabricState state, Vm vm, HostId from, int limit) {
-        return PlacementRules.table(state, vm, Optional.of(from)).stream()
-                .filter(p -> p.isPossible() && !p.isAvoided())
-                .map(Placement::node)
-                .filter(n -> after(state, vm, n) <= limit && after(state, vm, n) < load(state, from))
-                .filter(n -> MigrationPreconditions.refusals(state, vm.id(), n, MigrationType.LIVE)
-                        .isEmpty())
-                .min(Comparator.comparingDouble((HostId n) -> after(state, vm, n))
-                        .thenComparingInt(HostId::index));
+    /// Returns the nodes that stay within the limit with the VM, emptiest first.
+    private static List<HostId> candidates(FabricState state, Vm vm, HostId from, int limit) {
+        double sourceLoad = load(state, from);
+        return state.clusterOf(from).nodes().stream()
+                .filter(n -> !n.equals(from) && state.takesRoles(n))
+                .filter(n -> after(state, vm, n) <= limit && after(state, vm, n) < sourceLoad)
+                .sorted(Comparator.comparingDouble((HostId n) -> after(state, vm, n))
+                        .thenComparingInt(HostId::index))
+                .toList();
+    }
+
+    private static boolean accepts(FabricState state, Vm vm, HostId node) {
+        Placement row = PlacementRules.row(state, vm, node);
+        return row.isPossible()
+                && !row.isAvoided()
+                && MigrationPreconditions.refusals(state, vm.id(), node, MigrationType.LIVE)
+                        .isEmpty();
     }
 
     private static double after(FabricState state, Vm vm, HostId node) {
-        return 100.0
-                * (state.memoryUsed(node) + vm.spec().memory().bytes())
-                / state.host(node).memoryBytes();
+        return percent(state, node, state.memoryUsed(node) + vm.spec().memory().bytes());
     }
 }

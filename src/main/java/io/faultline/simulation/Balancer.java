@@ -120,8 +120,7 @@ final class Balancer {
         if (!cluster.up() || mode(cluster) != 2) {
             return false;
         }
-        return isAnyOver(state, cluster)
-                && !BalancePlan.of(state, cluster).moves().isEmpty();
+        return isAnyOver(state, cluster) && BalancePlan.hasMove(state, cluster);
     }
 
     private static boolean isAnyOver(FabricState state, Cluster cluster) {

@@ -10,6 +10,7 @@ import io.faultline.fabric.VmId;
 import io.faultline.fabric.VmSpec;
 import io.faultline.kernel.Turn;
 import io.faultline.precondition.MigrationPreconditions;
+import io.faultline.precondition.NodeLoads;
 import io.faultline.precondition.PlacementRules;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,17 +25,19 @@ record DrainPlan(List<Move> moves) {
     static DrainPlan of(FabricState state, HostId node, @Nullable HostId target) {
         List<Move> moves = new ArrayList<>();
         FabricState planned = state;
+        NodeLoads loads = new NodeLoads(state);
         for (Vm vm : byPriority(state.vmsOn(node))) {
             MigrationType type =
                     vm.spec().policy().priority() >= VmSpec.MEDIUM ? MigrationType.LIVE : MigrationType.QUICK;
             FabricState now = planned;
-            Optional<HostId> to = destinations(now, vm, node, target).stream()
+            Optional<HostId> to = destinations(now, vm, node, target, loads).stream()
                     .filter(t -> MigrationPreconditions.refusals(now, vm.id(), t, type)
                             .isEmpty())
                     .findFirst();
             if (to.isPresent() && vm.canBeSaved() && vm.isClustered()) {
                 moves.add(new Move(vm.id(), to.get(), type));
                 planned = planned.withVm(vm.id(), v -> v.on(to.get()));
+                loads.forget(to.get());
             }
         }
         return new DrainPlan(moves);
@@ -75,10 +78,11 @@ record DrainPlan(List<Move> moves) {
         }
     }
 
-    private static List<HostId> destinations(FabricState state, Vm vm, HostId node, @Nullable HostId target) {
+    private static List<HostId> destinations(
+            FabricState state, Vm vm, HostId node, @Nullable HostId target, NodeLoads loads) {
         return target != null
                 ? List.of(target)
-                : PlacementRules.table(state, vm, Optional.of(node)).stream()
+                : PlacementRules.table(state, vm, Optional.of(node), loads).stream()
                         .filter(p -> p.isPossible())
                         .map(p -> p.node())
                         .toList();

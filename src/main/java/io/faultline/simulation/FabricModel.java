@@ -257,6 +257,20 @@ class FabricModel implements Model<FabricState, Command, Event, Timer> {
         return Link.capacity(state, resource);
     }
 
+    /// Replication cycles start and end most transfers, and change no link.
+    @Override
+    public boolean hasSameCapacities(FabricState before, FabricState after) {
+        return before.places() == after.places()
+                && before.clusters() == after.clusters()
+                && before.hosts() == after.hosts()
+                && before.shelf() == after.shelf()
+                && before.residents() == after.residents()
+                && before.moves() == after.moves()
+                && before.maintenance() == after.maintenance()
+                && before.directory() == after.directory()
+                && before.storage() == after.storage();
+    }
+
     @Override
     public Concerned<? extends Invariant<FabricState, Event>> laws() {
         return Laws.ALL;

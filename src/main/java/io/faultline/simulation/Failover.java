@@ -218,13 +218,17 @@ final class Failover {
     }
 
     private static void place(Vm vm, Optional<HostId> except, NodeLoads loads, Turn<FabricState, Event, Timer> turn) {
+        boolean reported = vm.role() == RoleState.FAILED || vm.failures().kept();
+        if (reported && !PlacementRules.mayFit(turn.state(), vm, loads)) {
+            return;
+        }
         List<Placement> table = PlacementRules.table(turn.state(), vm, except, loads);
         Optional<HostId> to = table.stream()
                 .filter(Placement::isPossible)
                 .map(Placement::node)
                 .findFirst();
         if (to.isEmpty()) {
-            if (vm.role() != RoleState.FAILED && !vm.failures().kept()) {
+            if (!reported) {
                 turn.emit(new RolePlacementFailed(vm.id(), table));
                 keepOffline(vm.id(), table, turn);
             }
@@ -314,9 +318,12 @@ final class Failover {
         for (Vm vm : chosen) {
             Vm now = turn.state().vm(vm.id());
             if (which.test(now)) {
+                FabricState before = turn.state();
                 what.accept(now, loads);
-                loads.forget(now.owner());
-                loads.forget(turn.state().vm(vm.id()).owner());
+                if (turn.state() != before) {
+                    loads.forget(now.owner());
+                    loads.forget(turn.state().vm(vm.id()).owner());
+                }
             }
         }
     }

@@ -6,14 +6,12 @@ import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Refusal;
-import io.faultline.fabric.Replicas;
 import io.faultline.fabric.Replication;
 import io.faultline.fabric.ReplicationEvent.*;
 import io.faultline.fabric.ReplicationState;
 import io.faultline.fabric.Shipment;
 import io.faultline.fabric.Timer;
 import io.faultline.fabric.Vm;
-import io.faultline.fabric.VmId;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
@@ -22,6 +20,7 @@ import io.faultline.replica.ReplicaPath;
 import io.faultline.replica.ReplicaReceiver;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -138,31 +137,17 @@ final class ReplicationCycles {
     }
 
     private static boolean hasSender(FabricState state, HostId host) {
-        int busy = 0;
-        for (int id : state.replicas().sending()) {
-            Replication other = state.replicas().get(id);
-            busy += state.vm(other.primary()).owner().index() == host.index() ? 1 : 0;
-        }
+        int busy = state.replicas().countSending(host);
         boolean old = state.host(host).windows() == WindowsVersion.WS2012;
         return busy < (old ? SENDERS_2012 : SENDERS);
     }
 
     /// The VM of this host that has waited longest for a sender gets it. This comes with every cycle of every VM.
     static void next(HostId host, Turn<FabricState, Event, Timer> turn) {
-        Replicas replicas = turn.state().replicas();
-        Replication first = null;
-        for (VmId vm : turn.state().guests().get(host.index())) {
-            Replication r = replicas.of(vm).orElse(null);
-            if (r == null || !r.isPrimary(vm) || r.tries() > 0 || !r.isLate(turn.now())) {
-                continue;
-            }
-            if (first == null || first.log().closedAt().isAfter(r.log().closedAt())) {
-                first = r;
-            }
-        }
-        if (first != null) {
-            ship(first.id(), turn);
-        }
+        turn.state()
+                .replicas()
+                .findNextToSend(host, turn.now(), turn.state().residents())
+                .ifPresent(id -> ship(id, turn));
     }
 
     static void arrives(Timer.ShipmentArrives t, Turn<FabricState, Event, Timer> turn) {
@@ -203,12 +188,16 @@ final class ReplicationCycles {
 
     /// Whatever happened: what can no longer arrive is sent again later.
     private static void endBroken(Turn<FabricState, Event, Timer> turn) {
+        BitSet intactPaths = new BitSet(); // thousands of shipments run between a few pairs of hosts
         for (int id : turn.state().replicas().sending()) {
             Replication r = turn.state().replicas().get(id);
             Shipment shipment = r.shipment();
             HostId from = turn.state().vm(r.primary()).owner();
             HostId to = turn.state().vm(r.replica()).owner();
-            if (shipment != null && ReplicaPath.of(turn.state(), from, to).length == 0) {
+            int pair = from.index() * turn.state().hosts().size() + to.index();
+            if (intactPaths.get(pair) || ReplicaPath.of(turn.state(), from, to).length > 0) {
+                intactPaths.set(pair);
+            } else if (shipment != null) {
                 drop(r, turn);
                 failed(r, turn.state().host(to).isRunning() ? "NotReached" : "HostNotRunning", turn);
             }

@@ -228,15 +228,18 @@ final class ReplicationEvolution {
         FabricState with =
                 state.plusVm(ReplicaVm.of(state, vm, e.settings(), e.replica(), state.volume(e.volume()), e.host()));
         return with.withReplicas(state.replicas()
-                .with(Replication.begin(
-                        e.replication(),
-                        e.vm(),
-                        e.replica(),
-                        e.settings(),
-                        new ReplicationEnds(READY_FOR_INITIAL_REPLICATION, WAITING_FOR_INITIAL_REPLICATION),
-                        ChangeLog.begin(0, at),
-                        at,
-                        false)));
+                .plus(
+                        Replication.begin(
+                                e.replication(),
+                                e.vm(),
+                                e.replica(),
+                                e.settings(),
+                                new ReplicationEnds(READY_FOR_INITIAL_REPLICATION, WAITING_FOR_INITIAL_REPLICATION),
+                                ChangeLog.begin(0, at),
+                                at,
+                                false),
+                        vm.owner(),
+                        e.host()));
     }
 
     private static FabricState tested(FabricState state, TestFailoverStarted e, SimTime at) {

@@ -12,25 +12,26 @@ import io.faultline.fabric.ReplicationCommand.PrepareFailover;
 import io.faultline.fabric.Timer;
 import io.faultline.fabric.UpdatingRun;
 import io.faultline.fabric.VmId;
-import java.util.List;
+import java.util.function.Predicate;
 
 /// Whether what a command has begun is still going on: `-Wait` waits for its end, be it good or bad.
 public final class UnderWay {
     private UnderWay() {}
 
-    /// @param due what the simulation has in its queue, and the ends of its transfers
-    public static boolean is(Command command, FabricState state, List<Timer> due) {
-        List<Timer> alive =
-                due.stream().filter(timer -> !Staleness.of(state, timer)).toList();
+    /// The timers that are queued or end a transfer, without stale ones.
+    @FunctionalInterface
+    public interface PendingTimers {
+        boolean anyMatch(Predicate<Timer> kind);
+    }
+
+    public static boolean is(Command command, FabricState state, PendingTimers alive) {
         return switch (command) {
             case MoveVirtualMachineRole c -> moves(c.vm(), state, alive);
-            case StartVm c ->
-                alive.stream().anyMatch(timer -> timer instanceof Timer.SetsReady t && t.vm().equals(c.vm()));
+            case StartVm c -> alive.anyMatch(timer -> timer instanceof Timer.SetsReady t && t.vm().equals(c.vm()));
             case StopVm c -> stops(c.vm(), alive);
             case MoveCsv c ->
-                alive.stream()
-                        .anyMatch(timer ->
-                                timer instanceof Timer.CsvMoves t && t.volume().equals(c.volume()));
+                alive.anyMatch(
+                        timer -> timer instanceof Timer.CsvMoves t && t.volume().equals(c.volume()));
             case SuspendNode c -> drains(c.node(), state);
             case StopNode c -> drains(c.node(), state);
             case RemoveNode c -> drains(c.node(), state);
@@ -47,15 +48,15 @@ public final class UnderWay {
         };
     }
 
-    private static boolean moves(VmId vm, FabricState state, List<Timer> due) {
+    private static boolean moves(VmId vm, FabricState state, PendingTimers due) {
         return state.migrationOf(vm).isPresent()
                 || state.volume(state.vm(vm).spec().volume()).next() != null
                 || stops(vm, due)
-                || due.stream().anyMatch(timer -> timer instanceof Timer.RoleGoes t && t.vm().equals(vm));
+                || due.anyMatch(timer -> timer instanceof Timer.RoleGoes t && t.vm().equals(vm));
     }
 
-    private static boolean stops(VmId vm, List<Timer> due) {
-        return due.stream().anyMatch(timer -> switch (timer) {
+    private static boolean stops(VmId vm, PendingTimers due) {
+        return due.anyMatch(timer -> switch (timer) {
             case Timer.GuestStops t -> t.vm().equals(vm);
             case Timer.VmStateWritten t -> t.vm().equals(vm);
             default -> false;

@@ -23,7 +23,11 @@ import org.yaml.snakeyaml.representer.Representer;
 public final class Yaml {
 
     static final int CHARACTERS = 1 << 20;
+    /// For blueprints and scripts: 8,000 replicated VMs and 32,000 lines of script have about 4 million characters.
+    static final int LARGE_CHARACTERS = 1 << 24;
+
     static final int DEPTH = 40;
+    private static final int NODES = 50_000;
     private static final int ALIASES = 50;
 
     /// Spaces that a text processor or a web page puts in place of plain ones, where they hold the structure.
@@ -36,21 +40,23 @@ public final class Yaml {
     ///
     /// @throws ProblemException if the text is not YAML at all
     public static YamlNode read(String file, String text) {
-        return read(file, text, List.of());
+        return root(file, text, List.of(), CHARACTERS);
     }
 
-    private static YamlNode read(String file, String text, List<Replacement> replaced) {
+    private static YamlNode root(String file, String text, List<Replacement> replaced, int limit) {
         Problems problems = new Problems();
-        if (text.length() > CHARACTERS) {
-            throw ProblemException.of(Problem.at(file, 0, "", "The file has more than " + CHARACTERS + " characters.")
+        if (text.length() > limit) {
+            throw ProblemException.of(Problem.at(file, 0, "", "The file has more than " + limit + " characters.")
                     .maybe("it can be split, or it is not the file that was meant."));
         }
-        Node root = compose(file, text);
+        Node root = compose(file, text, limit);
         if (root == null) {
             throw ProblemException.of(
                     Problem.at(file, 1, "", "The file is empty.").maybe("it was not saved."));
         }
-        YamlStructure.check(file, root, problems);
+        // A large file may have as many values as it could write out: aliases still cannot make a small file large.
+        int nodes = limit == CHARACTERS ? NODES : Math.max(NODES, text.length() / 2);
+        YamlStructure.check(file, root, nodes, problems);
         replaced.forEach(one -> one.into(root, problems));
         problems.orThrow();
         return YamlNode.root(file, root, problems);
@@ -63,7 +69,16 @@ public final class Yaml {
 
     /// The same with some scalars put in from elsewhere.
     public static <T> T read(String file, String text, List<Replacement> replaced, Function<YamlNode, T> reader) {
-        YamlNode root = read(file, text, replaced);
+        return apply(root(file, text, replaced, CHARACTERS), reader);
+    }
+
+    /// Like [#read(String, String, List, Function)], for up to 16 million characters. Not for text that an anonymous
+    /// user can submit: its nodes take about 100 times its size in memory.
+    public static <T> T readLarge(String file, String text, List<Replacement> replaced, Function<YamlNode, T> reader) {
+        return apply(root(file, text, replaced, LARGE_CHARACTERS), reader);
+    }
+
+    private static <T> T apply(YamlNode root, Function<YamlNode, T> reader) {
         T value;
         try {
             value = reader.apply(root);
@@ -79,13 +94,14 @@ public final class Yaml {
         return value;
     }
 
+    /// Reads a local file with the limits of [#readLarge(String, String, List, Function)].
     public static <T> T read(Path path, Function<YamlNode, T> reader) {
         String file = path.toString().replace('\\', '/');
         if (!Files.isRegularFile(path)) {
             throw noFile(path);
         }
         try {
-            return read(file, SavedText.read(path), reader);
+            return readLarge(file, SavedText.read(path), List.of(), reader);
         } catch (IOException failure) {
             throw new UncheckedIOException("Cannot read " + file, failure);
         }
@@ -115,9 +131,9 @@ public final class Yaml {
         return " ".repeat(gap.group().length());
     }
 
-    private static @Nullable Node compose(String file, String text) {
+    private static @Nullable Node compose(String file, String text, int limit) {
         LoaderOptions options = new LoaderOptions();
-        options.setCodePointLimit(CHARACTERS);
+        options.setCodePointLimit(limit);
         options.setNestingDepthLimit(DEPTH);
         options.setMaxAliasesForCollections(ALIASES);
         DumperOptions dumping = new DumperOptions();

@@ -15,28 +15,33 @@ import org.yaml.snakeyaml.nodes.Tag;
 /// nothing contains itself, and aliases do not make a small file large.
 final class YamlStructure {
 
-    private static final int NODES = 50_000;
     private static final List<Tag> PLAIN =
             List.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.TIMESTAMP, Tag.MAP, Tag.SEQ, Tag.MERGE);
 
     private final String file;
+    private final int maxNodes;
     private final Problems problems;
     private final IdentityHashMap<Node, Boolean> open = new IdentityHashMap<>();
     private int visited;
 
-    private YamlStructure(String file, Problems problems) {
+    private YamlStructure(String file, int maxNodes, Problems problems) {
+        this.maxNodes = maxNodes;
         this.file = file;
         this.problems = problems;
     }
 
-    static void check(String file, Node root, Problems problems) {
-        new YamlStructure(file, problems).visit(root);
+    static void check(String file, Node root, int maxNodes, Problems problems) {
+        new YamlStructure(file, maxNodes, problems).visit(root);
     }
 
     private void visit(Node node) {
-        if (++visited > NODES) {
-            if (visited == NODES + 1) {
-                report(node, "", "The file grows to more than " + NODES + " values.", "its aliases repeat too much.");
+        if (++visited > maxNodes) {
+            if (visited == maxNodes + 1) {
+                report(
+                        node,
+                        "",
+                        "The file grows to more than " + maxNodes + " values.",
+                        "its aliases repeat too much.");
             }
             return;
         }

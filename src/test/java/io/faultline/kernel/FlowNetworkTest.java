@@ -25,7 +25,7 @@ class FlowNetworkTest {
         network.add(flow(1, 1e12, 1L, 2L));
         network.add(flow(2, 1e12, 1L));
         network.add(flow(3, 1e12, 2L));
-        network.settle(SimTime.ZERO, link -> link == 1 ? 10 : 100);
+        network.settle(SimTime.ZERO, link -> link == 1 ? 10 : 100, _ -> {});
         assertThat(network.all()).extracting(Flow::rate).containsExactly(5.0, 5.0, 95.0);
     }
 
@@ -34,7 +34,7 @@ class FlowNetworkTest {
         FlowNetwork network = FlowNetwork.of(List.of());
         network.add(flow(1, 10, 1L));
         network.add(flow(2, 1e12, 1L));
-        network.settle(SimTime.ZERO, link -> 100);
+        network.settle(SimTime.ZERO, link -> 100, _ -> {});
         assertThat(network.all()).extracting(Flow::rate).containsExactly(10.0, 90.0);
     }
 
@@ -43,7 +43,7 @@ class FlowNetworkTest {
         FlowNetwork network = FlowNetwork.of(List.of());
         network.add(sharing(1, 1e12, List.of(1L), List.of(0.5)));
         network.add(flow(2, 1e12, 1L));
-        network.settle(SimTime.ZERO, link -> 100);
+        network.settle(SimTime.ZERO, link -> 100, _ -> {});
         assertThat(network.all()).extracting(Flow::rate).containsExactly(100.0, 50.0);
         assertThat(network.all()).extracting(f -> f.rateOn(1)).containsExactly(50.0, 50.0);
     }
@@ -52,10 +52,10 @@ class FlowNetworkTest {
     void aTransferOverTwoLinksHasTheSumOfBoth() {
         FlowNetwork network = FlowNetwork.of(List.of());
         network.add(sharing(1, 1e12, List.of(1L, 2L), List.of(0.75, 0.25)));
-        network.settle(SimTime.ZERO, link -> link == 1 ? 75 : 25);
+        network.settle(SimTime.ZERO, link -> link == 1 ? 75 : 25, _ -> {});
         assertThat(network.all()).extracting(Flow::rate).containsExactly(100.0);
         network.add(flow(2, 1e12, 1L));
-        network.settle(SimTime.ZERO, link -> link == 1 ? 75 : 25);
+        network.settle(SimTime.ZERO, link -> link == 1 ? 75 : 25, _ -> {});
         assertThat(network.all()).extracting(Flow::rate).containsExactly(50.0, 37.5);
     }
 
@@ -64,11 +64,11 @@ class FlowNetworkTest {
         FlowNetwork network = FlowNetwork.of(List.of());
         network.add(flow(1, 1e12, 1L));
         network.add(flow(2, 1e12, 2L));
-        network.settle(SimTime.ZERO, link -> 100);
+        network.settle(SimTime.ZERO, link -> 100, _ -> {});
         network.add(flow(3, 1e12, 2L));
-        assertThat(network.settle(SimTime.ofSeconds(1), link -> 100))
-                .extracting(Flow::id)
-                .containsExactly(2L, 3L);
+        List<Long> changed = new ArrayList<>();
+        network.settle(SimTime.ofSeconds(1), link -> 100, flow -> changed.add(flow.id));
+        assertThat(changed).containsExactly(2L, 3L);
     }
 
     /// Max-min fairness, checked by its definition: each transfer is at its cap, or crosses a full link on which nobody
@@ -86,7 +86,7 @@ class FlowNetworkTest {
         FlowNetwork network = FlowNetwork.of(List.of());
         flows.forEach(network::add);
         java.util.function.LongToDoubleFunction capacity = link -> 20 + 80 * dice.roll("c", "", link);
-        network.settle(SimTime.ZERO, capacity);
+        network.settle(SimTime.ZERO, capacity, _ -> {});
         for (Flow f : network.all()) {
             boolean capped = Math.abs(f.rate() - f.cap()) < 1e-6;
             boolean bottleneck = f.resources().stream().anyMatch(link -> {
@@ -103,8 +103,10 @@ class FlowNetworkTest {
 
     @Test
     void progressIsDerivedAndEndsAreRoundedUp() {
-        Flow half = flow(1, 1e12, 1L).withRate(3e8, SimTime.ZERO);
-        assertThat(half.endAt()).isEqualTo(3_333_334);
-        assertThat(half.remainingAt(SimTime.ofSeconds(1))).isCloseTo(7e8, within(1.0));
+        FlowNetwork network = FlowNetwork.of(List.of());
+        network.add(flow(1, 1e12, 1L));
+        network.settle(SimTime.ZERO, link -> 3e8, _ -> {});
+        assertThat(network.active()).extracting(ActiveFlow::endAt).containsExactly(3_333_334L);
+        assertThat(network.all().getFirst().remainingAt(SimTime.ofSeconds(1))).isCloseTo(7e8, within(1.0));
     }
 }

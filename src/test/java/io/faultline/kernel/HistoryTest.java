@@ -30,6 +30,23 @@ class HistoryTest {
                 .isEqualTo(5_040L);
     }
 
+    @Test
+    void entriesAreRetainedUntilTheReaderHasCaughtUp() {
+        add(3_000);
+        history.retainFromNow();
+        add(9_000);
+        assertThat(history.since(3_040))
+                .extracting(Recorded::seq)
+                .containsExactly(box(LongStream.rangeClosed(3_041, 12_040).toArray()));
+
+        history.retainFromNow();
+        add(10);
+        assertThat(history.since(0))
+                .extracting(Recorded::seq)
+                .containsExactly(box(
+                        LongStream.rangeClosed(12_051 - History.KEPT, 12_050).toArray()));
+    }
+
     private void add(int entries) {
         for (int i = 0; i < entries; i++) {
             history.add(SimTime.ZERO, String.valueOf(history.count() + 1), 0, 0);

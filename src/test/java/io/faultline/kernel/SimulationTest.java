@@ -32,6 +32,12 @@ class SimulationTest {
                 case "link" -> turn.after(5, "late");
                 case "for ever" -> turn.emit("for ever");
                 case "send" -> turn.startFlow(1_000, 1e9, "sent", 1);
+                case "break" -> {
+                    turn.stopFlow(1);
+                    turn.startFlow(500, 1e9, "other", 1);
+                    turn.after(1, "other");
+                    turn.emit("no");
+                }
                 default -> {}
             }
         }
@@ -75,6 +81,20 @@ class SimulationTest {
     }
 
     private final Simulation<Integer, String, String, String> simulation = Simulation.of(new Counting(), 0, 1);
+
+    @Test
+    void aFailedCommandIsRolledBackWithItsTimersAndTransfers() {
+        Simulation<Integer, String, String, String> rolledBack = Simulation.of(new Counting(), 0, 1);
+        rolledBack.submit("send");
+        rolledBack.submit("chain");
+        Snapshot<Integer> before = rolledBack.snapshot();
+
+        assertThatThrownBy(() -> rolledBack.submitOrRollBack("break")).isInstanceOf(LawBroken.class);
+
+        assertThat(rolledBack.snapshot()).isEqualTo(before);
+        rolledBack.advanceTo(SimTime.ofSeconds(20));
+        assertThat(rolledBack.history().since(0)).extracting(Recorded::event).containsExactly("due late", "due sent");
+    }
 
     @Test
     void everyEventKnowsItsCauseAndTheCommandAtItsRoot() {

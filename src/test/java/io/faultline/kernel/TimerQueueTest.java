@@ -9,6 +9,17 @@ import org.junit.jupiter.api.Test;
 
 class TimerQueueTest {
     @Test
+    void nextDueSkipsEntriesThatDoNotMatch() {
+        TimerQueue queue = new TimerQueue();
+        for (int i = 0; i < 100; i++) {
+            int due = i * 37 % 100;
+            queue.add(due, i, due >= 60 && due % 7 == 0 ? "live" : "stale", 0, 0);
+        }
+        assertThat(queue.nextDue("live"::equals, Long.MAX_VALUE)).isEqualTo(63);
+        assertThat(queue.nextDue("live"::equals, 50)).isEqualTo(50);
+    }
+
+    @Test
     void equalTimesComeOutFirstInFirstOut() {
         TimerQueue queue = new TimerQueue();
         for (int i = 0; i < 100; i++) {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.fabric.Command;
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
+import io.faultline.fabric.Host;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Incident;
 import io.faultline.fabric.OperatorCommand.StartVm;
+import io.faultline.fabric.Replicas;
+import io.faultline.fabric.Replication;
 import io.faultline.fabric.Timer;
 import io.faultline.fabric.VmId;
 import io.faultline.kernel.Dice;
@@ -15,6 +18,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.testing.TwoPlaces;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +52,7 @@ class ReplicaSwarmTest {
                 double pause = StrictMath.pow(dice.roll("pause", "", act), 3) * 5_000;
                 simulation.advanceTo(simulation.now().plusMicros(SimTime.micros(pause)));
                 coverage.see(simulation.history().since(before), simulation.state());
+                assertSendQueuesAgreeWithAScan(simulation.state(), simulation.now());
             }
             simulation.state().hosts().forEach(host -> simulation.submit(new Incident.RepairHost(host.id())));
             ReplicaSwarm.heal(simulation);
@@ -58,6 +63,27 @@ class ReplicaSwarmTest {
         } catch (RuntimeException | AssertionError broken) {
             throw new AssertionError(
                     "Seed " + seed + ": " + broken.getMessage() + "\n" + Swarm.tail(simulation), broken);
+        }
+    }
+
+    private static void assertSendQueuesAgreeWithAScan(FabricState state, SimTime now) {
+        Replicas replicas = state.replicas();
+        for (Host host : state.hosts()) {
+            List<Replication> primaries = state.vmsOn(host.id()).stream()
+                    .flatMap(vm -> state.replicas().from(vm.id()).stream())
+                    .toList();
+            assertThat(replicas.countSending(host.id()))
+                    .isEqualTo(replicas.all().stream()
+                            .filter(r -> r.shipment() != null
+                                    && state.vm(r.primary()).owner().equals(host.id()))
+                            .count());
+            assertThat(replicas.findNextToSend(host.id(), now, state.residents()))
+                    .isEqualTo(primaries.stream()
+                            .filter(r -> r.isReplicating() && r.shipment() == null && r.tries() == 0)
+                            .filter(r -> r.due(now).isAfter(r.log().closedAt()))
+                            .sorted(Comparator.comparing(r -> r.log().closedAt()))
+                            .mapToInt(Replication::id)
+                            .findFirst());
         }
     }
 

@@ -140,6 +140,9 @@ class YamlTest {
                     .formatted(i, i, String.join(",", java.util.Collections.nCopies(9, "*a" + (i - 1)))));
         }
         assertThatThrownBy(() -> Yaml.read("h.yaml", bomb.toString())).isInstanceOf(ProblemException.class);
+        String fiveLevels = bomb.substring(0, bomb.indexOf("a6:"));
+        assertThatThrownBy(() -> Yaml.readLarge("h.yaml", fiveLevels, List.of(), YamlNode::entries))
+                .hasMessageContaining("more than 50000 values");
         assertThatThrownBy(() -> Yaml.read("i.yaml", "a: &x [1, *x]\n")).isInstanceOf(ProblemException.class);
     }
 
@@ -148,6 +151,9 @@ class YamlTest {
         assertThatThrownBy(() -> Yaml.read("j.yaml", "[".repeat(200))).isInstanceOf(ProblemException.class);
         assertThatThrownBy(() -> Yaml.read("k.yaml", "a".repeat(Yaml.CHARACTERS + 1)))
                 .isInstanceOf(ProblemException.class);
+        String tooLarge = "a".repeat(Yaml.LARGE_CHARACTERS + 1);
+        assertThatThrownBy(() -> Yaml.readLarge("k.yaml", tooLarge, List.of(), YamlNode::text))
+                .hasMessageContaining("more than 16777216 characters");
         assertThatThrownBy(() -> Yaml.read("l.yaml", "# nothing\n")).hasMessageContaining("The file is empty.");
     }
 

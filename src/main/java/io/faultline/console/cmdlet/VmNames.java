@@ -6,10 +6,12 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.Replication;
 import io.faultline.fabric.Vm;
 import io.faultline.fabric.VmId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Which VMs a name means. On its host a replica is called like its primary, so two VMs may have one name. Then
@@ -64,20 +66,37 @@ public final class VmNames {
     private static List<VmId> on(Call call, String name) {
         List<HostId> hosts =
                 call.texts(COMPUTER).stream().map(h -> Lookup.host(call, h)).toList();
-        List<Vm> there = call.state().vms().stream()
+        FabricState state = call.state();
+        List<VmId> same = idsOn(
+                hosts,
+                Stream.concat(
+                        Stream.concat(state.vmsCalled(name), state.residents().named(name)), withHandle(state, name)));
+        return same.isEmpty() && Wildcard.isPattern(name)
+                ? idsOn(
+                        hosts,
+                        hosts.stream()
+                                .flatMap(host -> state.vmsOn(host).stream())
+                                .filter(vm -> Wildcard.matches(name, vm.id().title())))
+                : same;
+    }
+
+    /// Returns the candidates that are on these hosts, each once, in order of their indexes.
+    private static List<VmId> idsOn(List<HostId> hosts, Stream<Vm> candidates) {
+        return candidates
                 .filter(vm -> hosts.contains(vm.owner()))
+                .map(Vm::id)
+                .distinct()
+                .sorted(Comparator.comparingInt(VmId::index))
                 .toList();
-        List<Vm> same = there.stream()
-                .filter(vm -> vm.id().title().equalsIgnoreCase(name)
-                        || vm.id().name().equalsIgnoreCase(name)
-                        || handle(vm).equalsIgnoreCase(name))
-                .toList();
-        return (same.isEmpty() && Wildcard.isPattern(name)
-                        ? there.stream()
-                                .filter(vm -> Wildcard.matches(name, vm.id().title()))
-                                .toList()
-                        : same)
-                .stream().map(Vm::id).toList();
+    }
+
+    /// Returns the VMs with this [#handle]. The names of both the VM and its host may contain `@`.
+    private static Stream<Vm> withHandle(FabricState state, String handle) {
+        return IntStream.range(0, handle.length())
+                .filter(at -> handle.charAt(at) == '@')
+                .boxed()
+                .flatMap(at -> state.vmsCalled(handle.substring(0, at)))
+                .filter(vm -> handle(vm).equalsIgnoreCase(handle));
     }
 
     /// `SQL01@HV03`: nobody else has that name.
@@ -111,12 +130,11 @@ public final class VmNames {
         if (name.indexOf('@') < 0) {
             return Optional.empty();
         }
-        Optional<Vm> own = state.vms().stream()
-                .filter(vm -> vm.id().name().equalsIgnoreCase(name))
-                .findFirst();
-        return own.or(() -> state.vms().stream()
-                        .filter(vm -> handle(vm).equalsIgnoreCase(name))
-                        .findFirst())
+        return state.residents()
+                .named(name)
+                .findFirst()
+                .or(() -> withHandle(state, name)
+                        .min(Comparator.comparingInt(vm -> vm.id().index())))
                 .map(Vm::id);
     }
 
