@@ -59,11 +59,11 @@ final class ArchitectureCandidates {
         Map<Architecture.WorkloadNeed, Technology> byBackup = backupExceptions();
         for (Map<Need, Technology> way : ways) {
             for (boolean pooled : storageOptions(way)) {
-                Architecture architecture = new Architecture(way, pooled, Map.of());
+                Architecture architecture = new Architecture(way, pooled);
                 all.add(architecture);
                 if (way.containsKey(Need.NO_EXTERNAL_SAN) && needsSharedVolumes(way) && have.sharedStorage() != Told.NO) {
                     // If no pool is possible, the existing storage may still serve the other requirements.
-                    all.add(new Architecture(way, false, Map.of()).without(Need.NO_EXTERNAL_SAN));
+                    all.add(new Architecture(way, false).without(Need.NO_EXTERNAL_SAN));
                 }
                 if (!byBackup.isEmpty() && way.get(Need.SITE_DISASTER) != Technology.BACKUP) {
                     all.add(architecture.withExceptions(byBackup));

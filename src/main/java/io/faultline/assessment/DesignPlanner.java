@@ -1,5 +1,8 @@
 package io.faultline.assessment;
 
+import java.util.ArrayList;
+import java.util.EnumMap;
+
 import io.faultline.design.Architecture;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -50,7 +53,7 @@ final class DesignPlanner {
     DesignPlan plan(Architecture architecture) {
         DesignPlan plan = plans.get(architecture);
         if (plan == null) {
-            plan = withoutUncoveredNeeds(withApplicationFallback(resolve(architecture)));
+            plan = withoutUselessTechnologies(withApplicationFallback(resolve(architecture)));
             plans.put(architecture, plan);
         }
         return plan;
@@ -66,9 +69,7 @@ final class DesignPlanner {
                     && requirement.group().kind().copiesItself()
                     && !requirement.uses(Technology.APPLICATION_AVAILABILITY)
                     && result.state() == VerdictState.NOT_MET) {
-                fallbacks.put(
-                        new Architecture.WorkloadNeed(requirement.group().index(), requirement.need()),
-                        Technology.APPLICATION_AVAILABILITY);
+                fallbacks.put(requirement.key(), Technology.APPLICATION_AVAILABILITY);
             }
         }
         if (fallbacks.isEmpty()) {
@@ -78,25 +79,32 @@ final class DesignPlanner {
         return other.unmetCount() < plan.unmetCount() ? other : plan;
     }
 
-    /// Leaves out a need that is met for no workload, so that nothing is bought or built for it.
-    private DesignPlan withoutUncoveredNeeds(DesignPlan plan) {
-        Set<Need> uncovered = EnumSet.noneOf(Need.class);
-        List<RequirementResult> results = plan.evaluation().results();
-        results.forEach(result -> uncovered.add(result.requirement().need()));
-        results.stream()
-                .filter(result -> result.state() != VerdictState.NOT_MET)
-                .forEach(result -> uncovered.remove(result.requirement().need()));
-        if (uncovered.isEmpty()) {
+    /// Leaves out a technology that meets its need for no workload, so that nothing is bought or built for it.
+    private DesignPlan withoutUselessTechnologies(DesignPlan plan) {
+        Map<Need, Set<Technology>> useful = new EnumMap<>(Need.class);
+        for (RequirementResult result : plan.evaluation().results()) {
+            if (result.state() != VerdictState.NOT_MET) {
+                useful.computeIfAbsent(result.requirement().need(), _ -> EnumSet.noneOf(Technology.class))
+                        .add(result.requirement().technology());
+            }
+        }
+        List<RequirementResult> rejected = plan.evaluation().results().stream()
+                .filter(result -> !useful.getOrDefault(result.requirement().need(), Set.of())
+                        .contains(result.requirement().technology()))
+                .toList();
+        if (rejected.isEmpty()) {
             return plan;
         }
         Architecture rest = plan.design().architecture();
-        for (Need need : uncovered) {
-            rest = rest.without(need);
+        List<Architecture.WorkloadNeed> uncovered = new ArrayList<>();
+        for (RequirementResult result : rejected) {
+            if (useful.containsKey(result.requirement().need())) {
+                uncovered.add(result.requirement().key());
+            } else {
+                rest = rest.without(result.requirement().need());
+            }
         }
-        return plan(rest)
-                .withRejected(results.stream()
-                        .filter(result -> uncovered.contains(result.requirement().need()))
-                        .toList());
+        return plan(rest.without(uncovered)).withRejected(rejected);
     }
 
     private DesignPlan resolve(Architecture architecture) {

@@ -69,7 +69,7 @@ final class DesignTitle {
                 use + (changes.isEmpty() ? "" : " with " + changes) + ", subject to " + Phrases.count(questions, "open question") + ".";
             case NOT_MET ->
                 unmet == all
-                        ? Phrases.list(parts) + " does not meet " + (all == 1 ? "the requirement." : "the requirements.")
+                        ? of(assessed.design()) + " does not meet " + (all == 1 ? "the requirement." : "the requirements.")
                         : use + (changes.isEmpty() ? "" : " with " + changes) + ", but " + unmet + " of " + all + " requirements "
                                 + (unmet == 1 ? "is" : "are") + " not met.";
         };

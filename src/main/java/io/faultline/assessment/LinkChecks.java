@@ -119,7 +119,9 @@ final class LinkChecks {
         Duration campus = context.limit(ProductLimit.CAMPUS_ROUND_TRIP);
         Duration synchronous = context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP);
         String actual = "; the round trip is " + Times.words(roundTrip) + ".";
-        if (!values.isStated(ROUND_TRIP)) {
+        if (!values.isStated(ROUND_TRIP) && context.isSecondSiteProposed()) {
+            context.ask(Requirement::spansSites, Piece.LINE, "How far away is the second site?", Remedies.nearbySite(context));
+        } else if (!values.isStated(ROUND_TRIP)) {
             context.ask(
                     Requirement::spansSites,
                     Piece.LINE,

@@ -1,5 +1,11 @@
 package io.faultline.assessment;
 
+import static io.faultline.advisor.ScenarioField.OWN_MIGRATION_NETWORK;
+import static io.faultline.advisor.ScenarioField.REFS;
+import io.faultline.design.StorageLayout;
+
+import io.faultline.design.ReplicaTarget;
+
 import static io.faultline.advisor.ScenarioField.AUTHENTICATION;
 
 import io.faultline.design.DesignValues;
@@ -26,6 +32,9 @@ final class MigrationChecks {
 
     /// A host runs two live migrations at a time by default, and they share its network.
     private static final int CONCURRENT_MIGRATIONS = 2;
+
+    /// A network this many times faster than required suffices even when redirected I/O takes most of it.
+    private static final int AMPLE_NETWORK_FACTOR = 10;
 
     private static final Predicate<Requirement> SCOPE = requirement -> requirement.uses(Technology.LIVE_MIGRATION);
 
@@ -96,6 +105,34 @@ final class MigrationChecks {
             fail(
                     tooBusy + "two migrations share " + Rates.bits(speed) + ".",
                     Remedies.hostNetwork(perMigration * CONCURRENT_MIGRATIONS));
+        }
+        if (context.topology.stretched()) {
+            wanLink(Math.max(minimum, perMigration * CONCURRENT_MIGRATIONS));
+        } else if (speed < AMPLE_NETWORK_FACTOR * Math.max(minimum, perMigration * CONCURRENT_MIGRATIONS)) {
+            redirectedIo();
+        }
+    }
+
+    /// ReFS on a SAN sends all I/O through the coordinator node, over the network that live migration also uses.
+    private void redirectedIo() {
+        if (values.isYes(REFS) && context.topology.storage() == StorageLayout.Kind.SAN && !values.isYes(OWN_MIGRATION_NETWORK)) {
+            context.fail(
+                    SCOPE,
+                    Piece.SETTING,
+                    "ReFS volumes on a SAN run in redirected mode, and their I/O can leave too little bandwidth for live migration.",
+                    Change.of(Piece.SETTING, "Use NTFS for the Cluster Shared Volumes", REFS, false));
+        }
+    }
+
+    /// A stretch cluster may drain a node to the other site.
+    private void wanLink(long required) {
+        ReplicationLink link = ReplicationLink.to(ReplicaTarget.SECONDARY_SITE, context.design, context.limits).orElseThrow();
+        String need = "Live migration between the sites needs " + LinkSizing.format(required);
+        Change[] upgrade = link.upgrade(Math.max(required, link.required()), context).toArray(Change[]::new);
+        if (!link.stated()) {
+            context.ask(SCOPE, Piece.LINE, need + ". Is the WAN link that fast?", context.isSecondSiteProposed() ? upgrade : new Change[0]);
+        } else if (link.bitsPerSecond() < required) {
+            context.fail(SCOPE, Piece.LINE, need + ", more than the WAN link (" + Rates.bits(link.bitsPerSecond()) + ").", upgrade);
         }
     }
 

@@ -1,5 +1,8 @@
 package io.faultline.assessment;
 
+import java.time.Duration;
+import io.faultline.advisor.Times;
+
 import java.util.List;
 
 /// Wording that several checks share.
@@ -25,6 +28,11 @@ final class Phrases {
         return names.size() <= MOST_NAMES
                 ? list(names)
                 : String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
+    }
+
+    /// Formats whole hours as such, as backup schedules do: `24 h`, `47 h`.
+    static String hours(Duration time) {
+        return time.toHours() > 0 && time.equals(Duration.ofHours(time.toHours())) ? time.toHours() + " h" : Times.words(time);
     }
 
     /// Formats a size without rounding it by more than 1 GB, upwards: `512 GB`, `1088 GB`, `2 TB`.

@@ -179,7 +179,7 @@ final class ProtectionChecks {
                     "How long does it take to restore all VMs from backup?",
                     Change.of(
                             Piece.SETTING,
-                            "Verify by a test that the VMs can be restored within " + Times.words(available)
+                            "Verify by a test that the VMs can be restored within " + Phrases.hours(available)
                                     + (values.isYes(SECOND_SITE) ? "" : ", including the time to obtain hardware"),
                             RESTORE_TIME,
                             available));
@@ -202,6 +202,6 @@ final class ProtectionChecks {
     }
 
     static Change backUpEvery(Duration interval) {
-        return Change.of(Piece.SETTING, "Back up the VMs to another location every " + Times.words(interval), BACKUP_INTERVAL, interval);
+        return Change.of(Piece.SETTING, "Back up the VMs to another location every " + Phrases.hours(interval), BACKUP_INTERVAL, interval);
     }
 }

@@ -1,5 +1,8 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Workload;
+
 import io.faultline.advisor.Advice;
 import java.util.Comparator;
 import io.faultline.advisor.Cost;
@@ -16,7 +19,7 @@ import io.faultline.advisor.Technology;
 ///                   merely because little is known about it
 /// @param preference how the rules rank its technologies; lower is better
 record RankedPlan(
-        DesignPlan plan, Cost cost, long unmet, int exposure, int purchases, long unknown, int preference, long rpoSeconds, long rtoSeconds) {
+        DesignPlan plan, Cost cost, long unmet, int exposure, int purchases, long unknown, int preference, long rpoSeconds, long manualRecoveries, long rtoSeconds) {
 
     private static final Comparator<RankedPlan> CHEAPEST = Comparator.comparingInt(RankedPlan::exposure)
             .thenComparingInt(RankedPlan::purchases)
@@ -31,6 +34,7 @@ record RankedPlan(
         int preference = 0;
         long rpo = 0;
         long rto = 0;
+        long manual = 0;
         Map<Technology, Option> options = new EnumMap<>(Technology.class);
         Stream.concat(advice.options().stream(), advice.further().stream()).forEach(option -> options.put(option.technology(), option));
         for (RequirementResult result : plan.evaluation().results()) {
@@ -40,13 +44,23 @@ record RankedPlan(
             }
             Option option = options.get(requirement.technology());
             boolean doubted = option == null || !option.meets(requirement.need());
-            preference += requirement.technology().ordinal() + (doubted ? Technology.values().length : 0);
+            preference += (isOwnReplication(requirement) ? 0 : requirement.technology().ordinal())
+                    + (doubted ? Technology.values().length : 0);
             rpo += result.estimate().rpo().toSeconds();
+            manual += result.estimate().isManual() ? 1 : 0;
             rto += result.estimate().rto().toSeconds();
         }
         int purchases = plan.changes().stream().mapToInt(change -> change.piece().cost()).sum();
         return new RankedPlan(
-                plan, cost, plan.unmetCount(), exposure, purchases, plan.evaluation().count(VerdictState.UNKNOWN), preference, rpo, rto);
+                plan, cost, plan.unmetCount(), exposure, purchases, plan.evaluation().count(VerdictState.UNKNOWN), preference, rpo, manual, rto);
+    }
+
+    /// Microsoft recommends that Exchange and Active Directory replicate by their own means.
+    private static boolean isOwnReplication(Requirement requirement) {
+        Workload.Kind kind = requirement.group().kind();
+        return requirement.uses(Technology.APPLICATION_AVAILABILITY)
+                && requirement.need() == Need.SITE_DISASTER
+                && (kind == Workload.Kind.EXCHANGE || kind == Workload.Kind.DOMAIN_CONTROLLER);
     }
 
     /// Every aim first meets as many requirements as possible.
@@ -55,7 +69,7 @@ record RankedPlan(
         Comparator<RankedPlan> byAim = switch (aim) {
             case LEAST_COST -> fewestUnmet;
             case BEST_RECOVERY ->
-                fewestUnmet.thenComparingLong(RankedPlan::rpoSeconds).thenComparingLong(RankedPlan::rtoSeconds);
+                fewestUnmet.thenComparingLong(RankedPlan::rpoSeconds).thenComparingLong(RankedPlan::manualRecoveries).thenComparingLong(RankedPlan::rtoSeconds);
             case LEAST_CHANGE ->
                 fewestUnmet.thenComparingLong(
                         ranked -> ranked.plan.changes().stream().filter(change -> !change.piece().isFree()).count());

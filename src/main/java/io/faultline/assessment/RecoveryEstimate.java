@@ -44,6 +44,11 @@ public record RecoveryEstimate(Duration rpo, List<Part> phases) {
         return phases.stream().map(Part::length).reduce(Duration.ZERO, Duration::plus);
     }
 
+    /// Returns whether someone must decide to fail over.
+    boolean isManual() {
+        return phases.stream().anyMatch(part -> part.phase() == Phase.FAILOVER_DECISION);
+    }
+
     boolean meets(Demand demand) {
         return demand.rpo().holds(target -> rpo.compareTo(target) <= 0) != Told.NO
                 && demand.rto().holds(target -> rto().compareTo(target) <= 0) != Told.NO;

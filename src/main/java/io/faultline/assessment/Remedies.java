@@ -1,5 +1,7 @@
 package io.faultline.assessment;
 
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+
 import static io.faultline.advisor.ScenarioField.AZURE;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.PROCESSORS;
@@ -43,6 +45,15 @@ final class Remedies {
 
     static Change secondSite() {
         return Change.of(Piece.SECOND_SITE, "Provide a second site", SECOND_SITE, true);
+    }
+
+    /// Returns the change that places a new second site close enough for synchronous replication.
+    static Change nearbySite(CheckContext context) {
+        Duration roundTrip = context.topology.campus()
+                ? context.limit(ProductLimit.CAMPUS_ROUND_TRIP)
+                : context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP).minusMillis(1);
+        return Change.of(
+                Piece.SECOND_SITE, "Choose a second site within a round trip of " + Times.words(roundTrip), ROUND_TRIP, roundTrip);
     }
 
     static Change sharedStorage(Topology topology) {

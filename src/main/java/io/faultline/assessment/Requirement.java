@@ -1,5 +1,7 @@
 package io.faultline.assessment;
 
+import io.faultline.design.Architecture;
+
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.design.ReplicaTarget;
@@ -12,6 +14,10 @@ record Requirement(VmGroup group, Demand demand, Technology technology) {
 
     Need need() {
         return demand.need();
+    }
+
+    Architecture.WorkloadNeed key() {
+        return new Architecture.WorkloadNeed(group.index(), need());
     }
 
     boolean uses(Technology other) {

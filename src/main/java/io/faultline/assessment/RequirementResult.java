@@ -1,5 +1,8 @@
 package io.faultline.assessment;
 
+import java.util.stream.Collectors;
+import java.util.Optional;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -64,13 +67,21 @@ final class RequirementResult {
                 .toList();
     }
 
-    /// Returns the failed checks, those that no change could resolve first.
-    List<Check> blockingChecks() {
+    /// Returns why the technology was rejected: a failed check, preferably one that no purchase could resolve.
+    Optional<Check> obstacle() {
         return Stream.concat(calculated.stream(), reported.stream())
                 .filter(check -> check.is(Check.Result.FAILED))
-                .sorted(Comparator.comparing(check -> !check.check().rule().isEmpty() || !check.remedies().isEmpty()))
-                .map(RemediableCheck::check)
-                .toList();
+                .min(Comparator.comparing(check -> !check.check().rule().isEmpty() || !check.remedies().isEmpty()))
+                .map(failed -> {
+                    Check check = failed.check();
+                    String purchase = failed.remedies().stream()
+                            .limit(1)
+                            .filter(change -> !change.piece().isFree())
+                            .map(change -> " This would require a purchase: " + change.piece().title() + ".")
+                            .collect(Collectors.joining());
+                    String text = requirement.technology().title() + ": " + check.text() + purchase;
+                    return new Check(check.result(), check.piece(), text, check.rule(), check.source());
+                });
     }
 
     /// Returns the state with the design's changes taken as made, so never `MET_IF`.

@@ -70,7 +70,7 @@ public final class ThresholdSearch {
         built = design.scenario();
         evaluate(built).results().stream()
                 .filter(result -> result.state() != VerdictState.NOT_MET)
-                .forEach(result -> holding.add(key(result)));
+                .forEach(result -> holding.add(result.requirement().key()));
         built.wanted().forEach(this::addTargets);
         addAmounts();
         for (ScenarioField<Boolean> field : List.of(SHARED_STORAGE, WITNESS, COMPATIBILITY_MODE, DATACENTER_EDITION, DOMAIN)) {
@@ -206,11 +206,8 @@ public final class ThresholdSearch {
 
     private List<RequirementResult> lost(DesignEvaluation evaluation) {
         return evaluation.results().stream()
-                .filter(result -> result.state() == VerdictState.NOT_MET && holding.contains(key(result)))
+                .filter(result -> result.state() == VerdictState.NOT_MET && holding.contains(result.requirement().key()))
                 .toList();
     }
 
-    private static Architecture.WorkloadNeed key(RequirementResult result) {
-        return new Architecture.WorkloadNeed(result.requirement().group().index(), result.requirement().need());
-    }
 }

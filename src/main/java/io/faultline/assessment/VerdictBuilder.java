@@ -1,5 +1,7 @@
 package io.faultline.assessment;
 
+import io.faultline.design.StorageLayout;
+
 import java.util.function.BinaryOperator;
 
 import io.faultline.advisor.Advice;
@@ -38,16 +40,12 @@ final class VerdictBuilder {
         this.given = given;
         for (DesignPlan plan : alternatives) {
             for (RequirementResult result : plan.rejected()) {
-                List<RequirementResult> tried = rejections.computeIfAbsent(key(result.requirement()), _ -> new ArrayList<>());
+                List<RequirementResult> tried = rejections.computeIfAbsent(result.requirement().key(), _ -> new ArrayList<>());
                 if (tried.stream().noneMatch(other -> other.requirement().uses(result.requirement().technology()))) {
                     tried.add(result);
                 }
             }
         }
-    }
-
-    private static Architecture.WorkloadNeed key(Requirement requirement) {
-        return new Architecture.WorkloadNeed(requirement.group().index(), requirement.need());
     }
 
     /// @param asGiven whether the rules' explanations are to be about the scenario without the changes
@@ -75,7 +73,7 @@ final class VerdictBuilder {
                 TopicVerdict.quorum(design, plan.changes()),
                 results.stream().flatMap(result -> result.checks(Check.Result.PASSED).stream()).distinct().toList(),
                 ranked.cost(),
-                about(advice.withFindings(relevantFindings(advice, results)), verdicts));
+                about(advice.withFindings(relevantFindings(advice, design, results)), verdicts));
     }
 
     private Map<Architecture.WorkloadNeed, RequirementVerdict> coveredVerdicts(DesignPlan plan) {
@@ -90,7 +88,7 @@ final class VerdictBuilder {
             boolean independent = state == VerdictState.NOT_MET || isAsGood(unchanged.get(i), result);
             List<Change> needed =
                     independent ? List.of() : conditions.computeIfAbsent(requirement.need(), need -> changesFor(need, plan));
-            verdicts.put(key(requirement), new RequirementVerdict(
+            verdicts.put(requirement.key(), new RequirementVerdict(
                     requirement.group().index(),
                     requirement.group().name(),
                     requirement.demand(),
@@ -132,8 +130,7 @@ final class VerdictBuilder {
     private RequirementVerdict uncovered(Architecture.WorkloadNeed key, VmGroup group, Demand demand) {
         List<Check> reasons = new ArrayList<>();
         for (RequirementResult tried : rejections.getOrDefault(key, List.of())) {
-            tried.blockingChecks().stream().findFirst().ifPresent(check -> reasons.add(new Check(
-                    check.result(), check.piece(), tried.requirement().technology().title() + ": " + check.text(), check.rule(), check.source())));
+            tried.obstacle().ifPresent(reasons::add);
         }
         if (reasons.isEmpty()) {
             reasons.add(Check.calculated(Check.Result.FAILED, Piece.OTHER, "No rule names a technology for this requirement."));
@@ -142,12 +139,15 @@ final class VerdictBuilder {
                 group.index(), group.name(), demand, Optional.empty(), VerdictState.NOT_MET, Optional.empty(), List.of(), List.of(), reasons, Optional.empty());
     }
 
-    /// Leaves out a bad finding about needs that the design meets as they are, by technologies it does not concern.
-    private List<Finding> relevantFindings(Advice advice, List<RequirementResult> results) {
+    /// Leaves out a bad finding about a technology that the design does not use for a need that it meets.
+    private List<Finding> relevantFindings(Advice advice, InfrastructureDesign design, List<RequirementResult> results) {
         Set<Need> unresolved = EnumSet.allOf(Need.class);
         results.forEach(result -> unresolved.remove(result.requirement().need()));
         results.stream().filter(result -> result.state() != VerdictState.MET).forEach(result -> unresolved.add(result.requirement().need()));
+        boolean aboutPool = design.topology().storage() == StorageLayout.Kind.POOL
+                || advice.scenario().together().wanted().contains(Need.NO_EXTERNAL_SAN);
         return advice.findings().stream()
+                .filter(finding -> finding.weight() != Finding.Weight.BAD || finding.about() != Finding.About.CAPACITY || aboutPool)
                 .filter(finding -> finding.weight() != Finding.Weight.BAD
                         || finding.needs().isEmpty()
                         || finding.needs().stream().anyMatch(unresolved::contains))

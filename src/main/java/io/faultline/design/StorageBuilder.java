@@ -154,9 +154,12 @@ final class StorageBuilder {
             sum += sorted[i];
             level = sum / (i + 1);
         }
+        long remainder = freeBytes;
         for (int i = 0; i < sizes.length; i++) {
+            remainder -= Math.max(0, level - sizes[i]);
             sizes[i] = Math.max(sizes[i], level);
         }
+        sizes[0] += remainder;
     }
 
     private Optional<PoolSize> sizePool(long requiredBytes) {

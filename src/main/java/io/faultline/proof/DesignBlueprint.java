@@ -47,6 +47,7 @@ final class DesignBlueprint {
 
     private static final String AZURE_SITE = "Azure";
     private static final long BUSY_WORKING_SET = 2L << 30;
+    private static final long QUIET_DIRTY_RATE = 8L << 20;
 
     private final InfrastructureDesign design;
     private final DesignValues values;
@@ -81,6 +82,7 @@ final class DesignBlueprint {
                 .put("  host", hostDefaults())
                 .put("  vm", Page.map(
                         "boot", Quantity.print(design.get(GUEST_BOOT)),
+                        "dirtyRate", values.find(MEMORY_WRITES).map(busiest -> Quantity.print(Math.min(busiest, QUIET_DIRTY_RATE)) + "/s").orElse(""),
                         "processorCompatibility", values.isYes(COMPATIBILITY_MODE) ? "MinimumFeatureSet" : ""));
         if (design.topology().clustered()) {
             page.open("cluster")

@@ -45,7 +45,14 @@ final class OnCall {
         return vm.isClustered()
                 && state.clusters().stream()
                         .anyMatch(one -> one.id().equals(vm.spec().cluster()) && one.up())
-                && (vm.isRunning() || vm.role() == RoleState.UNMONITORED || vm.role() == RoleState.PENDING);
+                && (vm.isRunning() || vm.role() == RoleState.UNMONITORED || vm.role() == RoleState.PENDING || isUndetectedFailure(state, vm));
+    }
+
+    /// The VM's host is down, and the other nodes have not yet missed enough heartbeats.
+    private static boolean isUndetectedFailure(FabricState state, Vm vm) {
+        return !state.host(vm.owner()).isRunning()
+                && state.isMember(vm.owner())
+                && state.members(state.clusterOf(vm.owner())).stream().anyMatch(node -> state.host(node).isRunning());
     }
 
     private static List<String> failedOver(FabricState state, List<VmId> away) {

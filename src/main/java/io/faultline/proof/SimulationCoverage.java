@@ -162,7 +162,12 @@ public final class SimulationCoverage {
     }
 
     static boolean isSimulatedFileSystem(InfrastructureDesign design) {
-        return design.topology().clustered() && design.get(WINDOWS) != WindowsVersion.WS2012;
+        return design.topology().clustered() && design.get(WINDOWS) != WindowsVersion.WS2012 && !usesStandIn(design);
+    }
+
+    /// Returns whether one redundant array takes the place of replicated storage or of a pool.
+    static boolean usesStandIn(InfrastructureDesign design) {
+        return design.topology().stretched() || (design.storage().kind() == StorageLayout.Kind.POOL && whyNoPool(design).isPresent());
     }
 
     private void collect() {
@@ -222,6 +227,7 @@ public final class SimulationCoverage {
                 WITNESS, WITNESS_KIND, WITNESS_APART);
         omit(!design.get(WINDOWS).hasComputeResiliency(), "The setting needs Windows Server 2016 or later.", RESILIENCY_PERIOD);
         omit(design.resiliencyPeriod().toNanosPart() > 0, "The setting takes whole seconds.", RESILIENCY_PERIOD);
+        omit(usesStandIn(design), "One redundant array stands in for this storage; its file system is not simulated.", REFS);
         omit(!isSimulatedFileSystem(design), "Cluster Shared Volumes of Windows Server 2012 are always NTFS.", REFS);
         omit(!topology.stretched(), "The design has no stretch cluster.", BALANCED_VOTES);
         omit(!topology.stretched() && values.isYes(STRETCHED), "The design has no stretch cluster.", STRETCHED);

@@ -66,8 +66,7 @@ final class StorageBlueprint {
         List<String> arrays = new ArrayList<>();
         String share = kind == StorageLayout.Kind.FILE_SHARE ? "true" : "";
         if (kind != StorageLayout.Kind.LOCAL_DISKS && !pooled) {
-            boolean standIn = kind == StorageLayout.Kind.POOL || design.topology().stretched();
-            String name = standIn ? STAND_IN : share.isEmpty() ? "SAN1" : "FS2";
+            String name = SimulationCoverage.usesStandIn(design) ? STAND_IN : share.isEmpty() ? "SAN1" : "FS2";
             arrays.add(Page.map("name", name, "share", share, "volumes", sharedVolumes("")));
         }
         if (kind != StorageLayout.Kind.LOCAL_DISKS && hasDestination()) {

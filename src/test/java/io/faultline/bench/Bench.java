@@ -25,6 +25,7 @@ public final class Bench {
             case "learners" -> LearnersBench.run(Options.of(rest));
             case "desk" -> DeskBench.run(Options.of(rest));
             case "advise" -> AdviseBench.run();
+            case "designs" -> DesignsBench.run(Options.of(rest));
             case "console" -> ConsoleBench.run();
             case "fuzz" -> FuzzBench.run(Options.of(rest));
             case "journeys" -> JourneysBench.run(List.of(rest));
@@ -44,7 +45,8 @@ public final class Bench {
                         bench lab                          replay, heap and cost of attempts, size of the journal
                         bench learners [--pages N]         a class of 1,000 open lab pages beside one of 20
                         bench desk                         regrade, grid and export of a large class
-                        bench advise                       a review beside the bare Drools evaluation
+                        bench advise                       a review beside bare Drools; ten times the workloads or VMs
+                        bench designs [--seeds N --from N --full-size N]   random scenarios, each design replayed
                         bench console                      Tab in a large fabric, and what a line costs
                         bench fuzz [--seeds N]             a million drawn scripts for the console
                         bench start                        time to ready of the built application

@@ -59,7 +59,7 @@ class ProofTest {
                 """);
         var evidence = Scenarios.proof(left, 4, 1).run().evidence().getFirst();
         assertThat(evidence.runs()).hasSize(4).allSatisfy(run -> {
-            assertThat(run.done()).extracting(Outcome.Line::text).anyMatch(line -> line.endsWith("-Prepare"));
+            assertThat(run.done()).extracting(Outcome.Line::text).anyMatch(line -> line.contains(" -Prepare "));
             assertThat(run.rpo()).isZero();
             assertThat(run.rto().orElseThrow()).isBetween(Duration.ofMinutes(1), Duration.ofMinutes(2));
             assertThat(run.withinEstimate()).isTrue();

@@ -1,0 +1,41 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.proof.DesignProof;
+import java.util.List;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.proof.Proof;
+import io.faultline.advisor.Scenario;
+
+/// Assesses scenarios that tests write as two YAML maps.
+final class Assessments {
+    static final Assessor ASSESSOR = new Assessor(Advisor.shipped());
+
+    private Assessments() {}
+
+    static Assessment assess(String needs, String have, String... workloads) {
+        String text = "format: faultline/scenario/1\nneeds: { " + needs + " }\nhave: { " + have + " }\nworkloads: ["
+                + String.join(", ", workloads) + "]\n";
+        return ASSESSOR.assess(Scenario.of("test.yaml", text));
+    }
+
+    static AssessedDesign designFor(Assessment assessment, DesignAim aim) {
+        return assessment.designs().stream().filter(design -> design.aims().contains(aim)).findFirst().orElseThrow();
+    }
+
+    static List<String> changes(AssessedDesign design) {
+        return design.changes().stream().map(Change::text).toList();
+    }
+
+    static List<String> questions(AssessedDesign design) {
+        return design.questions().stream().map(Check::text).toList();
+    }
+
+    static List<String> reasons(AssessedDesign design) {
+        return design.requirements().stream().flatMap(verdict -> verdict.reasons().stream()).map(Check::text).toList();
+    }
+
+    static DesignProof simulate(AssessedDesign design) {
+        return DesignProof.run(design, ProductLimits.shipped(), Proof.SEED);
+    }
+}

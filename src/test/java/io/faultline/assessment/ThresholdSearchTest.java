@@ -1,0 +1,64 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.Advisor;
+import java.util.stream.Collectors;
+import java.util.Map;
+import io.faultline.proof.RandomScenarios;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static io.faultline.assessment.Assessments.ASSESSOR;
+import static io.faultline.assessment.Assessments.assess;
+import static io.faultline.assessment.Assessments.designFor;
+
+class ThresholdSearchTest {
+    private static final Assessment REPLICA = assess(
+            "siteDisaster: { rpo: 15m, rto: 1h }",
+            "hosts: 2, secondSite: yes, secondSiteCapacity: yes, azure: no, betweenSites: 100Mbit/s, writes: 8MB/s, decision: 10m");
+
+    private static Map<String, String> limits(AssessedDesign design) {
+        return ASSESSOR.thresholds(design).finish().stream().collect(Collectors.toMap(Threshold::label, Threshold::limit));
+    }
+
+    @Test
+    void thresholdsAreTheBoundariesRoundedToTheSafeSide() {
+        // 100 Mbit/s are 11.92 MB/s, or 9.17 with 30 % headroom. An hour less 45 s for the boot is 59 min 15 s.
+        assertThat(limits(REPLICA.recommended()))
+                .containsEntry(ScenarioField.WRITES.label(), "at most 9.16 MB/s")
+                .containsEntry(ScenarioField.BETWEEN_SITES.label(), "at least 88 Mbit/s")
+                .containsEntry(ScenarioField.DECISION.label(), "at most 59 min 15 s")
+                .containsEntry("RTO target", "at least 10 min 45 s");
+    }
+
+    @Test
+    void eachDesignHasItsOwnThresholds() {
+        assertThat(limits(designFor(REPLICA, DesignAim.BEST_RECOVERY)))
+                .containsEntry(ScenarioField.BETWEEN_SITES.label(), "at least 1 Gbit/s")
+                .doesNotContainKey(ScenarioField.DECISION.label());
+    }
+
+    @Test
+    @Tag("long")
+    void theDesignHoldsAtEachThresholdAndNeedsAChangeOneStepBeyond() {
+        int checked = 0;
+        for (long seed = 1; seed <= 12; seed++) {
+            AssessedDesign design = ASSESSOR.assess(Scenario.of("drawn.yaml", RandomScenarios.small(seed))).recommended();
+            for (Threshold threshold : ASSESSOR.thresholds(design).finish()) {
+                String what = "seed " + seed + ": " + threshold.label() + " " + threshold.limit();
+                assertThat(unmet(design, threshold.within())).as(what).isLessThanOrEqualTo(unmet(design, design.design().scenario()));
+                assertThat(unmet(design, threshold.beyond())).as(what).isGreaterThan(unmet(design, threshold.within()));
+                checked++;
+            }
+        }
+        assertThat(checked).isGreaterThan(40);
+    }
+
+    private static long unmet(AssessedDesign design, Scenario scenario) {
+        return new DesignEvaluator(Advisor.shipped())
+                .evaluate(design.design().values().given(), scenario, design.design().architecture())
+                .count(VerdictState.NOT_MET);
+    }
+}

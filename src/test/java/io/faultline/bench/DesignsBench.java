@@ -1,0 +1,32 @@
+package io.faultline.bench;
+
+import io.faultline.proof.DesignProperties;
+import java.util.function.LongFunction;
+import io.faultline.proof.RandomScenarios;
+
+/// Checks the properties of the advisor's designs on more and larger scenarios than the test does.
+final class DesignsBench {
+    private DesignsBench() {}
+
+    static void run(Options options) {
+        int first = options.number("--from", 1);
+        boolean small = check("scenarios of up to 8 hosts", first, options.number("--seeds", 3_000), 2, RandomScenarios::small);
+        boolean large = check("scenarios of 64 hosts and 8,000 VMs", first, options.number("--full-size", 10), 1, RandomScenarios::fullSize);
+        if (!small || !large) {
+            System.exit(1);
+        }
+    }
+
+    private static boolean check(String what, int first, int count, int runs, LongFunction<String> scenarios) {
+        DesignProperties properties = new DesignProperties(runs);
+        for (long seed = first; seed < first + count; seed++) {
+            int known = properties.violations().size();
+            properties.check(seed, scenarios.apply(seed));
+            properties.violations().stream().skip(known).forEach(System.out::println);
+        }
+        System.out.println(count + " " + what + ": " + properties.violations().size() + " violations");
+        System.out.println("  verdicts: " + properties.verdicts());
+        System.out.println("  Met and Met if replayed: " + properties.replayed());
+        return properties.violations().isEmpty();
+    }
+}

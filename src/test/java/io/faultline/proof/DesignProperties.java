@@ -1,0 +1,210 @@
+package io.faultline.proof;
+
+import java.util.Optional;
+
+import io.faultline.advisor.Advisor;
+import java.util.ArrayList;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.Assessor;
+import io.faultline.assessment.Change;
+import java.util.stream.Collectors;
+import io.faultline.design.DesignVm;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import io.faultline.fabric.FabricState;
+import io.faultline.advisor.Finding;
+import java.util.HashMap;
+import io.faultline.design.InfrastructureDesign;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import io.faultline.source.ProblemException;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.assessment.RecoveryEstimate;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.ScenarioText;
+import io.faultline.blueprint.Script;
+import java.util.Set;
+import java.util.function.Supplier;
+import io.faultline.advisor.Technology;
+import java.util.TreeSet;
+import io.faultline.assessment.VerdictState;
+import io.faultline.fabric.VmSpec;
+import io.faultline.advisor.Workload;
+
+/// Checks what must hold for every design of every scenario, and counts what was checked.
+public final class DesignProperties {
+    private static final Set<Technology> WITHOUT_INTERRUPTION =
+            EnumSet.of(Technology.LIVE_MIGRATION, Technology.STORAGE_LIVE_MIGRATION, Technology.STORAGE_SPACES_DIRECT);
+
+    private final Assessor assessor = new Assessor(Advisor.shipped());
+    private final ProductLimits limits = ProductLimits.shipped();
+    private final int runs;
+    private final List<String> violations = new ArrayList<>();
+    private final Map<VerdictState, Integer> verdicts = new EnumMap<>(VerdictState.class);
+    private final Map<Technology, Integer> replayed = new EnumMap<>(Technology.class);
+    private final Set<String> coveredFields = new TreeSet<>();
+    private String context = "";
+
+    /// @param runs per need and design
+    public DesignProperties(int runs) {
+        this.runs = runs;
+    }
+
+    public List<String> violations() {
+        return violations;
+    }
+
+    public Map<VerdictState, Integer> verdicts() {
+        return verdicts;
+    }
+
+    /// Returns how many Met and Met if verdicts were replayed, by technology.
+    public Map<Technology, Integer> replayed() {
+        return replayed;
+    }
+
+    /// Returns the keys of the fields that were found in a blueprint or listed as not simulated.
+    public Set<String> coveredFields() {
+        return coveredFields;
+    }
+
+    public void check(long seed, String scenarioText) {
+        Scenario scenario = Scenario.of("drawn.yaml", scenarioText);
+        for (AssessedDesign design : assessor.assess(scenario).allDesigns()) {
+            context = "seed " + seed + ", " + design.title() + ": ";
+            design.requirements().forEach(verdict -> verdicts.merge(verdict.state(), 1, Integer::sum));
+            checkEvidence(design);
+            checkConditions(scenario, design);
+            try {
+                Proof proof = new Proof(design, limits, runs, seed).run();
+                checkGivenValues(scenario, design.design(), proof.fabric());
+                checkRuns(design, proof);
+            } catch (ProblemException cannotBeBuilt) {
+                require(design.requirements().stream().noneMatch(DesignProperties::isMet), () -> "not simulated: " + cannotBeBuilt.getMessage());
+            }
+        }
+    }
+
+    private static boolean isMet(RequirementVerdict verdict) {
+        return verdict.state() == VerdictState.MET || verdict.state() == VerdictState.MET_IF;
+    }
+
+    private void checkEvidence(AssessedDesign design) {
+        for (RequirementVerdict verdict : design.requirements()) {
+            boolean supported = switch (verdict.state()) {
+                case MET -> verdict.conditions().isEmpty() && verdict.reasons().isEmpty();
+                case MET_IF -> !verdict.conditions().isEmpty() && verdict.reasons().isEmpty();
+                case UNKNOWN -> !verdict.questions().isEmpty();
+                case NOT_MET -> !verdict.reasons().isEmpty();
+            };
+            require(supported, () -> "the evidence does not fit " + verdict);
+        }
+        if (design.state().compareTo(VerdictState.MET_IF) <= 0) {
+            design.advice().findings().forEach(finding ->
+                    require(finding.weight() != Finding.Weight.BAD, () -> "met beside " + finding.rule() + ": " + finding.text()));
+            require(!design.quorum().state().equals(Optional.of(VerdictState.NOT_MET)), () -> "met beside " + design.quorum());
+        }
+    }
+
+    /// The changed scenario goes through its text, as it would if the user edited the file.
+    private void checkConditions(Scenario scenario, AssessedDesign design) {
+        Map<List<Change>, AssessedDesign> applied = new HashMap<>();
+        for (int i = 0; i < design.requirements().size(); i++) {
+            RequirementVerdict verdict = design.requirements().get(i);
+            if (verdict.state() == VerdictState.MET_IF) {
+                RequirementVerdict after = applied.computeIfAbsent(verdict.conditions(), changes -> assessor.assess(
+                                Scenario.of("changed.yaml", ScenarioText.of(Change.applyAll(scenario, changes))),
+                                design.design().architecture()))
+                        .requirements()
+                        .get(i);
+                require(after.state() == VerdictState.MET, () -> verdict.need() + " is " + after.state() + " after "
+                        + verdict.conditions().stream().map(Change::text).toList() + ": "
+                        + after.conditions().stream().map(Change::text).toList() + after.questions() + after.reasons());
+            }
+        }
+    }
+
+    private void checkGivenValues(Scenario scenario, InfrastructureDesign design, Fabric fabric) {
+        FabricState state = Script.read("export.yaml", fabric.text()).blueprint().state();
+        GivenValues values = new GivenValues(state, scenario.have(), fabric.decision());
+        Set<String> omitted = SimulationCoverage.omissions(design).stream().map(SimulationCoverage.Omission::key).collect(Collectors.toSet());
+        for (ScenarioField<?> field : ScenarioField.all()) {
+            if (scenario.have().has(field)) {
+                coveredFields.add(field.key());
+                require(
+                        omitted.contains(field.key()) || values.find(field).equals(List.of(values.expected(field))),
+                        () -> field + " is given as " + values.expected(field) + ", but the blueprint has " + values.find(field));
+            }
+        }
+        if (design.conflicts().isEmpty()) {
+            for (int i = 0; i < scenario.workloads().size(); i++) {
+                checkWorkload(scenario.workloads().get(i), specs(design, i, state));
+            }
+        }
+    }
+
+    private static List<VmSpec> specs(InfrastructureDesign design, int group, FabricState state) {
+        return IntStream.range(0, design.vms().size())
+                .filter(vm -> design.vms().get(vm).group() == group)
+                .mapToObj(vm -> state.vm(vm).spec())
+                .toList();
+    }
+
+    private void checkWorkload(Workload workload, List<VmSpec> vms) {
+        long memory = vms.stream().mapToLong(vm -> vm.memory().bytes()).sum();
+        long writes = vms.stream().mapToLong(vm -> Math.round(vm.disks().changes())).sum();
+        require(
+                workload.vms().or(vms.size()) == vms.size() && workload.memory().or(memory) == memory && workload.writes().or(writes) == writes,
+                () -> workload + " has " + vms.size() + " VMs, " + memory + " bytes and " + writes + " B/s in the blueprint");
+    }
+
+    private void checkRuns(AssessedDesign design, Proof proof) {
+        List<RequirementVerdict> simulated = proof.simulatedDesign().requirements();
+        for (Evidence evidence : proof.evidence()) {
+            List<RequirementVerdict> met = IntStream.range(0, simulated.size())
+                    .filter(i -> simulated.get(i).isSimulated())
+                    .mapToObj(design.requirements()::get)
+                    .filter(verdict -> verdict.need() == evidence.need() && isMet(verdict))
+                    .toList();
+            met.forEach(verdict -> replayed.merge(verdict.technology().orElseThrow(), 1, Integer::sum));
+            for (Measured run : met.isEmpty() ? List.<Measured>of() : evidence.runs()) {
+                ExportReplay replay = new ExportReplay(proof.fabric().text(), run);
+                met.forEach(verdict -> checkReplay(design.design(), verdict, replay));
+            }
+        }
+        for (int i = 0; i < simulated.size(); i++) {
+            RequirementVerdict after = simulated.get(i);
+            require(after.state() == design.requirements().get(i).state(), () -> "the runs contradict the calculation: " + after.need() + " " + after.simulated());
+        }
+    }
+
+    private void checkReplay(InfrastructureDesign design, RequirementVerdict verdict, ExportReplay replay) {
+        RecoveryEstimate expected = verdict.expected().orElseThrow();
+        Duration longest = WITHOUT_INTERRUPTION.contains(verdict.technology().orElseThrow())
+                ? limits.get(ProductLimit.LIVE_MIGRATION_PAUSE)
+                : expected.rto();
+        require(
+                expected.rto().compareTo(verdict.demand().rto().or(expected.rto())) <= 0
+                        && expected.rpo().compareTo(verdict.demand().rpo().or(expected.rpo())) <= 0,
+                () -> "the estimate misses the target: " + verdict);
+        design.vms().stream()
+                .filter(vm -> vm.group() == verdict.group())
+                .map(DesignVm::name)
+                .filter(vm -> replay.outage(vm).filter(outage -> outage.compareTo(longest) <= 0).isEmpty()
+                        || replay.dataLoss(vm).compareTo(expected.rpo()) > 0)
+                .findFirst()
+                .ifPresent(vm -> require(false, () -> verdict.need() + " by " + verdict.technology().orElseThrow() + ": " + vm + " is out for " + replay.outage(vm) + " (expected "
+                        + longest + ") and loses " + replay.dataLoss(vm) + " (expected " + expected.rpo() + ") " + replay.refusals().stream().limit(1).toList()));
+    }
+
+    private void require(boolean holds, Supplier<String> violation) {
+        if (!holds) {
+            violations.add(context + violation.get());
+        }
+    }
+}

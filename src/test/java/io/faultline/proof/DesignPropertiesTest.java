@@ -1,0 +1,36 @@
+package io.faultline.proof;
+
+import io.faultline.advisor.ScenarioField;
+import org.junit.jupiter.api.Tag;
+import io.faultline.advisor.Technology;
+import org.junit.jupiter.api.Test;
+import io.faultline.assessment.VerdictState;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/// `bench designs` checks the same properties on 3,000 scenarios and on ten of full size.
+@Tag("long")
+class DesignPropertiesTest {
+    private static final int SCENARIOS = 100;
+
+    @Test
+    void everyDesignHoldsWhenItsExportIsReplayed() {
+        DesignProperties properties = new DesignProperties(2);
+        for (long seed = 1; seed <= SCENARIOS; seed++) {
+            properties.check(seed, RandomScenarios.small(seed));
+        }
+
+        assertThat(properties.violations()).isEmpty();
+        assertThat(properties.coveredFields())
+                .containsExactlyInAnyOrderElementsOf(ScenarioField.all().stream().map(ScenarioField::key).toList());
+        assertThat(properties.verdicts()).containsOnlyKeys(VerdictState.values()).allSatisfy((_, count) -> assertThat(count).isGreaterThan(30));
+        assertThat(properties.replayed())
+                .containsKeys(
+                        Technology.LIVE_MIGRATION,
+                        Technology.FAILOVER_CLUSTERING,
+                        Technology.STORAGE_SPACES_DIRECT,
+                        Technology.HYPER_V_REPLICA,
+                        Technology.STORAGE_LIVE_MIGRATION,
+                        Technology.AZURE_SITE_RECOVERY,
+                        Technology.STRETCHED_CLUSTER);
+    }
+}
