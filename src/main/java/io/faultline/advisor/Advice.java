@@ -42,22 +42,18 @@ public record Advice(
         return options.stream().filter(this::isAnswer).toList();
     }
 
-    /// Further answers to what none of the founding table meets, nor would if something were got. A backup is needed
-    /// beside each of them, and enough by itself only for somebody who said so much may be lost.
-    public List<Option> beyond() {
-        List<Need> open = design.unmet().stream()
-                .filter(need -> design.missing().stream().noneMatch(one -> one.need() == need))
-                .toList();
-        return further.stream()
-                .filter(one -> one.technology() == Technology.BACKUP
-                        ? design.unmet().stream().anyMatch(need -> isEnough(one, need))
-                        : open.stream().anyMatch(one::meets))
+    /// Returns the technologies of the design and those that could replace one of them, best first.
+    public List<Technology> suitable() {
+        return Stream.concat(options.stream(), further.stream())
+                .filter(option -> design.core().contains(option) || design.spare().contains(option) || isLastResort(option))
+                .map(Option::technology)
                 .toList();
     }
 
-    private boolean isEnough(Option backup, Need need) {
-        Demand demand = scenario.demand(need);
-        return backup.meets(need) && demand.rpo().isKnown() && demand.rto().isKnown();
+    /// A move with downtime is part of no design, but remains where live migration is impossible.
+    private boolean isLastResort(Option option) {
+        boolean withDowntime = option.technology() == Technology.QUICK_MIGRATION || option.technology() == Technology.COLD_MOVE;
+        return withDowntime && design.unmet().stream().anyMatch(option::meets);
     }
 
     private boolean isAnswer(Option option) {

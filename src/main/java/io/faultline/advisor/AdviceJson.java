@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,9 +22,7 @@ public final class AdviceJson {
         root.put("scenario", advice.scenario().name());
         root.put("rules", advice.revision());
         ArrayNode recommended = root.putArray("recommended");
-        Stream.concat(advice.options().stream(), advice.further().stream())
-                .filter(option -> advice.design().core().contains(option) || advice.design().spare().contains(option))
-                .forEach(option -> recommended.add(option.technology().name()));
+        advice.suitable().forEach(technology -> recommended.add(technology.name()));
         ArrayNode options = root.putArray("technologies");
         advice.options().forEach(option -> options.add(option(option)));
         ArrayNode further = root.putArray("furtherAnswers");

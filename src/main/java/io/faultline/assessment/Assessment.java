@@ -1,7 +1,6 @@
 package io.faultline.assessment;
 
 import java.util.List;
-import java.util.Optional;
 import io.faultline.advisor.Scenario;
 import java.util.stream.Stream;
 
@@ -35,7 +34,4 @@ public record Assessment(Scenario scenario, AssessedDesign withoutPurchases, Lis
         return separate ? Stream.concat(designs.stream(), Stream.of(withoutPurchases)).toList() : designs;
     }
 
-    public Optional<AssessedDesign> designFor(DesignAim aim) {
-        return designs.stream().filter(design -> design.aims().contains(aim)).findFirst();
-    }
 }

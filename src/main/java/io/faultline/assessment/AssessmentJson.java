@@ -1,5 +1,12 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.Advice;
+import java.util.ArrayList;
+import io.faultline.advisor.Line;
+import io.faultline.advisor.Option;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Prerequisite;
+
 import io.faultline.advisor.AdviceJson;
 import tools.jackson.databind.node.ArrayNode;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
@@ -10,7 +17,6 @@ import java.util.Comparator;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
 import java.time.Duration;
-import java.util.EnumSet;
 import io.faultline.design.GroupFigure;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
@@ -31,7 +37,6 @@ import io.faultline.advisor.Range;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import java.util.Set;
 import java.util.stream.Stream;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
@@ -173,18 +178,36 @@ public final class AssessmentJson {
     }
 
     private static ArrayNode questions(AssessedDesign design) {
-        Map<Check, Set<Need>> needsByQuestion = new LinkedHashMap<>();
+        Map<Check, List<RequirementVerdict>> askedFor = new LinkedHashMap<>();
         design.requirements().forEach(verdict -> verdict.questions()
-                .forEach(question -> needsByQuestion.computeIfAbsent(question, _ -> EnumSet.noneOf(Need.class)).add(verdict.need())));
+                .forEach(question -> askedFor.computeIfAbsent(question, _ -> new ArrayList<>()).add(verdict)));
         ArrayNode array = JSON.arrayNode();
-        needsByQuestion.forEach((question, needs) -> {
+        askedFor.forEach((question, verdicts) -> {
             ObjectNode node = check(question).put("state", Told.UNKNOWN.state()).put("piece", question.piece().key());
+            if (question.rule().isEmpty()) {
+                relatedRule(design.advice(), verdicts.getFirst(), question.piece())
+                        .ifPresent(line -> node.put("rule", line.rule()).put("source", line.source()));
+            }
             node.putArray("inputs");
             ArrayNode keys = node.putArray("needs");
-            needs.forEach(need -> keys.add(need.key()));
+            verdicts.stream().map(RequirementVerdict::need).distinct().forEach(need -> keys.add(need.key()));
             array.add(node);
         });
         return array;
+    }
+
+    /// Every entry of `toCheck` names a rule. For a calculated question it is the technology's prerequisite of the same
+    /// kind, or else the rule that names the technology.
+    private static Optional<Line> relatedRule(Advice advice, RequirementVerdict verdict, Piece piece) {
+        Technology technology = verdict.technology().orElseThrow();
+        List<Option> options = Stream.concat(advice.further().stream(), advice.options().stream())
+                .filter(option -> option.technology() == technology || option.technology() == VerdictBuilder.asInRules(technology))
+                .toList();
+        Stream<Line> prerequisites = options.stream()
+                .flatMap(option -> option.prerequisites().stream())
+                .filter(prerequisite -> prerequisite.piece() == piece)
+                .map(Prerequisite::line);
+        return Stream.concat(prerequisites, options.stream().flatMap(option -> option.lines().stream())).findFirst();
     }
 
     /// The sentence of a claim is the rule's; its figures are those calculated for this design.

@@ -1,5 +1,7 @@
 package io.faultline.assessment;
 
+import io.faultline.design.ReplicaTarget;
+
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
@@ -91,6 +93,12 @@ final class PlatformChecks {
                     Piece.HOSTS,
                     "There is only one host.",
                     Remedies.hosts(context, true, 2));
+        }
+        if (topology.clustered()) {
+            context.fail(
+                    requirement -> requirement.replicatesTo(ReplicaTarget.LOCAL_HOST),
+                    Piece.OTHER,
+                    "The hosts are one cluster, and a cluster cannot replicate to itself.");
         }
         if (values.isNo(ONE_CLUSTER)) {
             context.fail(

@@ -1,6 +1,5 @@
 package io.faultline.assessment;
 
-import io.faultline.design.StorageLayout;
 
 import java.util.function.BinaryOperator;
 
@@ -73,7 +72,7 @@ final class VerdictBuilder {
                 TopicVerdict.quorum(design, plan.changes()),
                 results.stream().flatMap(result -> result.checks(Check.Result.PASSED).stream()).distinct().toList(),
                 ranked.cost(),
-                about(advice.withFindings(relevantFindings(advice, design, results)), verdicts));
+                about(advice.withFindings(relevantFindings(advice, verdicts)), verdicts));
     }
 
     private Map<Architecture.WorkloadNeed, RequirementVerdict> coveredVerdicts(DesignPlan plan) {
@@ -139,18 +138,15 @@ final class VerdictBuilder {
                 group.index(), group.name(), demand, Optional.empty(), VerdictState.NOT_MET, Optional.empty(), List.of(), List.of(), reasons, Optional.empty());
     }
 
-    /// Leaves out a bad finding about a technology that the design does not use for a need that it meets.
-    private List<Finding> relevantFindings(Advice advice, InfrastructureDesign design, List<RequirementResult> results) {
-        Set<Need> unresolved = EnumSet.allOf(Need.class);
-        results.forEach(result -> unresolved.remove(result.requirement().need()));
-        results.stream().filter(result -> result.state() != VerdictState.MET).forEach(result -> unresolved.add(result.requirement().need()));
-        boolean aboutPool = design.topology().storage() == StorageLayout.Kind.POOL
-                || advice.scenario().together().wanted().contains(Need.NO_EXTERNAL_SAN);
+    /// The rules found nothing against a requirement that the finished design meets, so a bad finding about it concerns
+    /// a technology or a value that the design does not use.
+    private static List<Finding> relevantFindings(Advice advice, List<RequirementVerdict> verdicts) {
+        Set<Need> unresolved = EnumSet.noneOf(Need.class);
+        verdicts.stream().filter(verdict -> verdict.state().compareTo(VerdictState.UNKNOWN) >= 0).forEach(verdict -> unresolved.add(verdict.need()));
         return advice.findings().stream()
-                .filter(finding -> finding.weight() != Finding.Weight.BAD || finding.about() != Finding.About.CAPACITY || aboutPool)
                 .filter(finding -> finding.weight() != Finding.Weight.BAD
-                        || finding.needs().isEmpty()
-                        || finding.needs().stream().anyMatch(unresolved::contains))
+                        || verdicts.isEmpty()
+                        || (finding.needs().isEmpty() ? !unresolved.isEmpty() : finding.needs().stream().anyMatch(unresolved::contains)))
                 .toList();
     }
 

@@ -61,7 +61,9 @@ final class AdviseCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return Answers.orProblems(() -> {
-            Scenario scenario = ScenarioReader.read(file.toString(), Answers.text(file));
+            String text = Answers.text(file);
+            Scenario scenario = ScenarioReader.read(file.toString(), text);
+            ScenarioReader.warnings(file.toString(), text).forEach(Answers::warn);
             Advisor advisor = rules == null ? Advisor.shipped() : Advisor.of(RuleLibrary.in(rules));
             Assessor assessor = new Assessor(advisor);
             Assessment assessment = assessor.assess(without(scenario, advisor.library()));

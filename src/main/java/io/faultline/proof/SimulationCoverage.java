@@ -146,6 +146,9 @@ public final class SimulationCoverage {
         if (design.topology().stretched()) {
             return Optional.of("Storage Spaces Direct across two sites" + instead);
         }
+        if (!design.get(WINDOWS).isAtLeast(WindowsVersion.WS2016)) {
+            return Optional.of("Storage Spaces Direct needs Windows Server 2016 or later; shared storage stands in for the pool.");
+        }
         if (!design.get(RESILIENCY).isPlaced()) {
             return Optional.of("A " + design.get(RESILIENCY) + " volume" + instead);
         }

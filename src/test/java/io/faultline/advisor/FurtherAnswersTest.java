@@ -1,9 +1,6 @@
 package io.faultline.advisor;
 
 import io.faultline.assessment.Assessor;
-import java.util.Optional;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.VerdictState;
 
 import static io.faultline.advisor.Technology.BACKUP;
 import static io.faultline.advisor.Technology.CAMPUS_CLUSTER;
@@ -32,12 +29,13 @@ class FurtherAnswersTest {
     void withoutAnyLossTheCopyIsSynchronous() {
         Advice near = review("{ siteDisaster: { rpo: 0s } }", "{ secondSite: yes, roundTrip: 1ms }", "");
         assertThat(near.recommended()).isEmpty();
-        assertThat(near.beyond())
+        assertThat(near.further())
+                .filteredOn(option -> option.meets(Need.SITE_DISASTER))
                 .extracting(Option::technology)
                 .contains(STORAGE_REPLICA, STRETCHED_CLUSTER, CAMPUS_CLUSTER);
         assertThat(near.option(BACKUP).fit()).isEqualTo(Option.Fit.BLOCKED);
         Advice town = review("{ siteDisaster: { rpo: 0s } }", "{ secondSite: yes, roundTrip: 4ms }", "");
-        assertThat(town.beyond()).extracting(Option::technology).doesNotContain(CAMPUS_CLUSTER);
+        assertThat(town.option(CAMPUS_CLUSTER).meets(Need.SITE_DISASTER)).isFalse();
         Advice far = review("{ siteDisaster: { rpo: 0s } }", "{ secondSite: yes, roundTrip: 20ms }", "");
         assertThat(far.option(STORAGE_REPLICA).fit()).isEqualTo(Option.Fit.BLOCKED);
     }
@@ -91,10 +89,10 @@ class FurtherAnswersTest {
                 """);
         assertThat(advice.design().unmet()).containsExactly(Need.SITE_DISASTER);
         assertThat(new Assessor(Advisor.shipped()).assess(advice.scenario()).withoutPurchases().requirements())
-                .filteredOn(verdict -> verdict.technology().equals(Optional.of(HYPER_V_REPLICA)))
-                .filteredOn(verdict -> verdict.state() != VerdictState.NOT_MET)
-                .extracting(RequirementVerdict::workload)
-                .doesNotContain("Bank");
+                .extracting(verdict -> verdict.technology().orElseThrow())
+                .hasSize(2)
+                .first()
+                .isNotEqualTo(HYPER_V_REPLICA);
         assertThat(advice.option(HYPER_V_REPLICA).despite())
                 .extracting(Line::text)
                 .anyMatch(text -> text.startsWith("Bank: "));

@@ -1,5 +1,7 @@
 package io.faultline.advisor;
 
+import io.faultline.assessment.Assessor;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.source.Yaml;
@@ -30,13 +32,10 @@ class QuestionsTest {
     }
 
     private static void answer(Question question) {
-        Advice advice = Advisor.shipped().review(question.scenario());
-        List<Technology> said = Stream.concat(advice.recommended().stream(), advice.beyond().stream())
-                .map(Option::technology)
-                .toList();
+        List<Technology> said = new Assessor(Advisor.shipped()).assess(question.scenario()).withoutPurchases().advice().suitable();
         assertThat(said).as(question.ask()).noneMatch(question.never()::contains);
         if (!question.first().isEmpty()) {
-            assertThat(question.first()).as(question.ask() + " " + said).contains(said.getFirst());
+            assertThat(said).as(question.ask()).first().isIn(question.first());
         }
     }
 

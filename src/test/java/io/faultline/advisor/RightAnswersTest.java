@@ -1,5 +1,7 @@
 package io.faultline.advisor;
 
+import io.faultline.assessment.Assessor;
+
 import static io.faultline.advisor.Technology.AZURE_SITE_RECOVERY;
 import static io.faultline.advisor.Technology.FAILOVER_CLUSTERING;
 import static io.faultline.advisor.Technology.HYPER_V_REPLICA;
@@ -255,13 +257,13 @@ class RightAnswersTest {
     @Test
     void aBackupIsEnoughForWhoeverSaidSo() {
         String nowhere = "{ windows: 2022, hosts: 2, secondSite: no, azure: no, buy: nothing }";
-        assertThat(review("{ siteDisaster: { rpo: 24h, rto: 48h } }", nowhere).beyond())
-                .extracting(Option::technology)
-                .containsExactly(Technology.BACKUP);
-        assertThat(review("{ siteDisaster: yes }", nowhere).beyond()).isEmpty();
-        assertThat(review("{ siteDisaster: { rpo: 24h, rto: 48h } }", "{ secondSite: yes }")
-                        .beyond())
-                .isEmpty();
+        assertThat(suitable("{ siteDisaster: { rpo: 24h, rto: 48h } }", nowhere)).containsExactly(Technology.BACKUP);
+        assertThat(suitable("{ siteDisaster: yes }", nowhere)).isEmpty();
+        assertThat(suitable("{ siteDisaster: { rpo: 24h, rto: 48h } }", "{ secondSite: yes }")).startsWith(Technology.HYPER_V_REPLICA);
+    }
+
+    private static List<Technology> suitable(String needs, String have) {
+        return new Assessor(Advisor.shipped()).assess(review(needs, have).scenario()).withoutPurchases().advice().suitable();
     }
 
     @Test
