@@ -38,6 +38,7 @@
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>
     <archunit.version>1.5.0</archunit.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <jmh.version>1.37</jmh.version>
     <error-prone.version>2.52.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -207,6 +208,12 @@
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <version>${json-schema.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>${commons-compress.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,5 +1,7 @@
 package io.faultline.advisor;
 
+import java.util.Comparator;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +48,7 @@ public record Advice(
     public List<Technology> suitable() {
         return Stream.concat(options.stream(), further.stream())
                 .filter(option -> design.core().contains(option) || design.spare().contains(option) || isLastResort(option))
+                .sorted(Comparator.comparing(this::isLastResort))
                 .map(Option::technology)
                 .toList();
     }

@@ -226,7 +226,8 @@ final class MemoryChecks {
                 bytes)));
         hosts.ifPresent(total -> changes.add(
                 total - now <= Math.max(1, now / 4) ? 0 : changes.size(), Remedies.hosts(context, primary, (int) total)));
-        return changes;
+        ScenarioField<Boolean> enough = primary ? SPARE_MEMORY_FOR_ONE_HOST : SECOND_SITE_CAPACITY;
+        return values.isNo(enough) ? changes.stream().map(change -> change.and(enough, true)).toList() : changes;
     }
 
     /// Returns the least of `from + n * step` (n > 0) that is enough: found by doubling and then bisecting.

@@ -115,12 +115,13 @@ final class PlatformChecks {
         int mostVms = context.limit(ProductLimit.CLUSTER_VMS);
         int vms = context.design.vms().size();
         if (topology.nodes() > mostNodes || vms > mostVms) {
-            context.ask(
-                    onCluster,
-                    Piece.SETTING,
-                    "One cluster supports " + mostNodes + " nodes and " + mostVms + " VMs. How are the "
-                            + topology.nodes() + " hosts and " + vms
-                            + " VMs divided into clusters? Assess each cluster as its own scenario.");
+            String limit = (pooled ? "One Storage Spaces Direct cluster" : "One cluster") + " supports " + mostNodes + " nodes and " + mostVms + " VMs";
+            String actual = topology.nodes() + " hosts and " + vms + " VMs";
+            if (values.isYes(ONE_CLUSTER)) {
+                context.fail(onCluster, Piece.SETTING, limit + ", not " + actual + ". Divide them, and assess each cluster as its own scenario.");
+            } else {
+                context.ask(onCluster, Piece.SETTING, limit + ". How are the " + actual + " divided into clusters? Assess each cluster as its own scenario.");
+            }
         }
         int perHost = context.limit(ProductLimit.HOST_VMS);
         int survivors = Math.max(1, Math.max(topology.nodes(), topology.primaryHosts()) - 1);

@@ -125,6 +125,22 @@ class ClusterDesignTest {
     }
 
     @Test
+    void addedMemoryAlsoAnswersAStatedLackOfSpareMemory() {
+        AssessedDesign design = assess(
+                        "unplannedHostFailure: yes",
+                        "hosts: 4, sharedStorage: yes, hostMemory: 512GB, vmMemory: 1700GB, spareMemoryForOneHost: no")
+                .recommended();
+
+        assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
+    }
+
+    @Test
+    void onePoolDoesNotSpanSeventeenHosts() {
+        assertThat(assess("noExternalSan: yes", "hosts: 17, oneCluster: yes").recommended().state()).isEqualTo(VerdictState.NOT_MET);
+        assertThat(questions(assess("noExternalSan: yes", "hosts: 17").recommended())).anyMatch(question -> question.contains("divided into clusters"));
+    }
+
+    @Test
     void oneChangeCanRequireAnother() {
         AssessedDesign design = assess("unplannedHostFailure: { rpo: 0s }", "hosts: 1, witness: no").recommended();
 

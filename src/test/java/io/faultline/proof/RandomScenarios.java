@@ -96,7 +96,10 @@ public final class RandomScenarios {
         Need certain = pick(Need.values());
         for (Need need : Need.values()) {
             boolean rare = need == Need.NO_EXTERNAL_SAN || need == Need.PLANNED_SITE_MOVE;
-            if (need == certain || random.nextDouble() < (rare ? share / 3 : share)) {
+            boolean drawn = need == certain || random.nextDouble() < (rare ? share / 3 : share);
+            // No storage pool has 64 nodes, and failures are what is slow to simulate.
+            boolean failure = need == Need.UNPLANNED_HOST_FAILURE || need == Need.SITE_DISASTER;
+            if (fullSize ? failure || (drawn && need != Need.NO_EXTERNAL_SAN) : drawn) {
                 needs.add(need.key() + ": " + targets(need));
             }
         }
