@@ -1,5 +1,7 @@
 package io.faultline.proof;
 
+import io.faultline.kernel.SimTime;
+
 import java.util.ArrayList;
 import io.faultline.assessment.AssessedDesign;
 import java.util.stream.Collectors;
@@ -38,6 +40,7 @@ public final class Proof {
 
     private static final int VM_RUNS = 500 * RUNS;
     private static final int FEWEST_RUNS = 3;
+    private static final Duration STEP = Duration.ofMinutes(1);
 
     private final AssessedDesign assessed;
     private final InfrastructureDesign design;
@@ -99,7 +102,7 @@ public final class Proof {
         Accident accident = accidents.get(done.size());
         Map<Integer, RequirementTally> ofNeed = Objects.requireNonNull(tallies.get(accident.need()));
         List<DesignVm> vms = design.vms();
-        life.advanceTo(accident.at());
+        advanceTo(accident.at());
         Trial trial = new Trial(life.at(life.snapshot()), vm -> ofNeed.containsKey(vms.get(vm.index()).group()));
         new FailureScript(design, trial, vms.stream().filter(vm -> ofNeed.containsKey(vm.group())).toList()).run(accident);
         trial.recover(fabric.decision(), longestRecovery);
@@ -117,6 +120,14 @@ public final class Proof {
         }
         done.add(new Measured(accident, trial.outcome(), withinEstimate, withinTargets));
         return Optional.of(done.getLast());
+    }
+
+    /// Advances in steps, because the simulator limits the events of one call.
+    private void advanceTo(SimTime end) {
+        while (end.isAfter(life.now().plus(STEP))) {
+            life.advanceTo(life.now().plus(STEP));
+        }
+        life.advanceTo(end);
     }
 
     /// Simulates all remaining runs.
