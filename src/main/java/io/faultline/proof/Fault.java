@@ -5,7 +5,7 @@ import java.util.List;
 /// Something that can happen to a fabric.
 ///
 /// @param name  short, for the head of a table: `HV01`
-/// @param story as a sentence: `HV01 loses its power`
+/// @param story as a sentence: `HV01 loses power`
 /// @param lines that make it happen
 /// @param redundancy how to remove it as a single point of failure; may be empty
 public record Fault(String name, String story, Kind kind, List<String> lines, String redundancy) {

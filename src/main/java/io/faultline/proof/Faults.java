@@ -55,13 +55,13 @@ final class Faults {
                 .map(Host::id)
                 .limit(most)
                 .toList();
-        hosts.forEach(host -> part(host.name(), host + " loses its power", new Incident.FailHost(host)));
+        hosts.forEach(host -> part(host.name(), host + " loses power", new Incident.FailHost(host)));
         hosts.stream()
                 .filter(host -> state.isNode(host) && state.takesRoles(host))
                 .limit(1)
                 .forEach(host -> all.add(new Fault(
                         "Patch " + host,
-                        host + " is emptied, patched and restarted",
+                        host + " is drained, patched and restarted",
                         Fault.Kind.PATCH,
                         List.of(
                                 "Suspend-ClusterNode -Name " + quoted(host.name()) + " -Drain -Wait",
@@ -74,7 +74,7 @@ final class Faults {
                 .map(Drive::id)
                 .limit(1)
                 .forEach(id -> part(
-                        "A drive", "The drive " + id + " dies", new Incident.StrikeDrive(id, DriveCondition.DEAD)));
+                        "A drive", "The drive " + id + " fails", new Incident.StrikeDrive(id, DriveCondition.DEAD)));
     }
 
     /// All volumes of one array or file server go together.
@@ -87,7 +87,7 @@ final class Faults {
         }
         shared.remove(StorageBlueprint.STAND_IN);
         shared.forEach((name, volumes) -> {
-            part(name, "The storage " + name + " is gone", volumes.stream().map(Incident.LoseVolume::new).toArray(Command[]::new));
+            part(name, "The storage " + name + " fails", volumes.stream().map(Incident.LoseVolume::new).toArray(Command[]::new));
             all.add(all.removeLast()
                     .withRedundancy("Mirror " + name + " to a second array with automatic failover, or replace it with Storage Spaces Direct"));
         });
@@ -95,7 +95,7 @@ final class Faults {
 
     private void witness(Cluster cluster) {
         if (cluster.quorum().hasWitness()) {
-            part("Witness", "The witness of " + cluster.id() + " is gone", new Incident.FailWitness(cluster.id()));
+            part("Witness", "The witness of " + cluster.id() + " fails", new Incident.FailWitness(cluster.id()));
         }
     }
 
@@ -105,15 +105,15 @@ final class Faults {
 
     private void line(SiteLine line) {
         part(
-                "Line",
-                "The line between " + line.one() + " and " + line.other() + " is cut",
+                "WAN link",
+                "The WAN link between " + line.one() + " and " + line.other() + " fails",
                 new Incident.FailSiteLine(line.one(), line.other()));
     }
 
     private void site(Site site) {
         all.add(new Fault(
                 site.id().name(),
-                site.id() + " burns",
+                "The site " + site.id() + " fails",
                 Fault.Kind.SITE,
                 List.of("Invoke-Fault -Site " + quoted(site.id().name()))));
     }

@@ -33,8 +33,8 @@ public record Mend(
     static List<Mend> of(FabricState state) {
         List<Mend> all = new ArrayList<>();
         all.add(new Mend(
-                "Repair what is lost before the next fault",
-                "spare parts, and somebody who comes the same day",
+                "Repair each failure before the next one",
+                "spare parts and same-day service",
                 List.of(),
                 Optional.empty(),
                 true,
@@ -44,17 +44,17 @@ public record Mend(
             if (cluster.version().compareTo(WindowsVersion.WS2016) >= 0
                     && cluster.settings().get(ClusterProperty.RESILIENCY_DEFAULT_PERIOD) > QUICK) {
                 all.add(typed(
-                        "Let " + cluster.id() + " wait " + QUICK + " s, and not "
+                        "Set ResiliencyDefaultPeriod of " + cluster.id() + " to " + QUICK + " s instead of "
                                 + Duration.ofSeconds(cluster.settings().get(ClusterProperty.RESILIENCY_DEFAULT_PERIOD))
                                         .toSeconds()
                                 + " s",
-                        "no purchase; a short silence then restarts VMs",
+                        "no purchase; a brief network outage then restarts VMs",
                         "(Get-Cluster " + cluster.id() + ").ResiliencyDefaultPeriod = " + QUICK));
             }
             if (!cluster.quorum().hasWitness()) {
                 all.add(typed(
-                        "A witness for " + cluster.id() + " in a third place",
-                        "a share, or a storage account",
+                        "Add a witness for " + cluster.id() + " at a third site",
+                        "a file share or an Azure storage account",
                         "Set-ClusterQuorum -FileShareWitness '\\\\FS9\\Witness'" + of));
             }
         }

@@ -45,7 +45,7 @@ class BreakerTest {
         assertThat(names(found.broken())).contains("SAN1").containsAnyOf("HV01", "HV02");
         assertThat(found.mended())
                 .extracting(one -> one.mend().title())
-                .contains("A witness for CLU1 in a third place");
+                .contains("Add a witness for CLU1 at a third site");
     }
 
     @Test

@@ -34,7 +34,7 @@ class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicTitle, H
     private final RunPlayer player;
     private final Visitor visitor;
     private final Projector projector = new Projector();
-    private final Anchor give = new Anchor("", "Give it to a class");
+    private final Anchor give = new Anchor("", "Assign to a class");
     private String title = "Advisor";
 
     AdvisorView(Advisors advisors, AnalysisQueue queue, Errands errands, Workbench workbench, Visitor visitor) {
@@ -98,7 +98,7 @@ class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicTitle, H
     }
 
     private static Div unreadable(List<Problem> problems) {
-        var told = Pieces.div("told ours", new H1("This address holds no scenario that can be read."));
+        var told = Pieces.div("told ours", new H1("The scenario in this link cannot be read."));
         told.getElement().setAttribute("role", "alert");
         for (var problem : problems) {
             told.add(new Paragraph(problem.message()));
@@ -106,7 +106,7 @@ class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicTitle, H
                 told.add(new Paragraph("Maybe " + problem.maybe()));
             }
         }
-        told.add(new Anchor("/" + ROUTE, "Begin anew"));
+        told.add(new Anchor("/" + ROUTE, "Start again"));
         return told;
     }
 }

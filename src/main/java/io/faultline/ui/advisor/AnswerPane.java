@@ -30,7 +30,7 @@ final class AnswerPane extends Div {
         if (!design.design().technologies().isEmpty()) {
             left.add(
                     new DesignValuesPane(design),
-                    new Breaking("What would break it", () -> Breaker.of(design.design()), services.errands(), services.player()));
+                    new Breaking("Single and double failures", () -> Breaker.of(design.design()), services.errands(), services.player()));
         }
         var findings = Pieces.div(
                 "verdict-panes", new Crossings(advice, explained), new VotesPane(design, explained), new RoomPane(design, explained));

@@ -39,7 +39,7 @@ public final class Breaking extends Section {
         this.player = player;
         addClassName("breaking");
         state.getElement().setAttribute("role", "status");
-        go = new NativeButton("Look for it", _ -> turn());
+        go = new NativeButton("Test failures", _ -> turn());
         go.addClassNames("btn", "small");
         add(Pieces.div("h", new H2(title), state, go), found);
     }
@@ -62,9 +62,9 @@ public final class Breaking extends Section {
         try {
             errand = errands.begin(new ForScreen(new Search(ui)));
             go.setText("Stop");
-            state.setText("It begins…");
+            state.setText("Starting…");
         } catch (RejectedExecutionException busy) {
-            state.setText("Too many are being tried now. Ask again in a minute.");
+            state.setText("The simulator is busy. Try again in a minute.");
         }
     }
 
@@ -72,17 +72,17 @@ public final class Breaking extends Section {
         if (errand != null) {
             errand.stop();
             errand = null;
-            go.setText("Look again");
+            go.setText("Test again");
         }
     }
 
     private void show(Breaker breaker, Found now) {
         if (!now.isOver()) {
-            state.setText(now.done() + " of " + now.size() + " blows struck");
+            state.setText("Simulating: " + now.done() + " of " + now.size() + " cases");
             return;
         }
         stop();
-        state.setText(now.struck().size() + " blows struck");
+        state.setText(now.struck().size() + " cases simulated");
         found.removeAll();
         found.add(new Broken(breaker, now, player));
     }
@@ -90,7 +90,7 @@ public final class Breaking extends Section {
     private void refuse(String why) {
         stop();
         found.removeAll();
-        found.add(new Paragraph("It cannot be tried: " + why));
+        found.add(new Paragraph("Not simulated: " + why));
     }
 
     /// One blow a step, and now and then a word to the screen.

@@ -35,10 +35,10 @@ final class Broken extends Div {
         found.broken().stream().findFirst().ifPresent(this::tell);
         if (!found.struck().isEmpty()) {
             add(
-                    Pieces.div("sides", Pieces.div("all", new H3("Every fault, and every two"), table()), mends()),
+                    Pieces.div("sides", Pieces.div("all", new H3("Failure matrix"), table()), mends()),
                     new Paragraph(
-                            "In the table: how long the VM was away that was hit worst, or what it lost. Not tried: three faults, and a"
-                                    + " wrong command. Of hosts that are alike two or three stand for all."));
+                            "Each cell shows the longest VM downtime (min:s) or the data loss; the diagonal shows single failures."
+                                    + " Two or three hosts represent all similar ones. Triple failures and operator errors are not simulated."));
         }
     }
 
@@ -50,7 +50,7 @@ final class Broken extends Div {
                 new Timeline(struck.outcome()));
         breaker.design().ifPresent(fabric -> {
             if (player != null && player.isAllowed()) {
-                var play = new NativeButton("Play it on a bench", _ -> player.open(struck, fabric));
+                var play = new NativeButton("Replay in the sandbox", _ -> player.open(struck, fabric));
                 play.addClassNames("btn", "small");
                 story.add(play);
             }
@@ -89,7 +89,7 @@ final class Broken extends Div {
                             button.getElement()
                                     .setAttribute(
                                             "aria-label",
-                                            struck.blow().story() + ": " + brief + (struck.broken() ? ", broken" : ""));
+                                            struck.blow().story() + ": " + brief + (struck.broken() ? ", target missed" : ""));
                             cell.add(button);
                             cell.addClassNames(BrokenWords.tone(struck), one.equals(other) ? "alone" : "pair");
                         },
@@ -107,11 +107,11 @@ final class Broken extends Div {
                     Pieces.span("price", one.mend().price()),
                     left));
         });
-        var mends = Pieces.div("mends", new H3("What mends most"));
+        var mends = Pieces.div("mends", new H3("Most effective mitigations"));
         if (found.mended().isEmpty()) {
-            mends.add(new Paragraph(all == 0 ? "Nothing needs to." : "Nothing that was tried does."));
+            mends.add(new Paragraph(all == 0 ? "None is needed." : "None of the tested mitigations helps."));
         } else {
-            mends.add(Pieces.span("dim xs", "blows that break it, without and with"), list);
+            mends.add(Pieces.span("dim xs", "Cases that miss a target, before and after"), list);
         }
         return mends;
     }

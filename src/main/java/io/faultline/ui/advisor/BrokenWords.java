@@ -15,39 +15,38 @@ final class BrokenWords {
 
     static String headline(Found found) {
         if (found.struck().isEmpty()) {
-            return "Nothing runs here that could break.";
+            return "No VM is running, so there is nothing to test.";
         }
         if (found.broken().isEmpty()) {
-            return "Nothing breaks it: no fault, and no two of them.";
+            return "No single or double failure misses a target.";
         }
         int least = found.broken().getFirst().blow().faults().size();
-        long others = found.broken().stream()
+        long count = found.broken().stream()
                         .filter(one -> one.blow().faults().size() == least)
-                        .count()
-                - 1;
-        String more = others == 0 ? "" : others == 1 ? ", and so does another" : ", and so do " + others + " others";
-        return (least == 1 ? "One fault breaks it" : "Two faults break it") + more + ".";
+                        .count();
+        String cases = count + (least == 1 ? " single" : " double") + (count == 1 ? " failure misses" : " failures miss");
+        return (least == 1 ? "" : "No single failure misses a target. ") + cases + " a target.";
     }
 
     /// What was asked, and what came of it.
     static String measure(Struck struck, Limits limits) {
         var limit = limits.of(struck.blow());
-        String asked = "Asked: back within " + Spoken.time(limit.rto())
+        String asked = "Target: RTO " + Spoken.time(limit.rto())
                 + (limit.rpo().compareTo(ASKED) > 0
                         ? ""
-                        : limit.rpo().isZero() ? ", nothing lost" : ", at most " + Spoken.time(limit.rpo()) + " lost");
-        return asked + ". It came to: " + outcome(struck.outcome()) + ".";
+                        : limit.rpo().isZero() ? ", RPO 0" : ", RPO " + Spoken.time(limit.rpo()));
+        return asked + ". Simulated: " + outcome(struck.outcome()) + ".";
     }
 
     private static String outcome(Outcome outcome) {
         String away = outcome.rto()
                 .map(length -> length.compareTo(NOTICED) < 0
-                        ? "nothing stopped"
-                        : outcome.vm() + " away for " + Spoken.time(whole(length)))
-                .orElse(outcome.vm() + " never came back");
+                        ? "no downtime"
+                        : outcome.vm() + " was down for " + Spoken.time(whole(length)))
+                .orElse(outcome.vm() + " did not recover");
         return outcome.rpo().compareTo(NOTICED) < 0
                 ? away
-                : away + ", writes of " + Spoken.time(whole(outcome.rpo())) + " lost";
+                : away + ", " + Spoken.time(whole(outcome.rpo())) + " of data lost";
     }
 
     /// For a cell of the table: `4:55`, `1:04:45`, `never`; `5:30 lost` where only what was lost is too much.

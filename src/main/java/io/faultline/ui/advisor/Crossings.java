@@ -26,7 +26,7 @@ final class Crossings extends Section {
         addClassName("crossings");
         var findings = advice.findings(About.PROCESSORS);
         setVisible(!findings.isEmpty());
-        add(Pieces.div("h", new H2("Which processor may follow which")));
+        add(Pieces.div("h", new H2("Live migration between processors")));
         if (!advice.crossings().isEmpty()) {
             add(Pieces.div("scroll", table(advice.crossings())));
         }
@@ -37,8 +37,8 @@ final class Crossings extends Section {
         var kinds = crossings.stream().map(Crossing::from).distinct().toList();
         var table = new NativeTable();
         table.addClassName("cpu");
-        table.getElement().setAttribute("aria-label", "Which processor may follow which");
-        var head = new NativeTableRow(header("col", "From, to"));
+        table.getElement().setAttribute("aria-label", "Live migration between processors");
+        var head = new NativeTableRow(header("col", "Source / destination"));
         kinds.forEach(kind -> head.add(header("col", kind.words())));
         table.getHead().add(head);
         for (var from : kinds) {
@@ -73,10 +73,10 @@ final class Crossings extends Section {
 
     private static String word(Finding finding, Processor from, Processor to) {
         return switch (finding.weight()) {
-            case GOOD -> "Live";
-            case COST -> "Mode on";
-            case UNKNOWN -> "Not known";
-            case BAD -> from.maker() == to.maker() ? "Needs the mode" : "Cold only";
+            case GOOD -> "Supported";
+            case COST -> "In compatibility mode";
+            case UNKNOWN -> "Unknown";
+            case BAD -> from.maker() == to.maker() ? "Needs compatibility mode" : "Offline only";
         };
     }
 

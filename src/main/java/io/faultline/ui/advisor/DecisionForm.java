@@ -17,7 +17,7 @@ final class DecisionForm extends Div {
     private final LinesField why = new LinesField(ROWS, Decision.LONGEST);
     private final TextField by = new TextField("Decided by");
     private final LinesField dissent = new LinesField(ROWS, Decision.LONGEST);
-    private final DateField review = new DateField("To be looked at again");
+    private final DateField review = new DateField("Review date");
     private Decision decision;
 
     /// @param told hears of each change
@@ -31,9 +31,9 @@ final class DecisionForm extends Div {
         dissent.setValue(before.dissent());
         review.show(before.review());
         add(
-                lines("why", "Why this one", "The fact that decides, in your own words.", why),
+                lines("why", "Rationale", "Why you chose this design.", why),
                 by,
-                lines("dissent", "Dissent", "Who would do something else, and why.", dissent),
+                lines("dissent", "Dissent", "Who disagrees, and why.", dissent),
                 review);
         why.addValueChangeListener(_ -> told.accept(now()));
         by.addValueChangeListener(_ -> told.accept(now()));

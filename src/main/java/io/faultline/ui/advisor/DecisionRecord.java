@@ -149,12 +149,12 @@ final class DecisionRecord {
         paper.points(selection.thresholds().orElse(List.of()).stream()
                 .map(threshold -> SensitivityPane.condition(threshold) + ". " + SensitivityPane.consequence(threshold))
                 .toList());
-        findings("Contradictory answers", advice.findings(Finding.About.CONTRADICTION));
+        findings("Contradictory inputs", advice.findings(Finding.About.CONTRADICTION));
         findings("Processors", advice.findings(Finding.About.PROCESSORS));
         paper.points(advice.crossings().stream()
                 .map(one -> one.from().words() + " to " + one.to().words() + ": " + sentence(one.finding()))
                 .toList());
-        findings("Votes", VotesPane.findings(design));
+        findings("Quorum votes", VotesPane.findings(design));
         findings("Pool capacity", RoomPane.findings(design));
     }
 

@@ -41,7 +41,7 @@ final class DesignPane extends Aside {
     /// Rules that were left out.
     void silenced(SilencedList list) {
         if (list.getChildren().findAny().isPresent()) {
-            notes.add(Pieces.div("left-out", new H2("Left out"), list));
+            notes.add(Pieces.div("left-out", new H2("Disabled rules"), list));
         }
     }
 

@@ -38,9 +38,9 @@ final class Explained {
             var claim = cell.promise().get().claim();
             verdict.add(Pieces.span(
                     "dim",
-                    "May lose " + Spoken.range(claim.rpo()) + ". Runs again after " + Spoken.range(claim.rto()) + "."));
+                    "RPO: " + Spoken.range(claim.rpo()) + ". RTO: " + Spoken.range(claim.rto()) + "."));
         }
-        Component body = cell.lines().isEmpty() ? Pieces.prose("No rule says anything of this.") : lines;
+        Component body = cell.lines().isEmpty() ? Pieces.prose("No rule applies.") : lines;
         show(
                 cell.option().technology().title() + ": "
                         + Wording.title(cell.need()).toLowerCase(Locale.ROOT),
@@ -52,7 +52,7 @@ final class Explained {
     void open(Sentence sentence) {
         var dialog = show(library.card(sentence.rule()).map(RuleCard::title).orElse(sentence.rule()), said(sentence));
         off.ifPresent(switching -> {
-            var button = new Button("Leave this rule out", _ -> {
+            var button = new Button("Disable this rule", _ -> {
                 dialog.close();
                 switching.accept(sentence.rule());
             });
@@ -68,7 +68,7 @@ final class Explained {
         inputs.addClassName("inputs");
         line.inputs().forEach(input -> inputs.add(new ListItem(input)));
         var said =
-                Pieces.div("one", text, Pieces.div("fired", Pieces.span("lead", "Told by you or worked out"), inputs));
+                Pieces.div("one", text, Pieces.div("fired", Pieces.span("lead", "Inputs"), inputs));
         library.card(line.rule()).ifPresent(card -> said.add(card(card)));
         return said;
     }
@@ -77,9 +77,9 @@ final class Explained {
         return Pieces.div(
                 "rule-card",
                 Pieces.div("head", Pieces.span("tag led", card.id()), Pieces.span("dim", card.title())),
-                part("What", card.synopsis()),
-                part("Why", card.why()),
-                part("How to put it right", card.recommendation()),
+                part("Summary", card.synopsis()),
+                part("Reason", card.why()),
+                part("Resolution", card.recommendation()),
                 part("Example", card.example()),
                 Pieces.div("block", new H3("Source"), Pieces.source(card.source())));
     }

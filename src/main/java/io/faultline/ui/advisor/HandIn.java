@@ -37,7 +37,7 @@ final class HandIn extends Div {
         take.addClassNames("btn", "primary");
         take.addClickListener(_ -> {
             workbench.enter(open.id()).answer(DecisionLab.RECORD, record.get());
-            said.setText("It stands there as your answer. Hand the assignment in when you are done.");
+            said.setText("The record is saved as your answer. Submit the assignment when you are done.");
             back.setVisible(true);
         });
         return Pieces.div("offer", take, said, back);

@@ -19,15 +19,15 @@ final class Noticed extends Section {
         setVisible(!contradictions.isEmpty());
         var list = new UnorderedList();
         contradictions.forEach(one -> list.add(item(one, explained)));
-        var edit = new NativeButton("Put it right", _ -> change.run());
+        var edit = new NativeButton("Correct the scenario", _ -> change.run());
         edit.addClassNames("btn", "small");
         add(
                 Pieces.div(
                         "h",
                         new H2(
                                 contradictions.size() == 1
-                                        ? "Two of your answers exclude each other"
-                                        : "Some of your answers exclude each other"),
+                                        ? "Two inputs contradict each other"
+                                        : "Some inputs contradict each other"),
                         edit),
                 list);
     }

@@ -20,7 +20,7 @@ final class PaperMarkdown {
         if (!address.isEmpty()) {
             text.append("\n[Open this record](")
                     .append(address)
-                    .append("): it is judged anew, and says what has changed.\n");
+                    .append("): the link reassesses the scenario and reports any changes.\n");
         }
         for (var part : paper.parts()) {
             text.append('\n')

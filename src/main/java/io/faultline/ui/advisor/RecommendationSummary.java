@@ -1,5 +1,8 @@
 package io.faultline.ui.advisor;
 
+import java.util.List;
+import io.faultline.assessment.RequirementVerdict;
+
 import io.faultline.assessment.AssessedDesign;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
@@ -16,6 +19,8 @@ import io.faultline.assessment.TopicVerdict;
 /// The top of the answer: the recommendation in one sentence, the requirements, CPU compatibility, quorum and the
 /// required changes of the selected design.
 final class RecommendationSummary extends Section {
+
+    private static final int MOST_ROWS_WITHOUT_SCROLLING = 12;
 
     private final RunPlayer player;
     private final Span label = Pieces.span("over", "");
@@ -35,9 +40,20 @@ final class RecommendationSummary extends Section {
         body.removeAll();
         selection.scenario().warnings().forEach(warning -> body.add(Pieces.in(new Paragraph("Warning: " + warning), "warning")));
         body.add(
-                new RequirementsTable(
-                        design.requirements(), need -> selection.proof().ifPresent(proof -> new RunsDialog(need, proof, player).open())),
+                requirements(selection),
                 Pieces.div("topics", topic("CPU compatibility", design.cpuCompatibility()), topic("Quorum", design.quorum()), changes(design)));
+    }
+
+    /// A long table scrolls by itself, so that what follows it stays within reach.
+    private Div requirements(DesignSelection selection) {
+        List<RequirementVerdict> verdicts = selection.design().requirements();
+        Div rows = Pieces.div("requirement-rows", new RequirementsTable(
+                verdicts, need -> selection.proof().ifPresent(proof -> new RunsDialog(need, proof, player).open())));
+        if (verdicts.size() > MOST_ROWS_WITHOUT_SCROLLING) {
+            rows.addClassName("long");
+            rows.getElement().setAttribute("tabindex", "0").setAttribute("role", "group").setAttribute("aria-label", "Requirements");
+        }
+        return rows;
     }
 
     private static Section topic(String title, TopicVerdict verdict) {

@@ -45,13 +45,13 @@ final class RecordPage extends Div {
         revisited = new Revisited(this::anew);
         save = new SaveMarkdown(paper());
         addClassName("record");
-        var back = new Anchor("/" + AdvisorView.ROUTE + "?" + Asking.query(selection), "‹ The answer");
+        var back = new Anchor("/" + AdvisorView.ROUTE + "?" + Asking.query(selection), "‹ Back to the recommendation");
         back.addClassName("back");
         var print = new NativeButton(
                 "Print", _ -> getUI().ifPresent(ui -> ui.getPage().executeJs("window.print()")));
         print.addClassNames("btn", "small", "primary");
         beside.add(back, revisited, form, Pieces.div("actions", print, save, new ShareButton("record")), new SimulationStatus(job, this::progressed));
-        beside.getElement().setAttribute("aria-label", "What people say of the decision");
+        beside.getElement().setAttribute("aria-label", "Decision details");
         add(beside, sheet);
         progressed();
     }

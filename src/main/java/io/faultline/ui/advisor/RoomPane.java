@@ -48,7 +48,7 @@ final class RoomPane extends Section {
         return sizes.isEmpty()
                 ? ""
                 : Sizes.words(sizes.getFirst().rawBytes()) + " of capacity drives, "
-                        + Sizes.words(sizes.getFirst().reserveBytes()) + " kept free for repairs";
+                        + Sizes.words(sizes.getFirst().reserveBytes()) + " reserved for repairs";
     }
 
     private Component row(PoolSize size) {
@@ -63,7 +63,7 @@ final class RoomPane extends Section {
         if (wanted > 0) {
             var limit = Pieces.span("lim late", "");
             limit.getStyle().set("left", at(wanted));
-            limit.add(new Span("wanted: " + Sizes.words(wanted)));
+            limit.add(new Span("required: " + Sizes.words(wanted)));
             track.add(limit);
         }
         track.getElement()
@@ -71,7 +71,7 @@ final class RoomPane extends Section {
                 .setAttribute(
                         "aria-label",
                         size.resiliency() + ": " + Sizes.words(size.usableBytes())
-                                + (wanted == 0 ? "" : ", wanted " + Sizes.words(wanted)));
+                                + (wanted == 0 ? "" : ", required " + Sizes.words(wanted)));
         var row = Pieces.div(
                 "brow", label, track, Pieces.div("val", Pieces.span("num", Sizes.words(size.usableBytes()))));
         row.setClassName("other", !size.planned());

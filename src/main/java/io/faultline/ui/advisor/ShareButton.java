@@ -35,8 +35,8 @@ final class ShareButton extends NativeButton {
         dialog.setWidth("560px");
         dialog.setMaxWidth("calc(100vw - 32px)");
         dialog.add(
-                new Paragraph("The link carries the scenario and the revision of the rules, and nothing is kept here. "
-                        + "Whoever opens it gets an answer by the rules of that day, and what has changed since."),
+                new Paragraph("The link contains the scenario and the rules revision; nothing is stored on the server. "
+                        + "Opening it reassesses the scenario with the current rules and reports any changes."),
                 field,
                 new Span(done));
         dialog.getFooter()

@@ -14,17 +14,17 @@ final class SilencedList extends UnorderedList {
     SilencedList(List<Silenced> silenced, Consumer<String> on) {
         addClassName("silenced");
         silenced.forEach(one -> {
-            var back = new NativeButton("Switch on", _ -> on.accept(one.rule()));
+            var back = new NativeButton("Enable", _ -> on.accept(one.rule()));
             back.addClassNames("btn", "small");
-            back.setAriaLabel("Switch rule " + one.rule() + " on again");
+            back.setAriaLabel("Enable rule " + one.rule());
             add(new ListItem(Pieces.span("num", one.rule()), new Span(words(one)), back));
         });
     }
 
     static String words(Silenced one) {
         if (one.title().isEmpty()) {
-            return "There is no rule with this id.";
+            return "There is no rule with this ID.";
         }
-        return one.title() + (one.wouldSpeak() ? ". It had something to say." : ". It had nothing to say.");
+        return one.title() + (one.wouldSpeak() ? ". It applies to this scenario." : ". It does not apply to this scenario.");
     }
 }

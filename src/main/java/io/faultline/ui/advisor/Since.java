@@ -19,19 +19,19 @@ final class Since extends Section {
         List<String> changes = shared.changes(now);
         if (shared.revision().equals(now.revision())) {
             setVisible(!changes.isEmpty());
-            add(new H2("The link says something else than the answer."));
+            add(new H2("The result differs from the one saved in this link."));
         } else {
             add(new H2(
                     changes.isEmpty()
-                            ? "The rules have changed since this link was shared. The answer has not."
-                            : "The rules have changed since this link was shared, and so has the answer."));
+                            ? "The rules have changed since this link was shared. The result has not."
+                            : "The rules have changed since this link was shared, and so has the result."));
         }
         var list = new UnorderedList();
         changes.forEach(change -> list.add(new ListItem(change)));
         list.setVisible(!changes.isEmpty());
         add(
                 list,
-                new Paragraph("Shared by the rules as of " + shared.revision() + ", judged anew by those of "
+                new Paragraph("Shared with rules revision " + shared.revision() + "; reassessed with revision "
                         + now.revision() + "."));
     }
 }

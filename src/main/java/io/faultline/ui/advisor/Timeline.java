@@ -44,6 +44,6 @@ final class Timeline extends OrderedList {
     }
 
     private static String away(int count) {
-        return count == 0 ? "all VMs answer" : count == 1 ? "1 VM is away" : count + " VMs are away";
+        return count == 0 ? "all VMs online" : count == 1 ? "1 VM down" : count + " VMs down";
     }
 }

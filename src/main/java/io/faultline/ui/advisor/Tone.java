@@ -20,10 +20,10 @@ final class Tone {
     /// In front of the sentence, for those who do not see the shape.
     static String word(Weight weight) {
         return switch (weight) {
-            case BAD -> "Bad";
-            case COST -> "At a cost";
-            case GOOD -> "Good";
-            case UNKNOWN -> "Not known";
+            case BAD -> "Problem";
+            case COST -> "Trade-off";
+            case GOOD -> "OK";
+            case UNKNOWN -> "Unknown";
         };
     }
 

@@ -41,7 +41,7 @@ final class ReviewButton extends NativeButton {
                         attempt.title(),
                         Moments.timeOfDay(view.now(), attempt.startsAt()),
                         new Breaking(
-                                "What would break it now",
+                                "Single and double failures",
                                 () -> Breaker.of(attempt.snapshot().join(), ASKED, DECISION),
                                 errands))
                 .open();
