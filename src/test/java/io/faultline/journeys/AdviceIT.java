@@ -15,25 +15,61 @@ import org.junit.jupiter.api.Test;
 
 /// A stranger asks the advisor, and looks up what is simulated.
 class AdviceIT extends Journey {
+    private static final LocatorAssertions.ContainsTextOptions SIMULATED = new LocatorAssertions.ContainsTextOptions().setTimeout(90_000);
+
+    @Test
+    void aUsersOwnFiguresGiveARecommendationSimulatedOnThem() {
+        JoinIT.join(page, "Ada Tries");
+        open("/advisor?edit");
+        require("siteDisaster");
+        input("siteDisaster-rpo").fill("10 min");
+        input("siteDisaster-rto").fill("2 h");
+        input("hosts").fill("5");
+        input("secondSiteHosts").fill("2");
+        input("processors").fill("Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz");
+        input("vmCount").fill("140");
+        input("betweenSites").fill("500 Mbit/s");
+        button("Get recommendation").click();
+
+        assertThat(headline()).containsText("Use Hyper\u2060-\u2060V Replica to the second site", SIMULATED);
+        assertThat(requirements().locator("[data-column=Target] span")).hasText(new String[] {"RPO 10 min", "RTO 2 h"});
+        assertThat(page.locator(".value-group.given li")).containsText(new String[] {
+            "Hosts at the primary site5", "Gold 6338", "Number of VMs140", "Hosts at the second site2", "500 Mbit/s"});
+        assertThat(page.locator(".value-group.omitted")).hasCount(0);
+        assertThat(page.locator(".topic").first()).containsText("CPU compatibilityMet");
+        assertThat(requirements()).containsText("Worst of 20 runs", SIMULATED);
+        assertThat(requirements().locator("[data-column=Simulated]")).containsText("RTO 15 min 45 s");
+        assertThat(requirements()).not().containsText("(calculated)");
+
+        button("Show the runs").press("Enter");
+        assertThat(page.locator(".runs tbody tr")).hasCount(20);
+        button("Replay run 11 in the sandbox").press("Enter");
+        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        assertThat(page.getByText("Site failure, run 11").first()).isVisible();
+        var map = page.locator("fabric-map");
+        assertThat(map.getByText("HV05").first()).isVisible();
+        assertThat(map.getByText("DR02").first()).isVisible();
+        assertThat(map.getByText(Pattern.compile("HV06|DR03"))).hasCount(0);
+        assertThat(page.getByText("HV01 lost power").first()).isVisible();
+        picture("replay");
+    }
 
     @Test
     void anEmptyFormBecomesAPrintedRecord() throws IOException {
         open("/advisor");
-        page.getByText("Ask about your own").first().click();
-        button("Show the advice").click();
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Nothing is asked for yet");
+        page.getByText("New scenario").first().click();
+        button("Get recommendation").click();
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("requirement");
 
-        answer("A host dies", "Yes");
-        answer("Patch a host", "Yes");
-        button("Show the advice").click();
+        require("unplannedHostFailure");
+        require("plannedHostMaintenance");
+        button("Get recommendation").click();
 
         assertThat(headline())
-                .hasText(
-                        "A failover cluster and Live Migration",
-                        new LocatorAssertions.HasTextOptions().setTimeout(30_000));
+                .containsText("Use Failover Clustering and Live Migration", SIMULATED);
         assertThat(design()).containsText("restart the VMs by themselves");
-        assertThat(design()).containsText("prerequisites are not known");
-        assertThat(page.getByText("Nobody said how long a guest boots")).isVisible();
+        assertThat(requirements()).containsText("How many hosts");
+        assertThat(page.locator(".value-group.assumed")).containsText("VM boot time");
 
         design().locator("li").getByRole(AriaRole.BUTTON).first().click();
         var source = page.getByRole(AriaRole.DIALOG).getByRole(AriaRole.LINK).first();
@@ -41,12 +77,12 @@ class AdviceIT extends Journey {
         button("Close").click();
 
         page.getByText("Record the decision").click();
-        page.getByLabel("Why this one").fill("Nobody is there at night.");
+        page.getByLabel("Rationale").fill("Nobody is there at night.");
         page.getByLabel("Decided by").fill("Ada and Grace");
         var sheet = page.locator(".paper");
         assertThat(sheet).containsText("Decided by Ada and Grace on ");
         assertThat(sheet)
-                .containsText("drawn by the seed 1", new LocatorAssertions.ContainsTextOptions().setTimeout(60_000));
+                .containsText("Simulated with seed 1", new LocatorAssertions.ContainsTextOptions().setTimeout(60_000));
         page.evaluate("window.print = () => document.body.dataset.printed = 'yes'");
         button("Print").click();
         assertThat(page.locator("body")).hasAttribute("data-printed", "yes");
@@ -61,80 +97,65 @@ class AdviceIT extends Journey {
         button("Close").click();
         var other = anotherVisitor();
         other.navigate(link);
-        assertThat(other.getByText("judged anew now: nothing has changed.")).isVisible();
+        assertThat(other.getByText("reassessed now: the decision is unchanged.")).isVisible();
         var saved =
                 other.waitForDownload(() -> other.getByText("Save as Markdown").click());
         Assertions.assertThat(Files.readString(saved.path()))
-                .startsWith("# A failover cluster and Live Migration\n\n[Open this record](http")
-                .contains("> Nobody is there at night.", "(FC-001)", "## The scenario", "unplannedHostFailure: yes");
+                .startsWith("# Failover Clustering and Live Migration\n\n[Open this record](http")
+                .contains("> Nobody is there at night.", "(FC-001)", "## Scenario file", "unplannedHostFailure: yes");
     }
 
     @Test
-    void theDesignIsTriedWhileOneReadsAndARunIsPlayedOnABench() {
-        JoinIT.join(page, "Ada Tries");
-        open("/advisor?case=site-disaster");
-        var tried = page.locator(".tried");
-        assertThat(tried)
-                .containsText("20 of 20 accidents", new LocatorAssertions.ContainsTextOptions().setTimeout(60_000));
-        assertThat(tried).containsText("Back after 15 min 45 s");
-        assertThat(page.locator(".dot")).hasCount(40);
-        button("Show the runs").click();
-        button("Play run 11 on a bench").click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
-        assertThat(page.getByText("A site dies, run 11").first()).isVisible();
-        assertThat(page.getByText("HV01 lost power").first()).isVisible();
-    }
-
-    @Test
-    void designsLiveThroughTheSameAccidentsSideBySideAndOneIsBroken() {
-        open("/advisor?case=payroll");
-        var patient = new LocatorAssertions.ContainsTextOptions().setTimeout(90_000);
-        assertThat(page.locator(".compared")).containsText("Best recovery", patient);
-        button("Look for it").click();
-        assertThat(page.locator(".breaking")).containsText("Two faults break it", patient);
-        button("HV01 loses its power; at once HV02 loses its power").click();
+    void designsAreSimulatedSideBySideAndOneIsTestedForDoubleFailures() {
+        open("/advisor?case=host-failure");
+        assertThat(page.locator(".simulation-status")).containsText("Simulation finished.", SIMULATED);
+        assertThat(page.locator(".whole").last()).containsText("Simulated: RPO 0 s");
+        button("Test failures").click();
+        assertThat(page.locator(".breaking")).containsText("1 single failure misses a target.", SIMULATED);
+        button("HV01 loses power; at the same time HV02 loses power").click();
         assertThat(page.locator(".breaking .timeline")).containsText("Invoke-Fault -PowerLoss HV02");
     }
 
     @Test
     void aDesignIsChosenAndTheLinkRemembersIt() {
         open("/advisor?case=site-disaster");
-        assertThat(page.locator(".whole").first())
-                .containsText("Least cost", new LocatorAssertions.ContainsTextOptions().setTimeout(30_000));
+        assertThat(page.locator(".whole").first()).containsText("Least cost", SIMULATED);
         assertThat(headline()).containsText("to the second site");
-        button("the site").first().click();
+        button("the primary site").first().press("Enter");
         assertThat(page.locator(".whole").first()).containsText("All VMs stop.");
-        button("Choose this design: Best recovery").click();
-        assertThat(headline()).hasText("A failover cluster");
+        var other = page.locator(".whole").nth(1);
+        var title = other.locator(".made").textContent();
+        var select = other.getByLabel("Select design");
+        select.press("Enter");
+        assertThat(page.locator(".decision-bar .what")).hasText(title);
+        assertThat(select).isFocused();
         page.reload();
-        assertThat(headline()).hasText("A failover cluster");
-        assertThat(page.locator(".whole.chosen")).containsText("Best recovery");
+        assertThat(page.locator(".summary")).containsText("Selected design");
+        assertThat(page.locator(".whole.chosen .made")).hasText(title);
     }
 
     @Test
     void aRuleThatIsLeftOutIsSaidAndComesBack() {
         open("/advisor?case=host-failure");
         design().getByText("FC-040").click();
-        button("Leave this rule out").click();
-        assertThat(design()).containsText("Left out");
-        assertThat(design()).containsText("A cluster does not survive its storage or site. It had something to say.");
+        button("Disable this rule").click();
+        assertThat(design()).containsText("Disabled rules");
+        assertThat(design()).containsText("A cluster does not survive its storage or site. It applies to this scenario.");
         page.reload();
-        button("Switch rule FC-040 on again").click();
-        assertThat(design()).not().containsText("Left out");
+        button("Enable rule FC-040").click();
+        assertThat(design()).not().containsText("Disabled rules");
     }
 
     @Test
     void answersThatExcludeEachOtherAreNamedAndPutRight() {
         open("/advisor?case=host-failure&edit");
-        page.getByLabel("Hosts in the first site").click();
-        page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName("1").setExact(true))
-                .click();
-        button("Show the advice").click();
+        input("hosts").fill("1");
+        button("Get recommendation").click();
         var noticed = page.locator(".noticed");
         assertThat(noticed).containsText("Hosts: 1");
         assertThat(noticed).containsText("A quorum witness: yes");
-        button("Put it right").click();
-        assertThat(headline()).hasText("Ask about your own");
+        button("Correct the scenario").click();
+        assertThat(input("hosts")).hasValue("1");
     }
 
     @Test
@@ -142,10 +163,10 @@ class AdviceIT extends Journey {
         open("/advisor?case=payroll");
         button("Projector").click();
         assertThat(page.locator("html")).hasAttribute("data-scale", "projector");
-        assertThat(page.getByText("Change the answers")).not().isVisible();
+        assertThat(page.getByText("Edit scenario")).not().isVisible();
         picture("advisor-projector");
         button("Projector").click();
-        assertThat(page.getByText("Change the answers")).isVisible();
+        assertThat(page.getByText("Edit scenario")).isVisible();
     }
 
     @Test
@@ -159,8 +180,8 @@ class AdviceIT extends Journey {
         var asked = page.waitForPopup(
                 () -> page.getByText("Ask the advisor about it").click());
         assertThat(asked.getByRole(AriaRole.HEADING, new Page.GetByRoleOptions().setLevel(1)))
-                .hasText("A failover cluster and Live Migration");
-        assertThat(asked.locator(".facts")).containsText("Hosts4");
+                .containsText("Failover Clustering and Live Migration");
+        assertThat(asked.locator(".facts")).containsText("Hosts at the primary site4");
     }
 
     @Test
@@ -168,18 +189,18 @@ class AdviceIT extends Journey {
         open("/advisor");
         page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Payroll, Lyon and Turin"))
                 .click();
-        assertThat(headline()).containsText("A failover cluster on Storage Spaces Direct");
-        assertThat(page.getByText("How long until it runs")).isVisible();
-        assertThat(page.getByText("Why not the others")).isVisible();
+        assertThat(headline()).containsText("Failover Clustering on Storage Spaces Direct");
+        assertThat(page.getByText("Other technologies")).isVisible();
+        assertThat(requirements()).containsText("Worst of 20 runs", SIMULATED);
         picture("advisor");
 
         page.locator("td")
-                .filter(new Locator.FilterOptions().setHasText("Hard stop"))
+                .filter(new Locator.FilterOptions().setHasText("Blocked"))
                 .first()
                 .getByRole(AriaRole.BUTTON)
                 .click();
         var ground = page.getByRole(AriaRole.DIALOG);
-        assertThat(ground).containsText("How to put it right");
+        assertThat(ground).containsText("Resolution");
         assertThat(ground).containsText("at its best it");
         button("Close").click();
 
@@ -191,7 +212,7 @@ class AdviceIT extends Journey {
     @Test
     void aDamagedLinkIsExplained() {
         open("/advisor?s=no-scenario");
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("This address holds no scenario that can be read.");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("The scenario in this link cannot be read.");
         assertThat(page.getByText("Maybe a part of the link was lost")).isVisible();
     }
 
@@ -209,10 +230,16 @@ class AdviceIT extends Journey {
         return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
     }
 
-    private void answer(String need, String answer) {
-        page.getByRole(AriaRole.RADIOGROUP, new Page.GetByRoleOptions().setName(Pattern.compile("^" + need)))
-                .getByText(answer, new Locator.GetByTextOptions().setExact(true))
-                .click();
+    private void require(String need) {
+        page.locator("#" + need + "-wanted").getByLabel("Yes").check();
+    }
+
+    private Locator input(String id) {
+        return page.locator("#" + id + " input");
+    }
+
+    private Locator requirements() {
+        return page.locator("table.requirements");
     }
 
     private Locator headline() {

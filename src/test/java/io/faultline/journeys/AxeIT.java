@@ -37,8 +37,11 @@ class AxeIT extends Journey {
         open("/advisor");
         page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("Unattended host failure"))
                 .click();
-        page.getByText("Because").first().waitFor();
+        page.getByText("Simulation finished.").waitFor();
         inBothLights("/advisor with an answer");
+        JoinIT.button(page, "Worst of 20 runs. Show the runs for Host failure").click();
+        page.getByText("Sign in to replay").waitFor();
+        inBothLights("the simulated runs");
         assertThat(found).isEmpty();
     }
 
@@ -48,13 +51,13 @@ class AxeIT extends Journey {
         page.getByText("Get recommendation").waitFor();
         inBothLights("the form");
         open("/advisor?case=payroll");
-        page.getByText("Which processor may follow which").waitFor();
+        page.getByText("Live migration between processors").waitFor();
         inBothLights("an answer with its verdicts");
         page.locator("aside.rec li").getByRole(AriaRole.BUTTON).first().click();
-        page.getByText("Leave this rule out").waitFor();
+        page.getByText("Disable this rule").waitFor();
         inBothLights("a rule over an answer");
-        page.getByText("Leave this rule out").click();
-        page.getByText("Left out").waitFor();
+        page.getByText("Disable this rule").click();
+        page.getByText("Disabled rules").waitFor();
         JoinIT.button(page, "Projector").click();
         inBothLights("an answer without a rule, for a room");
         JoinIT.button(page, "Projector").click();
@@ -62,7 +65,7 @@ class AxeIT extends Journey {
         page.getByLabel("Link to this answer").waitFor();
         inBothLights("a link to share");
         open("/advisor/record?case=payroll");
-        page.getByText("Why not the others").waitFor();
+        page.getByText("Other technologies").waitFor();
         inBothLights("the record of a decision");
         assertThat(found).isEmpty();
     }

@@ -76,6 +76,7 @@ final class AnswerBody extends Div {
         proofsShown = -1;
         thresholdsShown = -1;
         refresh();
+        sensitivity.setVisible(!selection.design().design().technologies().isEmpty());
         bar.show(selection);
         details.removeAll();
         details.add(new AnswerPane(selection.design(), services, off -> services.ask().accept(selection.scenario().withOff(off))));

@@ -20,6 +20,7 @@ final class DecisionBar extends Section {
 
     void show(DesignSelection selection) {
         aim.setText(VerdictText.aims(selection.design()));
+        aim.setVisible(!selection.design().design().technologies().isEmpty());
         design.setText(selection.design().title());
         record.setHref("/" + RecordView.address(selection));
     }

@@ -107,7 +107,7 @@ final class DecisionRecord {
         paper.inside("Workloads");
         paper.points(scenario.workloads().stream().map(workload -> workload.name() + ": " + WorkloadWords.all(workload)).toList());
         paper.inside("Design values");
-        paper.grid(DesignValuesPane.columns(), DesignValuesPane.rows(design.design()));
+        paper.grid(DesignValuesPane.columns(), DesignValuesPane.rows(design.design()).stream().map(DesignValuesPane.Row::cells).toList());
     }
 
     private void options() {

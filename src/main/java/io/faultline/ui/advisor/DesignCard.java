@@ -1,5 +1,10 @@
 package io.faultline.ui.advisor;
 
+import java.util.function.BinaryOperator;
+import java.util.EnumMap;
+import java.util.Map;
+import io.faultline.advisor.Need;
+
 import com.vaadin.flow.component.html.Article;
 import io.faultline.assessment.AssessedDesign;
 import java.util.Comparator;
@@ -48,11 +53,13 @@ final class DesignCard extends Article {
         verdict.add(new VerdictBadge(design.state(), VerdictText.summary(design)));
         rows.removeAll();
         List<RequirementVerdict> all = design.requirements();
-        (all.size() > MOST_ROWS ? all.stream().sorted(Comparator.comparing(RequirementVerdict::state).reversed()) : all.stream())
-                .limit(MOST_ROWS)
-                .forEach(requirement -> rows.add(row(requirement)));
-        if (all.size() > MOST_ROWS) {
-            rows.add(Pieces.span("dim xs", "and " + (all.size() - MOST_ROWS) + " more"));
+        if (all.size() <= MOST_ROWS) {
+            all.forEach(requirement -> rows.add(row(requirement)));
+        } else {
+            Map<Need, RequirementVerdict> worst = new EnumMap<>(Need.class);
+            all.forEach(one -> worst.merge(one.need(), one, BinaryOperator.maxBy(Comparator.comparing(RequirementVerdict::state))));
+            worst.values().forEach(requirement -> rows.add(row(requirement)));
+            rows.add(Pieces.span("dim xs", "Shown: the worst verdict of each kind, out of " + all.size() + " requirements."));
         }
         setClassName("chosen", selected);
         select.setText(selected ? "Selected" : "Select");

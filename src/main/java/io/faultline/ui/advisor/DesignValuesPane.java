@@ -1,9 +1,10 @@
 package io.faultline.ui.advisor;
 
+import java.util.function.Function;
+import com.vaadin.flow.component.html.H3;
+
 import java.util.ArrayList;
 import io.faultline.assessment.AssessedDesign;
-import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import io.faultline.advisor.Holdings;
 import io.faultline.design.InfrastructureDesign;
@@ -12,10 +13,6 @@ import java.util.List;
 import com.vaadin.flow.component.html.ListItem;
 import java.util.Locale;
 import java.util.Map;
-import com.vaadin.flow.component.html.NativeTable;
-import com.vaadin.flow.component.html.NativeTableCell;
-import com.vaadin.flow.component.html.NativeTableHeaderCell;
-import com.vaadin.flow.component.html.NativeTableRow;
 import java.util.Optional;
 import io.faultline.design.Origin;
 import io.faultline.advisor.ScenarioField;
@@ -29,6 +26,16 @@ final class DesignValuesPane extends Section {
 
     private static final List<String> COLUMNS = List.of("Value", "In this design", "Origin", "Not simulated because");
 
+    private static final List<Origin> ORIGINS = List.of(Origin.PROPOSED, Origin.GIVEN, Origin.ASSUMED);
+
+    /// @param omittedBecause why the value is not simulated; empty if it is
+    record Row(String label, String value, Origin origin, String omittedBecause) {
+        /// Returns one text for each of the [#columns()].
+        List<String> cells() {
+            return List.of(label, value, VerdictText.origin(origin), omittedBecause);
+        }
+    }
+
     DesignValuesPane(AssessedDesign assessed) {
         addClassName("design-values");
         add(Pieces.div("h", new H2("Sizing and design values")));
@@ -37,45 +44,48 @@ final class DesignValuesPane extends Section {
             assessed.sizing().forEach(check -> sizing.add(new ListItem(Verdict.MEETS.sign(), new Span(check.text()))));
             add(sizing);
         }
-        NativeTable table = new NativeTable();
-        table.getElement().setAttribute("aria-label", "Design values");
-        table.getHead().add(new NativeTableRow(COLUMNS.stream().map(NativeTableHeaderCell::new).toArray(Component[]::new)));
-        for (List<String> cells : rows(assessed.design())) {
-            NativeTableRow row = new NativeTableRow(cells.stream().map(NativeTableCell::new).toArray(Component[]::new));
-            row.addClassName(cells.get(2).toLowerCase(Locale.ROOT));
-            table.getBody().add(row);
+        List<Row> rows = rows(assessed.design());
+        for (Origin origin : ORIGINS) {
+            addGroup(VerdictText.origin(origin), origin.name().toLowerCase(Locale.ROOT), rows.stream().filter(row -> row.origin() == origin).toList(), Row::value);
         }
-        Div scroll = Pieces.div("scroll", table);
-        scroll.getElement().setAttribute("tabindex", "0").setAttribute("role", "group").setAttribute("aria-label", "Design values");
-        add(scroll);
+        addGroup("Not simulated", "omitted", rows.stream().filter(row -> !row.omittedBecause().isEmpty()).toList(), Row::omittedBecause);
+    }
+
+    private void addGroup(String title, String look, List<Row> rows, Function<Row, String> text) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        UnorderedList list = new UnorderedList();
+        rows.forEach(row -> list.add(new ListItem(Pieces.span("dim", row.label()), new Span(text.apply(row)))));
+        add(Pieces.div("value-group " + look, new H3(title), list));
     }
 
     static List<String> columns() {
         return COLUMNS;
     }
 
-    /// Returns proposed values first, then assumed, then given ones.
-    static List<List<String>> rows(InfrastructureDesign design) {
+    /// Returns proposed values first, then given, then assumed ones.
+    static List<Row> rows(InfrastructureDesign design) {
         Map<String, SimulationCoverage.Omission> omissions = new LinkedHashMap<>();
         SimulationCoverage.omissions(design).forEach(omission -> omissions.put(omission.key(), omission));
         Holdings resolved = design.values().resolved();
-        List<List<String>> rows = new ArrayList<>();
-        for (Origin origin : List.of(Origin.PROPOSED, Origin.ASSUMED, Origin.GIVEN)) {
+        List<Row> rows = new ArrayList<>();
+        for (Origin origin : ORIGINS) {
             for (ScenarioField<?> field : ScenarioField.all()) {
                 if (design.values().origin(field).equals(Optional.of(origin))) {
                     SimulationCoverage.Omission omission = omissions.remove(field.key());
                     String value = resolved.display(field).orElse("");
                     boolean replaced = omission != null && origin == Origin.PROPOSED;
-                    rows.add(List.of(
+                    rows.add(new Row(
                             field.label(),
                             replaced ? value + " (given: " + omission.value() + ")" : value,
-                            VerdictText.origin(origin),
+                            origin,
                             omission == null || replaced ? "" : omission.reason()));
                 }
             }
         }
         omissions.values().forEach(omission ->
-                rows.add(List.of(omission.label(), omission.value(), VerdictText.origin(Origin.GIVEN), omission.reason())));
+                rows.add(new Row(omission.label(), omission.value(), Origin.GIVEN, omission.reason())));
         return rows;
     }
 }

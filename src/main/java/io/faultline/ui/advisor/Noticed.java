@@ -24,10 +24,7 @@ final class Noticed extends Section {
         add(
                 Pieces.div(
                         "h",
-                        new H2(
-                                contradictions.size() == 1
-                                        ? "Two inputs contradict each other"
-                                        : "Some inputs contradict each other"),
+                        new H2("Contradictory inputs"),
                         edit),
                 list);
     }

@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
 /// A paper as a page: what one reads on the screen is what is printed.
 final class PaperPage extends Article {
 
-    private static final Pattern RULE = Pattern.compile("\\([A-Z0-9]{2,3}-\\d{3}\\)");
+    private static final Pattern UNBROKEN =
+            Pattern.compile("\\([A-Z0-9]{2,3}-\\d{3}\\)|R[PT]O(?: [\\d.]+ (?:d|h|min|s|ms)\\b)+");
     private static final int FEW = 6;
     private static final int HALF_A_LINE = 70;
 
@@ -71,12 +72,12 @@ final class PaperPage extends Article {
         };
     }
 
-    /// No line ends within the id of a rule.
+    /// No line ends within the id of a rule, an RPO or an RTO.
     private static Span text(String words) {
         var text = new Span();
         int from = 0;
-        for (var id = RULE.matcher(words); id.find(); from = id.end()) {
-            text.add(new Text(words.substring(from, id.start())), Pieces.span("rule-id", id.group()));
+        for (var id = UNBROKEN.matcher(words); id.find(); from = id.end()) {
+            text.add(new Text(words.substring(from, id.start())), Pieces.span(id.group().startsWith("(") ? "rule-id" : "figure", id.group()));
         }
         text.add(new Text(words.substring(from)));
         return text;

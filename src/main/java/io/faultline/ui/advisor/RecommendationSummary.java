@@ -1,7 +1,5 @@
 package io.faultline.ui.advisor;
 
-import java.util.List;
-import io.faultline.assessment.RequirementVerdict;
 
 import io.faultline.assessment.AssessedDesign;
 import com.vaadin.flow.component.Component;
@@ -36,6 +34,7 @@ final class RecommendationSummary extends Section {
     void show(DesignSelection selection) {
         AssessedDesign design = selection.design();
         label.setText((selection.index() == 0 ? "Recommended design: " : "Selected design: ") + VerdictText.aims(design).toLowerCase(Locale.ROOT));
+        label.setVisible(!design.design().technologies().isEmpty());
         sentence.setText(DesignPane.unbroken(design.recommendation()));
         body.removeAll();
         selection.scenario().warnings().forEach(warning -> body.add(Pieces.in(new Paragraph("Warning: " + warning), "warning")));
@@ -46,10 +45,10 @@ final class RecommendationSummary extends Section {
 
     /// A long table scrolls by itself, so that what follows it stays within reach.
     private Div requirements(DesignSelection selection) {
-        List<RequirementVerdict> verdicts = selection.design().requirements();
-        Div rows = Pieces.div("requirement-rows", new RequirementsTable(
-                verdicts, need -> selection.proof().ifPresent(proof -> new RunsDialog(need, proof, player).open())));
-        if (verdicts.size() > MOST_ROWS_WITHOUT_SCROLLING) {
+        RequirementsTable table = new RequirementsTable(
+                selection.design().requirements(), need -> selection.proof().ifPresent(proof -> new RunsDialog(need, proof, player).open()));
+        Div rows = Pieces.div("requirement-rows", table);
+        if (table.getBody().getRows().size() > MOST_ROWS_WITHOUT_SCROLLING) {
             rows.addClassName("long");
             rows.getElement().setAttribute("tabindex", "0").setAttribute("role", "group").setAttribute("aria-label", "Requirements");
         }

@@ -23,7 +23,7 @@ final class RecordPage extends Div {
     private final Revisited revisited;
     private final SaveMarkdown save;
     private final Aside beside = new Aside();
-    private final Div sheet = Pieces.div("sheet");
+    private final Div sheet = Pieces.div("paper-ground");
     private Seal seal;
     private Decision decision;
     private String origin = "";

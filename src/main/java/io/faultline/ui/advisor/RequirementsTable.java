@@ -1,5 +1,10 @@
 package io.faultline.ui.advisor;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import io.faultline.assessment.SimulatedResult;
+
 import java.util.Comparator;
 import com.vaadin.flow.component.Component;
 import java.util.function.Consumer;
@@ -20,7 +25,9 @@ import com.vaadin.flow.component.html.UnorderedList;
 /// One row per requirement: its targets, the expected and the simulated RPO and RTO, and the verdict.
 final class RequirementsTable extends NativeTable {
 
-    /// Above this many rows the worst come first, and the rest are left to the decision record.
+    private static final int MOST_UNGROUPED = 12;
+
+    /// Further rows are left to the decision record.
     private static final int MOST_ROWS = 200;
 
     private static final List<String> COLUMNS = List.of("Requirement", "Target", "Expected", "Simulated", "Verdict");
@@ -32,20 +39,38 @@ final class RequirementsTable extends NativeTable {
         NativeTableRow head = new NativeTableRow();
         COLUMNS.forEach(column -> head.add(header("col", new Span(column))));
         getHead().add(head);
-        Stream<RequirementVerdict> rows = verdicts.stream();
-        if (verdicts.size() > MOST_ROWS) {
-            rows = rows.sorted(Comparator.comparing(RequirementVerdict::state).reversed()).limit(MOST_ROWS);
-            setCaptionText("The " + MOST_ROWS + " worst of " + verdicts.size() + " requirements. The decision record lists all.");
+        List<List<RequirementVerdict>> rows = verdicts.size() > MOST_UNGROUPED ? grouped(verdicts) : verdicts.stream().map(List::of).toList();
+        if (rows.size() < verdicts.size() || rows.size() > MOST_ROWS) {
+            setCaptionText(verdicts.size() + " requirements, the worst first. Workloads with the same result share a row"
+                    + (rows.size() > MOST_ROWS ? "; the first " + MOST_ROWS + " rows are shown" : "")
+                    + ". The decision record lists each requirement.");
         }
-        rows.forEach(verdict -> getBody().add(row(verdict, showRuns)));
+        rows.stream().limit(MOST_ROWS).forEach(alike -> getBody().add(row(alike, showRuns)));
     }
 
-    private static NativeTableRow row(RequirementVerdict verdict, Consumer<Need> showRuns) {
+    /// Groups the verdicts that read the same except for their workload, the worst first.
+    private static List<List<RequirementVerdict>> grouped(List<RequirementVerdict> verdicts) {
+        Map<List<?>, List<RequirementVerdict>> groups = new LinkedHashMap<>();
+        for (RequirementVerdict verdict : verdicts) {
+            List<?> shown = List.of(
+                    verdict.need(), verdict.technology(), VerdictText.target(verdict), verdict.expected(),
+                    VerdictText.simulated(verdict), VerdictText.runs(verdict), verdict.simulated().map(SimulatedResult::note),
+                    verdict.state(), VerdictText.details(verdict));
+            groups.computeIfAbsent(shown, _ -> new ArrayList<>()).add(verdict);
+        }
+        return groups.values().stream()
+                .sorted(Comparator.comparing(alike -> alike.getFirst().state(), Comparator.reverseOrder()))
+                .toList();
+    }
+
+    private static NativeTableRow row(List<RequirementVerdict> alike, Consumer<Need> showRuns) {
+        RequirementVerdict verdict = alike.getFirst();
+        String title = VerdictText.requirement(verdict) + (alike.size() > 1 ? " and " + (alike.size() - 1) + " more" : "");
         NativeTableCell simulated = cell(3, figures(VerdictText.simulated(verdict)));
         if (verdict.isSimulated()) {
             NativeButton runs = new NativeButton(VerdictText.runs(verdict), _ -> showRuns.accept(verdict.need()));
             runs.addClassName("linkish");
-            runs.setAriaLabel(VerdictText.runs(verdict) + ". Show the runs for " + VerdictText.requirement(verdict));
+            runs.setAriaLabel(VerdictText.runs(verdict) + ". Show the runs for " + title);
             simulated.add(runs);
             simulated.setClassName("missed", verdict.simulated().orElseThrow().missed() > 0);
         }
@@ -56,7 +81,7 @@ final class RequirementsTable extends NativeTable {
             result.add(new UnorderedList(details.stream().map(ListItem::new).toArray(ListItem[]::new)));
         }
         return new NativeTableRow(
-                header("row", new Span(VerdictText.requirement(verdict)), note(VerdictText.technology(verdict))),
+                header("row", new Span(title), note(VerdictText.technology(verdict))),
                 cell(1, figures(VerdictText.target(verdict))),
                 cell(2, figures(VerdictText.expected(verdict)), note(VerdictText.phases(verdict))),
                 simulated,

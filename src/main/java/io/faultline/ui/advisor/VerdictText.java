@@ -1,5 +1,7 @@
 package io.faultline.ui.advisor;
 
+import io.faultline.advisor.Need;
+
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Check;
 import java.util.stream.Collectors;
@@ -61,6 +63,9 @@ final class VerdictText {
         Demand demand = verdict.demand();
         if (demand.rpo().isKnown() || demand.rto().isKnown()) {
             return figures(demand.rpo().optional(), demand.rto().optional());
+        }
+        if (demand.need() == Need.NO_EXTERNAL_SAN) {
+            return "No interruption when a drive fails";
         }
         return Wording.hasTargets(demand.need()) ? "Not specified" : "No interruption";
     }

@@ -1,5 +1,13 @@
 package io.faultline.ui.advisor;
 
+import com.vaadin.flow.component.html.ListItem;
+import java.time.LocalDate;
+import io.faultline.testing.Screens;
+
+import com.vaadin.browserless.BrowserlessTest;
+import com.vaadin.browserless.ViewPackages;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.router.QueryParameters;
@@ -10,7 +18,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /// A link to advice holds the whole scenario and what was answered; both are read for ever.
-class ReleasedAdviceLinksTest {
+@ViewPackages(classes = ReleasedAdviceLinksTest.class)
+class ReleasedAdviceLinksTest extends BrowserlessTest {
+    private final AnswerFixture fixture = new AnswerFixture();
 
     @Test
     void aSharedAnswerIsReadWithWhatItRemembers() throws ProblemException, IOException {
@@ -30,5 +40,45 @@ class ReleasedAdviceLinksTest {
                                 answered -> assertThat(answered.shared()).isPresent());
             }
         }
+    }
+
+    /// The technologies are those that release 2caa9699 shows for each link.
+    @ParameterizedTest
+    @CsvSource({"0, FAILOVER_CLUSTERING+HYPER_V_REPLICA+LIVE_MIGRATION+STORAGE_SPACES_DIRECT", "1, FAILOVER_CLUSTERING"})
+    void aReleasedAnswerOpensOnTheSameDesign(int line, String technologies) throws IOException {
+        var asked = (Asking.Answered) Asking.of(releasedQuery(line));
+        var selection = DesignSelection.of(fixture.open(asked.scenario()).analysis(), asked);
+        assertThat(DesignKey.of(selection.design()).text()).isEqualTo(technologies);
+        assertThat(Screens.all(fixture.showAnswer(asked), Since.class)).isEmpty();
+    }
+
+    @Test
+    void aReleasedRecordOpensOnTheSameDesignAsAnUnchangedDecision() throws IOException {
+        var query = releasedQuery(2);
+        var page = fixture.showRecord(
+                (Asking.Answered) Asking.of(query), query.getSingleParameter("n").flatMap(Decision::read), LocalDate.of(2027, 3, 1));
+        fixture.simulate();
+
+        assertThat(page.title()).contains("Storage Spaces Direct");
+        assertThat(AnswerFixture.textOf(page, Revisited.class))
+                .startsWith("Recorded on 25 December 2026 and reassessed now: the decision is unchanged.");
+        assertThat(Screens.all(Screens.all(page, Revisited.class).getFirst(), ListItem.class)).isEmpty();
+        assertThat(page.markdown()).contains("Decided by Zoë Łukasz on 25 December 2026.", "Ann would buy a small SAN.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            HOST_FAILURE  | A failover cluster
+            SITE_DISASTER | Hyper-V Replica to the second site
+            STORAGE_MOVE  | Storage Live Migration
+            PAYROLL       | A failover cluster on Storage Spaces Direct, Live Migration and Hyper-V Replica to the second site
+            """)
+    void aTitleOfAnEarlierReleaseIdentifiesItsDesign(Founding example, String title) {
+        assertThat(DesignKey.ofReleasedTitle(title).matches(AnswerFixture.calculated(example.scenario()).design())).isTrue();
+    }
+
+    private static QueryParameters releasedQuery(int line) throws IOException {
+        String link = Files.readAllLines(Path.of("src/test/resources/released/2caa9699/links.txt")).get(line);
+        return QueryParameters.fromString(link.substring(link.indexOf('?') + 1));
     }
 }

@@ -1,0 +1,98 @@
+package io.faultline.ui.advisor;
+
+import io.faultline.advisor.Advisor;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import io.faultline.workbench.Errands;
+import java.util.List;
+import java.time.LocalDate;
+import com.vaadin.flow.component.html.NativeButton;
+import java.util.Optional;
+import io.faultline.advisor.Scenario;
+import io.faultline.testing.Screens;
+import com.vaadin.flow.component.UI;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.server.VaadinSession;
+
+/// Opens advisor pages on a queue whose background work the test runs itself.
+final class AnswerFixture {
+    private final Deque<Errands.Steps> work = new ArrayDeque<>();
+    private final AnalysisQueue queue = new AnalysisQueue(work::add);
+    private final List<Scenario> asked = new ArrayList<>();
+
+    /// @param yaml a scenario file without its `format` line
+    static Scenario scenario(String yaml) {
+        return Scenario.of("test.yaml", "format: faultline/scenario/1\n" + yaml + "\n");
+    }
+
+    static Asking.Answered answered(Scenario scenario) {
+        return new Asking.Answered(scenario, Optional.empty(), Optional.empty());
+    }
+
+    /// Returns the recommended design of a scenario, not yet simulated.
+    static DesignSelection calculated(Scenario scenario) {
+        return new DesignSelection(new ScenarioAnalysis(Advisor.shipped(), scenario), 0);
+    }
+
+    static void press(Component within, String label) {
+        Screens.click(Screens.all(within, NativeButton.class).stream()
+                .filter(button -> button.getText().equals(label)).findFirst().orElseThrow());
+    }
+
+    static String textOf(Component within, Class<? extends Component> part) {
+        return Screens.text(Screens.all(within, part).getFirst());
+    }
+
+    AnalysisQueue.Job open(Scenario scenario) {
+        return queue.open(Advisor.shipped(), scenario);
+    }
+
+    /// Failure tests and replay are not available on these pages.
+    AnswerBody.Services services() {
+        return new AnswerBody.Services(Advisor.shipped(), queue, null, null, asked::add, asked::add);
+    }
+
+    /// Returns the scenarios that pages asked to open or to edit.
+    List<Scenario> asked() {
+        return asked;
+    }
+
+    AnswerPage showAnswer(Asking.Answered answered) {
+        return show(new AnswerPage(answered, services(), _ -> {}));
+    }
+
+    RecordPage showRecord(Asking.Answered answered, Optional<Decision> decision, LocalDate today) {
+        return show(new RecordPage(open(answered.scenario()), answered, decision, today));
+    }
+
+    private static <C extends Component> C show(C page) {
+        UI.getCurrent().add(page);
+        return page;
+    }
+
+    /// Returns how many simulations the queue has started that have not ended.
+    int running() {
+        return work.size();
+    }
+
+    /// Runs the oldest simulation until it ends, and returns its number of steps.
+    int runOldest() {
+        Errands.Steps steps = work.removeFirst();
+        int count = 1;
+        while (steps.next()) {
+            count++;
+        }
+        return count;
+    }
+
+    /// Runs all simulations and delivers their progress to the pages.
+    void simulate() {
+        while (!work.isEmpty()) {
+            runOldest();
+        }
+        VaadinSession session = VaadinSession.getCurrent();
+        session.getService().runPendingAccessTasks(session);
+    }
+}

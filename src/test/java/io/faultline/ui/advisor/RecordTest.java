@@ -1,0 +1,135 @@
+package io.faultline.ui.advisor;
+
+import com.vaadin.flow.router.QueryParameters;
+import io.faultline.assessment.VerdictState;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.vaadin.browserless.BrowserlessTest;
+import com.vaadin.browserless.ViewPackages;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
+import io.faultline.testing.Screens;
+import io.faultline.ui.advisor.Decision.Worst;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// What one takes along of an answer, and what it says when it is opened again.
+@ViewPackages(classes = RecordTest.class)
+class RecordTest extends BrowserlessTest {
+
+    private static final LocalDate THEN = LocalDate.of(2026, 12, 3);
+
+    private final DesignSelection selection = AnswerFixture.calculated(Founding.SITE_DISASTER.scenario());
+    private final Decision decision = Decision.of(selection.design(), THEN)
+            .said("It is there already.", "Ada, Grace", "Too late for us.", Optional.of(LocalDate.of(2027, 6, 15)));
+
+    private static String markdown(DesignSelection of, Decision said) {
+        return PaperMarkdown.of(new DecisionRecord(of, said).paper(), "");
+    }
+
+    @Test
+    void aRecordHasEachPartThatARoomAsksFor() {
+        assertThat(markdown(selection, decision)).containsSubsequence(
+                "# Hyper-V Replica to the second site", "## Summary", "| Site failure (Hyper-V Replica) | RPO 15 min, RTO 1 h |", "(calculated)",
+                "## Decision", "> It is there already.", "Decided by Ada, Grace on 3 December 2026.", "### Reasons",
+                "## Dissent", "> Too late for us.", "## Context", "## Options", "| Hyper-V Replica to the second site (selected) |",
+                "## Evidence", "The simulation has not finished", "## Consequences", "## Review date\n\nOn 15 June 2027.",
+                "- <https://learn.microsoft.com/");
+    }
+
+    @Test
+    void theEvidenceNamesItsSeedAndTheWorstRun() {
+        while (selection.proof().isEmpty()) {
+            selection.analysis().step();
+        }
+        assertThat(markdown(selection, decision))
+                .contains("RTO 15 min 45 s. Worst of 20 runs", "Simulated with seed 1", "| Assumed |", "### Limits of this design");
+    }
+
+    @Test
+    void theScenarioComesAlongAndBringsTheAnswerBack() {
+        var scenario = Founding.PAYROLL.scenario().withOff(List.of("BK-001"));
+        var text = markdown(AnswerFixture.calculated(scenario), Decision.NONE);
+        var yaml = text.substring(text.indexOf("```yaml") + 8, text.lastIndexOf("```"));
+        assertThat(Scenario.of("decision.md", yaml)).isEqualTo(scenario);
+        assertThat(text)
+                .contains("## Processors", "- Intel Ice Lake to Intel Cascade Lake: ", "## Quorum votes")
+                .contains("## Disabled rules\n\n- BK-001: Nothing here replaces a backup. It applies to this scenario.")
+                .doesNotContain("(BK-001)");
+    }
+
+    @Test
+    void whatPeopleWriteStaysText() {
+        var said = decision.said(
+                "<b>Now</b> | *all*\n\n# No heading\n- no list\n1. nor this", "[A](http://b)", "", Optional.empty());
+        assertThat(markdown(selection, said))
+                .contains("> \\<b\\>Now\\</b\\> \\| \\*all\\*")
+                .contains("> \\# No heading")
+                .contains("> \\- no list")
+                .contains("> 1\\. nor this")
+                .contains("Decided by \\[A\\](http://b)");
+    }
+
+    @Test
+    void aDecisionGoesThroughItsAddress() {
+        var measured = new Decision(
+                decision.design(), decision.key(), decision.verdicts(),
+                "Zürich – “so”\nand so",
+                "",
+                "",
+                Optional.empty(),
+                decision.review(),
+                Map.of(
+                        Need.SITE_DISASTER, new Worst(Optional.of(Duration.ofSeconds(945)), Duration.ofSeconds(301)),
+                        Need.UNPLANNED_HOST_FAILURE, new Worst(Optional.empty(), Duration.ZERO)));
+        assertThat(Decision.read(measured.text())).contains(measured);
+        assertThat(Decision.read("damaged")).isEmpty();
+        assertThat(Decision.read(Packed.of("{}"))).contains(Decision.NONE);
+    }
+
+    @Test
+    void aRewordedTitleIsNoChangedDecision() {
+        var reworded = recorded("A title that no release has used", decision.key(), decision.verdicts(), Map.of());
+        assertThat(revisit(Decision.read(reworded.text()).orElseThrow(), decision))
+                .startsWith("Recorded on 3 December 2026 and reassessed now: the decision is unchanged.")
+                .doesNotContain("no longer proposed");
+    }
+
+    @Test
+    void aRecordThatIsOpenedAgainSaysWhatHasChanged() {
+        var then = recorded("Backup", Optional.of(DesignKey.parse("BACKUP")), Map.of(Need.SITE_DISASTER, VerdictState.NOT_MET), worst(60));
+        var now = recorded(decision.design(), decision.key(), Map.of(Need.SITE_DISASTER, VerdictState.MET), worst(90));
+        assertThat(revisit(then, now)).contains(
+                "the result has changed.", "“Backup” was chosen and is no longer proposed.",
+                "Site failure was “Not met” and is now “Met”.",
+                "Site failure was simulated with RPO 0 s, RTO 1 min, and now with RPO 0 s, RTO 1 min 30 s.");
+    }
+
+    @Test
+    void theChosenDesignIsFoundByItsKeyAndElseByItsAim() {
+        var other = selection.select(1);
+        var link = (Asking.Answered) Asking.of(QueryParameters.fromString(Asking.query(other)));
+        assertThat(selection.matching(DesignKey.of(other.design()))).isEqualTo(other);
+        assertThat(DesignSelection.of(selection.analysis(), link).matching(DesignKey.parse("REMOVED"))).isEqualTo(other);
+        assertThat(selection.matching(DesignKey.parse("REMOVED"))).isEqualTo(selection);
+    }
+
+    private String revisit(Decision then, Decision now) {
+        var revisited = new Revisited(() -> {});
+        revisited.show(then, selection.design(), List.of(), Optional.of(now));
+        return Screens.text(revisited);
+    }
+
+    private static Decision recorded(String title, Optional<DesignKey> key, Map<Need, VerdictState> verdicts, Map<Need, Worst> measured) {
+        return new Decision(title, key, verdicts, "", "", "", Optional.of(THEN), Optional.empty(), measured);
+    }
+
+    private static Map<Need, Worst> worst(int rtoSeconds) {
+        return Map.of(Need.SITE_DISASTER, new Worst(Optional.of(Duration.ofSeconds(rtoSeconds)), Duration.ZERO));
+    }
+}
