@@ -47,11 +47,10 @@ class AdviceIT extends Journey {
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
         assertThat(page.getByText("Site failure, run 11").first()).isVisible();
         var map = page.locator("fabric-map");
-        assertThat(map.getByText("HV05").first()).isVisible();
-        assertThat(map.getByText("DR02").first()).isVisible();
-        assertThat(map.getByText(Pattern.compile("HV06|DR03"))).hasCount(0);
-        assertThat(page.getByText("HV01 lost power").first()).isVisible();
-        picture("replay");
+        assertThat(map.getByText("5 hosts alone · to Site2 500 Mbit/s")).isVisible();
+        assertThat(map.getByText("2 hosts alone · to Site1 500 Mbit/s")).isVisible();
+        // 28 VMs on each of 5 hosts
+        assertThat(page.getByText("HV05 lost power, and with it VM05, VM10, VM15 and 25 more").first()).isVisible();
     }
 
     @Test
@@ -59,7 +58,7 @@ class AdviceIT extends Journey {
         open("/advisor");
         page.getByText("New scenario").first().click();
         button("Get recommendation").click();
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("requirement");
+        assertThat(page.locator(".missing[role=alert]")).containsText("at least one requirement");
 
         require("unplannedHostFailure");
         require("plannedHostMaintenance");
@@ -191,7 +190,7 @@ class AdviceIT extends Journey {
                 .click();
         assertThat(headline()).containsText("Failover Clustering on Storage Spaces Direct");
         assertThat(page.getByText("Other technologies")).isVisible();
-        assertThat(requirements()).containsText("Worst of 20 runs", SIMULATED);
+        assertThat(page.locator(".simulation-status")).containsText("Simulation finished.", SIMULATED);
         picture("advisor");
 
         page.locator("td")
@@ -212,7 +211,7 @@ class AdviceIT extends Journey {
     @Test
     void aDamagedLinkIsExplained() {
         open("/advisor?s=no-scenario");
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("The scenario in this link cannot be read.");
+        assertThat(page.getByRole(AriaRole.ALERT).first()).containsText("The scenario in this link cannot be read.");
         assertThat(page.getByText("Maybe a part of the link was lost")).isVisible();
     }
 

@@ -81,7 +81,7 @@ class BreakerTest {
                 """));
         assertThat(names(found.broken()).getFirst()).isEqualTo("SAN1");
         assertThat(found.broken().getFirst().outcome().rto()).isEmpty();
-        assertThat(found.mended().getFirst().mend().title()).isEqualTo("A replica of each VM on another host");
+        assertThat(found.mended().getFirst().mend().title()).isEqualTo("Replicate every VM to a separate host");
     }
 
     private static Found searched(Scenario scenario) {

@@ -66,10 +66,6 @@ final class DesignCard extends Article {
         select.getElement().setAttribute("aria-pressed", String.valueOf(selected));
     }
 
-    List<FailureImpact> impacts() {
-        return impacts;
-    }
-
     void showFailure(Optional<FailureImpact.Part> part) {
         Optional<FailureImpact> impact = part.flatMap(failed -> impacts.stream().filter(one -> one.part() == failed).findFirst());
         diagram.show(impact);

@@ -19,18 +19,6 @@ public final class Spoken {
         return range.words();
     }
 
-    public static String bits(long perSecond) {
-        return Rates.bits(perSecond);
-    }
-
-    public static String bytes(long perSecond) {
-        return Rates.bytes(perSecond);
-    }
-
-    public static String media(MediaType type) {
-        return type == MediaType.HDD ? "Hard disk drives (HDD)" : "Flash (SSD or NVMe)";
-    }
-
     /// With a capital letter, as it stands alone.
     public static String title(Object name) {
         String words = name.toString();

@@ -78,12 +78,4 @@ public final class Wording {
             case UNKNOWN -> "Unknown";
         };
     }
-
-    static String met(Told met) {
-        return switch (met) {
-            case YES -> "met";
-            case NO -> "missing";
-            case UNKNOWN -> "unknown";
-        };
-    }
 }

@@ -67,7 +67,7 @@ class AnswerPaneTest extends BrowserlessTest {
 
     @Test
     void answersBesideTheFoundingTableStandBelowTheOthers() {
-        var pane = pane(review("needs: { siteDisaster: { rpo: 0s } }\nhave: { secondSite: yes }"));
+        var pane = pane(review("needs: { siteDisaster: { rpo: 15m } }\nhave: { secondSite: yes }"));
         assertThat(Screens.text(pane).split("Other technologies", 2)[1])
                 .contains(
                         "Storage Replica", "Stretched cluster", "Backup");

@@ -36,7 +36,9 @@ class FailureImpactTest {
 
     @Test
     void aStretchClusterRestartsTheVmsOfOneSiteAtTheOther() {
-        AssessedDesign stretched = design("needs: { siteDisaster: { rpo: 0s, rto: 6m } }" + SAN, Technology.STRETCHED_CLUSTER);
+        AssessedDesign stretched = design("""
+                needs: { siteDisaster: { rpo: 0s, rto: 6m } }
+                have: { hosts: 2, sharedStorage: yes, secondSite: yes, secondSiteHosts: 2, roundTrip: 2ms, decision: 30m }""", Technology.STRETCHED_CLUSTER);
         assertThat(impact(stretched, Part.SITE).reach()).isEqualTo(Reach.ONE_SITE);
         assertThat(impact(stretched, Part.SITE).recovery()).contains("RPO 0 s");
     }
