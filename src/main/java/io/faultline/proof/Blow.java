@@ -43,7 +43,8 @@ public record Blow(Fault first, Optional<Fault> second, Timing timing) {
         String other = second.get().story().replaceFirst("^The ", "the ");
         return switch (timing) {
             case ALONE -> first.story();
-            case AT_ONCE -> first.story() + (first.kind() == Fault.Kind.PATCH ? "; meanwhile " : "; at the same time ") + other;
+            case AT_ONCE ->
+                first.story() + (first.kind() == Fault.Kind.PATCH ? "; meanwhile " : "; at the same time ") + other;
             case LATER -> first.story() + "; before that is repaired, " + other;
         };
     }

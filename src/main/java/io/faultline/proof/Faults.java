@@ -87,9 +87,13 @@ final class Faults {
         }
         shared.remove(StorageBlueprint.STAND_IN);
         shared.forEach((name, volumes) -> {
-            part(name, "The storage " + name + " fails", volumes.stream().map(Incident.LoseVolume::new).toArray(Command[]::new));
+            part(
+                    name,
+                    "The storage " + name + " fails",
+                    volumes.stream().map(Incident.LoseVolume::new).toArray(Command[]::new));
             all.add(all.removeLast()
-                    .withRedundancy("Mirror " + name + " to a second array with automatic failover, or replace it with Storage Spaces Direct"));
+                    .withRedundancy("Mirror " + name
+                            + " to a second array with automatic failover, or replace it with Storage Spaces Direct"));
         });
     }
 

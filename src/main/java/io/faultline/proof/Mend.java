@@ -18,7 +18,12 @@ import java.util.Optional;
 /// @param repair nothing is left unrepaired when the next fault comes
 /// @param prevents a single point of failure that it makes redundant; this is calculated, not simulated
 public record Mend(
-        String title, String price, List<String> lines, Optional<Snapshot<FabricState>> fabric, boolean repair, Optional<Fault> prevents) {
+        String title,
+        String price,
+        List<String> lines,
+        Optional<Snapshot<FabricState>> fabric,
+        boolean repair,
+        Optional<Fault> prevents) {
     private static final int QUICK = 10;
 
     static Mend bought(String title, String price, Snapshot<FabricState> fabric) {
@@ -26,7 +31,13 @@ public record Mend(
     }
 
     static Mend redundant(Fault fault) {
-        return new Mend(fault.redundancy(), "calculated, not simulated", List.of(), Optional.empty(), false, Optional.of(fault));
+        return new Mend(
+                fault.redundancy(),
+                "calculated, not simulated",
+                List.of(),
+                Optional.empty(),
+                false,
+                Optional.of(fault));
     }
 
     /// What can be done with what is there.

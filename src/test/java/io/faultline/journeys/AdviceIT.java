@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /// A stranger asks the advisor, and looks up what is simulated.
 class AdviceIT extends Journey {
-    private static final LocatorAssertions.ContainsTextOptions SIMULATED = new LocatorAssertions.ContainsTextOptions().setTimeout(90_000);
+    private static final LocatorAssertions.ContainsTextOptions SIMULATED =
+            new LocatorAssertions.ContainsTextOptions().setTimeout(90_000);
 
     @Test
     void aUsersOwnFiguresGiveARecommendationSimulatedOnThem() {
@@ -34,7 +35,8 @@ class AdviceIT extends Journey {
         assertThat(headline()).containsText("Use Hyper\u2060-\u2060V Replica to the second site", SIMULATED);
         assertThat(requirements().locator("[data-column=Target] span")).hasText(new String[] {"RPO 10 min", "RTO 2 h"});
         assertThat(page.locator(".value-group.given li")).containsText(new String[] {
-            "Hosts at the primary site5", "Gold 6338", "Number of VMs140", "Hosts at the second site2", "500 Mbit/s"});
+            "Hosts at the primary site5", "Gold 6338", "Number of VMs140", "Hosts at the second site2", "500 Mbit/s"
+        });
         assertThat(page.locator(".value-group.omitted")).hasCount(0);
         assertThat(page.locator(".topic").first()).containsText("CPU compatibilityMet");
         assertThat(requirements()).containsText("Worst of 20 runs", SIMULATED);
@@ -50,7 +52,9 @@ class AdviceIT extends Journey {
         assertThat(map.getByText("5 hosts alone · to Site2 500 Mbit/s")).isVisible();
         assertThat(map.getByText("2 hosts alone · to Site1 500 Mbit/s")).isVisible();
         // 28 VMs on each of 5 hosts
-        assertThat(page.getByText("HV05 lost power, and with it VM05, VM10, VM15 and 25 more").first()).isVisible();
+        assertThat(page.getByText("HV05 lost power, and with it VM05, VM10, VM15 and 25 more")
+                        .first())
+                .isVisible();
     }
 
     @Test
@@ -64,8 +68,7 @@ class AdviceIT extends Journey {
         require("plannedHostMaintenance");
         button("Get recommendation").click();
 
-        assertThat(headline())
-                .containsText("Use Failover Clustering and Live Migration", SIMULATED);
+        assertThat(headline()).containsText("Use Failover Clustering and Live Migration", SIMULATED);
         assertThat(design()).containsText("restart the VMs by themselves");
         assertThat(requirements()).containsText("How many hosts");
         assertThat(page.locator(".value-group.assumed")).containsText("VM boot time");
@@ -96,7 +99,8 @@ class AdviceIT extends Journey {
         button("Close").click();
         var other = anotherVisitor();
         other.navigate(link);
-        assertThat(other.getByText("reassessed now: the decision is unchanged.")).isVisible();
+        assertThat(other.getByText("reassessed now: the decision is unchanged."))
+                .isVisible();
         var saved =
                 other.waitForDownload(() -> other.getByText("Save as Markdown").click());
         Assertions.assertThat(Files.readString(saved.path()))
@@ -139,7 +143,8 @@ class AdviceIT extends Journey {
         design().getByText("FC-040").click();
         button("Disable this rule").click();
         assertThat(design()).containsText("Disabled rules");
-        assertThat(design()).containsText("A cluster does not survive its storage or site. It applies to this scenario.");
+        assertThat(design())
+                .containsText("A cluster does not survive its storage or site. It applies to this scenario.");
         page.reload();
         button("Enable rule FC-040").click();
         assertThat(design()).not().containsText("Disabled rules");

@@ -91,7 +91,8 @@ class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicTitle, H
     private void answer(Asking.Answered asked) {
         var scenario = asked.scenario();
         title = scenario.name().isEmpty() ? "Advice" : scenario.name();
-        var services = new AnswerBody.Services(advisors.current(), queue, errands, player, this::ask, AdvisorView::edit);
+        var services =
+                new AnswerBody.Services(advisors.current(), queue, errands, player, this::ask, AdvisorView::edit);
         add(new AnswerPage(asked, services, shown -> give.setHref("/give?s=" + ScenarioLink.of(shown))));
         give.setVisible(visitor.teaches());
         projector.setVisible(true);

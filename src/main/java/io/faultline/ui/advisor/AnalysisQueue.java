@@ -1,25 +1,23 @@
 package io.faultline.ui.advisor;
 
-import java.util.SequencedSet;
-
 import io.faultline.advisor.Advisor;
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import java.util.concurrent.CopyOnWriteArrayList;
+import io.faultline.advisor.Scenario;
 import io.faultline.workbench.Errands;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.RejectedExecutionException;
-import io.faultline.advisor.Scenario;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-
-import org.springframework.stereotype.Component;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.stereotype.Component;
 
 /// Runs one [ScenarioAnalysis] per scenario, however many pages show it. Different scenarios wait their turn in order,
 /// and each visitor may have only a few unfinished. An analysis that no page waits for is paused. Thread-safe.
@@ -72,7 +70,8 @@ final class AnalysisQueue {
     Job open(Advisor advisor, Scenario scenario) {
         Job job;
         synchronized (this) {
-            job = jobs.computeIfAbsent(new Key(advisor, scenario), _ -> new Job(new ScenarioAnalysis(advisor, scenario)));
+            job = jobs.computeIfAbsent(
+                    new Key(advisor, scenario), _ -> new Job(new ScenarioAnalysis(advisor, scenario)));
         }
         int vms = job.analysis.assessment().recommended().design().vms().size();
         synchronized (this) {
@@ -166,7 +165,8 @@ final class AnalysisQueue {
                 }
             }
             ScenarioAnalysis.Progress after = analysis.progress();
-            boolean milestone = after.proofs().size() + after.thresholds().size() > before.proofs().size() + before.thresholds().size();
+            boolean milestone = after.proofs().size() + after.thresholds().size()
+                    > before.proofs().size() + before.thresholds().size();
             if (milestone || System.nanoTime() - notified > NOTIFY_NANOS) {
                 notified = System.nanoTime();
                 changed.add(this);

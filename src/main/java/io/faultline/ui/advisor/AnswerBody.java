@@ -1,17 +1,17 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.advisor.Advisor;
-import java.util.function.Consumer;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
-import io.faultline.workbench.Errands;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.workbench.Errands;
 import java.util.List;
 import java.util.Map;
-import com.vaadin.flow.component.html.NativeButton;
 import java.util.Optional;
-import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.advisor.Scenario;
-import com.vaadin.flow.component.UI;
+import java.util.function.Consumer;
 
 /// The answer to one scenario: the summary, the designs side by side, and the details of the selected one.
 final class AnswerBody extends Div {
@@ -21,7 +21,12 @@ final class AnswerBody extends Div {
     /// @param ask  opens the answer to another scenario at a new address
     /// @param edit opens the form with a scenario
     record Services(
-            Advisor advisor, AnalysisQueue queue, Errands errands, RunPlayer player, Consumer<Scenario> ask, Consumer<Scenario> edit) {}
+            Advisor advisor,
+            AnalysisQueue queue,
+            Errands errands,
+            RunPlayer player,
+            Consumer<Scenario> ask,
+            Consumer<Scenario> edit) {}
 
     private final Services services;
     private final Consumer<Map<String, List<String>>> mark;
@@ -37,7 +42,11 @@ final class AnswerBody extends Div {
 
     /// @param follow shows the answer to a changed scenario on the same page
     /// @param mark   receives the thresholds by the key of their scenario field
-    AnswerBody(Services services, Asking.Answered asked, Consumer<Scenario> follow, Consumer<Map<String, List<String>>> mark) {
+    AnswerBody(
+            Services services,
+            Asking.Answered asked,
+            Consumer<Scenario> follow,
+            Consumer<Map<String, List<String>>> mark) {
         this.services = services;
         this.mark = mark;
         Scenario scenario = asked.scenario();
@@ -48,11 +57,20 @@ final class AnswerBody extends Div {
         editButton.addClassNames("btn", "small");
         save = new SaveMarkdown(new DecisionRecord(selection, Decision.NONE).paper());
         summary = new RecommendationSummary(
-                services.player(), new SimulationStatus(job, this::refresh), editButton, new SaveScenarioLink(scenario), save, new ShareButton("answer"));
+                services.player(),
+                new SimulationStatus(job, this::refresh),
+                editButton,
+                new SaveScenarioLink(scenario),
+                save,
+                new ShareButton("answer"));
         comparison = new DesignComparison(job.analysis().designs(), this::select);
         sensitivity = new SensitivityPane(follow);
         if (selection.design().requirements().isEmpty()) {
-            add(Pieces.div("summary", new H1("The scenario has no requirements."), new Paragraph("Add one under Add details, or edit the scenario."), editButton));
+            add(Pieces.div(
+                    "summary",
+                    new H1("The scenario has no requirements."),
+                    new Paragraph("Add one under Add details, or edit the scenario."),
+                    editButton));
             return;
         }
         asked.shared().ifPresent(seal -> add(new Since(seal, selection.advice())));
@@ -63,7 +81,11 @@ final class AnswerBody extends Div {
 
     /// Makes the browser's address the link to share.
     void keepAddress() {
-        UI.getCurrent().getPage().executeJs("history.replaceState(history.state, '', $0)", AdvisorView.ROUTE + "?" + Asking.query(selection));
+        UI.getCurrent()
+                .getPage()
+                .executeJs(
+                        "history.replaceState(history.state, '', $0)",
+                        AdvisorView.ROUTE + "?" + Asking.query(selection));
     }
 
     private void select(int index) {
@@ -79,7 +101,10 @@ final class AnswerBody extends Div {
         sensitivity.setVisible(!selection.design().design().technologies().isEmpty());
         bar.show(selection);
         details.removeAll();
-        details.add(new AnswerPane(selection.design(), services, off -> services.ask().accept(selection.scenario().withOff(off))));
+        details.add(new AnswerPane(
+                selection.design(),
+                services,
+                off -> services.ask().accept(selection.scenario().withOff(off))));
     }
 
     /// Redraws only what the simulation has changed, so that focus and open dialogs stay.
@@ -87,14 +112,16 @@ final class AnswerBody extends Div {
         ScenarioAnalysis.Progress progress = selection.analysis().progress();
         int index = selection.index();
         if (progress.proofs().size() != proofsShown) {
-            if (proofsShown < 0 || (proofsShown <= index && index < progress.proofs().size())) {
+            if (proofsShown < 0
+                    || (proofsShown <= index && index < progress.proofs().size())) {
                 summary.show(selection);
             }
             comparison.show(selection.analysis().designs(), index);
             save.set(new DecisionRecord(selection, Decision.NONE).paper(), "");
             proofsShown = progress.proofs().size();
         }
-        if (thresholdsShown < 0 || (thresholdsShown <= index && index < progress.thresholds().size())) {
+        if (thresholdsShown < 0
+                || (thresholdsShown <= index && index < progress.thresholds().size())) {
             sensitivity.show(selection.thresholds());
             mark.accept(SensitivityPane.byKey(selection.thresholds().orElse(List.of())));
         }

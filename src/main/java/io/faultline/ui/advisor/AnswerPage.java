@@ -1,9 +1,9 @@
 package io.faultline.ui.advisor;
 
-import java.util.function.Consumer;
 import com.vaadin.flow.component.html.Div;
-import java.util.Optional;
 import io.faultline.advisor.Scenario;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /// One scenario and its answer. Its facts are changed where they stand, and the answer follows at once.
 final class AnswerPage extends Div {

@@ -1,16 +1,16 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.advisor.Advice;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.proof.Breaker;
-import io.faultline.advisor.Cell;
 import com.vaadin.flow.component.Component;
-import java.util.function.Consumer;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.Advice;
+import io.faultline.advisor.Cell;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.proof.Breaker;
 import java.util.List;
 import java.util.Optional;
-import com.vaadin.flow.component.html.Span;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The details of one design: its values, what would break it, the rules' findings, and how the technologies compare.
@@ -22,18 +22,28 @@ final class AnswerPane extends Div {
         Advice advice = design.advice();
         List<String> ids = advice.scenario().off();
         var explained = new Explained(
-                services.advisor().library(), Optional.of(rule -> off.accept(Stream.concat(ids.stream(), Stream.of(rule)).toList())));
+                services.advisor().library(),
+                Optional.of(rule ->
+                        off.accept(Stream.concat(ids.stream(), Stream.of(rule)).toList())));
         var rec = new DesignPane(design, explained);
         rec.silenced(new SilencedList(
-                advice.silenced(), rule -> off.accept(ids.stream().filter(one -> !one.equals(rule)).toList())));
+                advice.silenced(),
+                rule -> off.accept(ids.stream().filter(one -> !one.equals(rule)).toList())));
         var left = Pieces.div("left");
         if (!design.design().technologies().isEmpty()) {
             left.add(
                     new DesignValuesPane(design),
-                    new Breaking("Single and double failures", () -> Breaker.of(design.design()), services.errands(), services.player()));
+                    new Breaking(
+                            "Single and double failures",
+                            () -> Breaker.of(design.design()),
+                            services.errands(),
+                            services.player()));
         }
         var findings = Pieces.div(
-                "verdict-panes", new Crossings(advice, explained), new VotesPane(design, explained), new RoomPane(design, explained));
+                "verdict-panes",
+                new Crossings(advice, explained),
+                new VotesPane(design, explained),
+                new RoomPane(design, explained));
         findings.setVisible(findings.getChildren().anyMatch(Component::isVisible));
         left.add(
                 findings,

@@ -68,7 +68,8 @@ sealed interface Asking {
     }
 
     static String query(DesignSelection selection, Seal seal) {
-        return address(selection.scenario(), false).getQueryString() + "&" + SEAL + "=" + seal.text() + "&" + AIM + "=" + selection.word();
+        return address(selection.scenario(), false).getQueryString() + "&" + SEAL + "=" + seal.text() + "&" + AIM + "="
+                + selection.word();
     }
 
     private static Optional<Seal> seal(QueryParameters query) {

@@ -89,7 +89,8 @@ final class Broken extends Div {
                             button.getElement()
                                     .setAttribute(
                                             "aria-label",
-                                            struck.blow().story() + ": " + brief + (struck.broken() ? ", target missed" : ""));
+                                            struck.blow().story() + ": " + brief
+                                                    + (struck.broken() ? ", target missed" : ""));
                             cell.add(button);
                             cell.addClassNames(BrokenWords.tone(struck), one.equals(other) ? "alone" : "pair");
                         },

@@ -22,9 +22,10 @@ final class BrokenWords {
         }
         int least = found.broken().getFirst().blow().faults().size();
         long count = found.broken().stream()
-                        .filter(one -> one.blow().faults().size() == least)
-                        .count();
-        String cases = count + (least == 1 ? " single" : " double") + (count == 1 ? " failure misses" : " failures miss");
+                .filter(one -> one.blow().faults().size() == least)
+                .count();
+        String cases =
+                count + (least == 1 ? " single" : " double") + (count == 1 ? " failure misses" : " failures miss");
         return (least == 1 ? "" : "No single failure misses a target. ") + cases + " a target.";
     }
 

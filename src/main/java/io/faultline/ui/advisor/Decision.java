@@ -1,22 +1,20 @@
 package io.faultline.ui.advisor;
 
-import java.util.function.BinaryOperator;
-
-import io.faultline.assessment.AssessedDesign;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import io.faultline.assessment.VerdictState;
-
 import io.faultline.advisor.Need;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.VerdictState;
 import io.faultline.proof.Evidence;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,8 +40,8 @@ record Decision(
         Map<Need, Worst> measured) {
 
     static final int LONGEST = 700;
-    static final Decision NONE =
-            new Decision("", Optional.empty(), Map.of(), "", "", "", Optional.empty(), Optional.empty(), new EnumMap<>(Need.class));
+    static final Decision NONE = new Decision(
+            "", Optional.empty(), Map.of(), "", "", "", Optional.empty(), Optional.empty(), new EnumMap<>(Need.class));
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -69,7 +67,8 @@ record Decision(
         }
 
         String words() {
-            return "RPO " + Spoken.time(lost) + ", " + back.map(time -> "RTO " + Spoken.time(time)).orElse("no recovery");
+            return "RPO " + Spoken.time(lost) + ", "
+                    + back.map(time -> "RTO " + Spoken.time(time)).orElse("no recovery");
         }
     }
 
@@ -84,20 +83,28 @@ record Decision(
 
     Decision on(AssessedDesign chosen, LocalDate day) {
         return new Decision(
-                chosen.title(), Optional.of(DesignKey.of(chosen)), verdictsOf(chosen), why, by, dissent, Optional.of(day), review, measured);
+                chosen.title(),
+                Optional.of(DesignKey.of(chosen)),
+                verdictsOf(chosen),
+                why,
+                by,
+                dissent,
+                Optional.of(day),
+                review,
+                measured);
     }
 
     static Map<Need, VerdictState> verdictsOf(AssessedDesign design) {
         Map<Need, VerdictState> worst = new EnumMap<>(Need.class);
-        design.requirements().forEach(verdict -> worst.merge(verdict.need(), verdict.state(), BinaryOperator.maxBy(Comparator.naturalOrder())));
+        design.requirements()
+                .forEach(verdict ->
+                        worst.merge(verdict.need(), verdict.state(), BinaryOperator.maxBy(Comparator.naturalOrder())));
         return worst;
     }
 
     Decision with(List<Evidence> evidence) {
         Map<Need, Worst> worst = new EnumMap<>(Need.class);
-        evidence.stream()
-                .filter(one -> !one.runs().isEmpty())
-                .forEach(one -> worst.put(one.need(), Worst.of(one)));
+        evidence.stream().filter(one -> !one.runs().isEmpty()).forEach(one -> worst.put(one.need(), Worst.of(one)));
         return new Decision(design, key, verdicts, why, by, dissent, on, review, worst);
     }
 
@@ -141,7 +148,9 @@ record Decision(
                     words(node, "design"),
                     node.has("key")
                             ? Optional.of(DesignKey.parse(words(node, "key")))
-                            : Optional.of(words(node, "design")).filter(title -> !title.isEmpty()).map(DesignKey::ofReleasedTitle),
+                            : Optional.of(words(node, "design"))
+                                    .filter(title -> !title.isEmpty())
+                                    .map(DesignKey::ofReleasedTitle),
                     verdicts(node.path("verdicts")),
                     words(node, "why"),
                     words(node, "by"),

@@ -1,25 +1,25 @@
 package io.faultline.ui.advisor;
 
 import io.faultline.advisor.Advice;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Change;
-import io.faultline.assessment.Check;
-import java.util.stream.Collectors;
-import java.time.format.DateTimeFormatter;
 import io.faultline.advisor.Finding;
-import java.util.stream.IntStream;
 import io.faultline.advisor.Line;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Locale;
-import io.faultline.proof.Proof;
-import io.faultline.assessment.RequirementVerdict;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioText;
 import io.faultline.advisor.Sentence;
-import java.util.Set;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.Change;
+import io.faultline.assessment.Check;
+import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.SimulatedResult;
+import io.faultline.proof.Proof;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Writes the record of a decision: summary, evidence, options, decision, dissent, consequences, the review date, and
@@ -65,15 +65,21 @@ final class DecisionRecord {
     private void summary() {
         paper.part("Summary");
         paper.words(design.recommendation());
-        paper.points(selection.scenario().warnings().stream().map(warning -> "Warning: " + warning).toList());
+        paper.points(selection.scenario().warnings().stream()
+                .map(warning -> "Warning: " + warning)
+                .toList());
         paper.grid(
                 List.of("Requirement", "Target", "Expected", "Simulated", "Verdict"),
                 design.requirements().stream().map(DecisionRecord::row).toList());
         paper.points(List.of(
-                "CPU compatibility: " + VerdictText.topic(design.cpuCompatibility()) + ". " + design.cpuCompatibility().text(),
-                "Quorum: " + VerdictText.topic(design.quorum()) + ". " + design.quorum().text()));
+                "CPU compatibility: " + VerdictText.topic(design.cpuCompatibility()) + ". "
+                        + design.cpuCompatibility().text(),
+                "Quorum: " + VerdictText.topic(design.quorum()) + ". "
+                        + design.quorum().text()));
         paper.inside("Required changes");
-        paper.points(design.changes().stream().map(change -> (change.text() + ". " + change.reason()).strip()).toList());
+        paper.points(design.changes().stream()
+                .map(change -> (change.text() + ". " + change.reason()).strip())
+                .toList());
     }
 
     private static List<String> row(RequirementVerdict verdict) {
@@ -82,16 +88,23 @@ final class DecisionRecord {
                 VerdictText.requirement(verdict) + " (" + VerdictText.technology(verdict) + ")",
                 VerdictText.target(verdict),
                 VerdictText.expected(verdict),
-                Stream.of(VerdictText.simulated(verdict), VerdictText.runs(verdict), note).filter(part -> !part.isEmpty()).collect(Collectors.joining(". ")),
-                VerdictText.verdict(verdict) + VerdictText.details(verdict).stream()
-                        .collect(Collectors.joining(" ", VerdictText.details(verdict).isEmpty() ? "" : ": ", "")));
+                Stream.of(VerdictText.simulated(verdict), VerdictText.runs(verdict), note)
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining(". ")),
+                VerdictText.verdict(verdict)
+                        + VerdictText.details(verdict).stream()
+                                .collect(Collectors.joining(
+                                        " ", VerdictText.details(verdict).isEmpty() ? "" : ": ", "")));
     }
 
     private void decision() {
         paper.part("Decision");
         paper.said(decision.why());
         String date = decision.on().map(day -> " on " + day(day)).orElse("");
-        paper.words(decision.by().isBlank() ? "No decision maker is recorded." : "Decided by " + decision.by().strip() + date + ".");
+        paper.words(
+                decision.by().isBlank()
+                        ? "No decision maker is recorded."
+                        : "Decided by " + decision.by().strip() + date + ".");
         lines("Reasons", advice.design().because());
         paper.part("Dissent");
         if (decision.dissent().isBlank()) {
@@ -105,9 +118,15 @@ final class DecisionRecord {
         paper.part("Context");
         paper.words(scenario.name());
         paper.inside("Workloads");
-        paper.points(scenario.workloads().stream().map(workload -> workload.name() + ": " + WorkloadWords.all(workload)).toList());
+        paper.points(scenario.workloads().stream()
+                .map(workload -> workload.name() + ": " + WorkloadWords.all(workload))
+                .toList());
         paper.inside("Design values");
-        paper.grid(DesignValuesPane.columns(), DesignValuesPane.rows(design.design()).stream().map(DesignValuesPane.Row::cells).toList());
+        paper.grid(
+                DesignValuesPane.columns(),
+                DesignValuesPane.rows(design.design()).stream()
+                        .map(DesignValuesPane.Row::cells)
+                        .toList());
     }
 
     private void options() {
@@ -115,13 +134,18 @@ final class DecisionRecord {
         List<AssessedDesign> designs = selection.analysis().designs();
         paper.grid(
                 List.of("Design", "Best for", "Requirements", "Cost", "Required changes"),
-                IntStream.range(0, designs.size()).mapToObj(index -> option(designs.get(index), index == selection.index())).toList());
+                IntStream.range(0, designs.size())
+                        .mapToObj(index -> option(designs.get(index), index == selection.index()))
+                        .toList());
         paper.inside("Other technologies");
         paper.entries(advice.options().stream()
                 .filter(option -> !advice.design().core().contains(option))
                 .map(option -> new Paper.Point(
                         option.technology().title() + ": " + Others.role(option, advice.design()),
-                        Stream.concat(option.blockedBy().stream(), option.whyNot().stream()).map(this::sentence).distinct().toList()))
+                        Stream.concat(option.blockedBy().stream(), option.whyNot().stream())
+                                .map(this::sentence)
+                                .distinct()
+                                .toList()))
                 .toList());
     }
 
@@ -132,7 +156,9 @@ final class DecisionRecord {
                 VerdictText.aims(one),
                 VerdictText.summary(one),
                 VerdictText.cost(one.cost()),
-                one.changes().isEmpty() ? none : one.changes().stream().map(Change::text).collect(Collectors.joining("; ")));
+                one.changes().isEmpty()
+                        ? none
+                        : one.changes().stream().map(Change::text).collect(Collectors.joining("; ")));
     }
 
     private void evidence() {
@@ -163,12 +189,16 @@ final class DecisionRecord {
         lines("Trade-offs", advice.design().despite());
         lines("Does not protect against", advice.design().doesNotProtect());
         paper.inside("Disabled rules");
-        paper.points(advice.silenced().stream().map(one -> one.rule() + ": " + SilencedList.words(one)).toList());
+        paper.points(advice.silenced().stream()
+                .map(one -> one.rule() + ": " + SilencedList.words(one))
+                .toList());
     }
 
     private void findings(String title, List<Finding> findings) {
         paper.inside(title);
-        paper.points(findings.stream().map(one -> Tone.word(one.weight()) + ": " + sentence(one)).toList());
+        paper.points(findings.stream()
+                .map(one -> Tone.word(one.weight()) + ": " + sentence(one))
+                .toList());
     }
 
     private void lines(String title, List<Line> lines) {

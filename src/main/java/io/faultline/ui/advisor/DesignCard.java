@@ -1,24 +1,23 @@
 package io.faultline.ui.advisor;
 
-import java.util.function.BinaryOperator;
-import java.util.EnumMap;
-import java.util.Map;
-import io.faultline.advisor.Need;
-
 import com.vaadin.flow.component.html.Article;
-import io.faultline.assessment.AssessedDesign;
-import java.util.Comparator;
-import java.util.function.Consumer;
 import com.vaadin.flow.component.html.DescriptionList;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
-import java.util.stream.IntStream;
-import java.util.List;
 import com.vaadin.flow.component.html.NativeButton;
-import java.util.Optional;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.assessment.RequirementVerdict;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.Need;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.RequirementVerdict;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /// One of the designs that are compared side by side.
 final class DesignCard extends Article {
@@ -42,7 +41,12 @@ final class DesignCard extends Article {
         addClassName("whole");
         getElement().setAttribute("aria-label", aims);
         add(
-                Pieces.div("see", Pieces.div("h", new H3(aims), verdict), Pieces.in(new Paragraph(design.title()), "made"), diagram, impactText),
+                Pieces.div(
+                        "see",
+                        Pieces.div("h", new H3(aims), verdict),
+                        Pieces.in(new Paragraph(design.title()), "made"),
+                        diagram,
+                        impactText),
                 Pieces.div("say", rows, terms(design), select));
     }
 
@@ -57,9 +61,11 @@ final class DesignCard extends Article {
             all.forEach(requirement -> rows.add(row(requirement)));
         } else {
             Map<Need, RequirementVerdict> worst = new EnumMap<>(Need.class);
-            all.forEach(one -> worst.merge(one.need(), one, BinaryOperator.maxBy(Comparator.comparing(RequirementVerdict::state))));
+            all.forEach(one -> worst.merge(
+                    one.need(), one, BinaryOperator.maxBy(Comparator.comparing(RequirementVerdict::state))));
             worst.values().forEach(requirement -> rows.add(row(requirement)));
-            rows.add(Pieces.span("dim xs", "Shown: the worst verdict of each kind, out of " + all.size() + " requirements."));
+            rows.add(Pieces.span(
+                    "dim xs", "Shown: the worst verdict of each kind, out of " + all.size() + " requirements."));
         }
         setClassName("chosen", selected);
         select.setText(selected ? "Selected" : "Select");
@@ -67,16 +73,21 @@ final class DesignCard extends Article {
     }
 
     void showFailure(Optional<FailureImpact.Part> part) {
-        Optional<FailureImpact> impact = part.flatMap(failed -> impacts.stream().filter(one -> one.part() == failed).findFirst());
+        Optional<FailureImpact> impact = part.flatMap(
+                failed -> impacts.stream().filter(one -> one.part() == failed).findFirst());
         diagram.show(impact);
         impactText.removeAll();
         if (impact.isEmpty()) {
-            impactText.add(Pieces.span("dim", part.isEmpty() ? "Select a part of the diagram to fail it." : "This design has no such part."));
+            impactText.add(Pieces.span(
+                    "dim",
+                    part.isEmpty() ? "Select a part of the diagram to fail it." : "This design has no such part."));
         } else {
             FailureImpact.Reach reach = impact.get().reach();
             impactText.add(
                     (reach == FailureImpact.Reach.NOTHING ? Verdict.MEETS : Verdict.STOP).sign(),
-                    new Span(Pieces.span("stops", reach.sentence()), new Span(" " + impact.get().recovery())));
+                    new Span(
+                            Pieces.span("stops", reach.sentence()),
+                            new Span(" " + impact.get().recovery())));
         }
     }
 
@@ -87,20 +98,26 @@ final class DesignCard extends Article {
                 Pieces.div(
                         "line",
                         Pieces.span("need", VerdictText.requirement(requirement)),
-                        new VerdictBadge(requirement.state(), requirement.state().title())),
+                        new VerdictBadge(
+                                requirement.state(), requirement.state().title())),
                 Pieces.span(
                         "dim xs",
                         VerdictText.technology(requirement) + "."
-                                + (requirement.expected().isPresent() ? " Expected: " + VerdictText.expected(requirement) + "." : "")
+                                + (requirement.expected().isPresent()
+                                        ? " Expected: " + VerdictText.expected(requirement) + "."
+                                        : "")
                                 + simulated));
     }
 
     private static DescriptionList terms(AssessedDesign design) {
         DescriptionList terms = Pieces.in(new DescriptionList(), "terms");
         Span grade = Pieces.span("grade", "");
-        IntStream.range(0, COST_CLASSES).forEach(i -> grade.add(Pieces.span(i < design.cost().grade() ? "paid" : "free", "")));
+        IntStream.range(0, COST_CLASSES)
+                .forEach(i -> grade.add(Pieces.span(i < design.cost().grade() ? "paid" : "free", "")));
         grade.getElement().setAttribute("aria-hidden", "true");
-        terms.add(new DescriptionList.Term("Cost"), new DescriptionList.Description(grade, new Span(VerdictText.cost(design.cost()))));
+        terms.add(
+                new DescriptionList.Term("Cost"),
+                new DescriptionList.Description(grade, new Span(VerdictText.cost(design.cost()))));
         List<String> purchases = changes(design, false);
         design.cost().reasons().stream()
                 .filter(reason -> !purchases.contains(reason.text()))
@@ -108,12 +125,20 @@ final class DesignCard extends Article {
         add(terms, "Purchases", purchases);
         add(terms, "Settings", changes(design, true));
         int questions = design.questions().size();
-        add(terms, "Unknown", questions == 0 ? List.of() : List.of(questions + (questions == 1 ? " open question" : " open questions")));
+        add(
+                terms,
+                "Unknown",
+                questions == 0
+                        ? List.of()
+                        : List.of(questions + (questions == 1 ? " open question" : " open questions")));
         return terms;
     }
 
     private static List<String> changes(AssessedDesign design, boolean free) {
-        return design.changes().stream().filter(change -> change.piece().isFree() == free).map(change -> change.text() + ".").toList();
+        return design.changes().stream()
+                .filter(change -> change.piece().isFree() == free)
+                .map(change -> change.text() + ".")
+                .toList();
     }
 
     private static void add(DescriptionList terms, String title, List<String> lines) {

@@ -1,16 +1,16 @@
 package io.faultline.ui.advisor;
 
-import java.util.ArrayList;
-import io.faultline.assessment.AssessedDesign;
 import com.vaadin.flow.component.html.Div;
-import java.util.EnumMap;
 import com.vaadin.flow.component.html.H2;
-import java.util.function.IntConsumer;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Section;
+import io.faultline.assessment.AssessedDesign;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import com.vaadin.flow.component.html.NativeButton;
 import java.util.Optional;
-import com.vaadin.flow.component.html.Section;
+import java.util.function.IntConsumer;
 
 /// The designs side by side. A part that is failed in one is failed in all.
 final class DesignComparison extends Section {
@@ -29,16 +29,23 @@ final class DesignComparison extends Section {
         for (AssessedDesign design : designs) {
             int index = cards.size();
             cards.add(new DesignCard(
-                    design, part -> fail(Optional.of(part).filter(_ -> !failed.equals(Optional.of(part)))), () -> select.accept(index)));
+                    design,
+                    part -> fail(Optional.of(part).filter(_ -> !failed.equals(Optional.of(part)))),
+                    () -> select.accept(index)));
             beside.add(cards.getLast());
-            FailureImpact.of(design).forEach(impact -> buttons.computeIfAbsent(
-                    impact.part(), part -> new NativeButton(part.title(), _ -> fail(Optional.of(part)))));
+            FailureImpact.of(design)
+                    .forEach(impact -> buttons.computeIfAbsent(
+                            impact.part(), part -> new NativeButton(part.title(), _ -> fail(Optional.of(part)))));
         }
         buttons.values().forEach(parts::add);
         add(
-                Pieces.div("h", new H2(designs.size() == 1 ? "Design" : "Design comparison"), Pieces.div("losing", Pieces.span("lead", "Fail"), parts)),
+                Pieces.div(
+                        "h",
+                        new H2(designs.size() == 1 ? "Design" : "Design comparison"),
+                        Pieces.div("losing", Pieces.span("lead", "Fail"), parts)),
                 beside);
-        setVisible(designs.stream().anyMatch(design -> !design.design().technologies().isEmpty()));
+        setVisible(designs.stream()
+                .anyMatch(design -> !design.design().technologies().isEmpty()));
     }
 
     void show(List<AssessedDesign> designs, int selected) {
@@ -52,6 +59,7 @@ final class DesignComparison extends Section {
         failed = part;
         cards.forEach(card -> card.showFailure(part));
         nothing.getElement().setAttribute("aria-pressed", String.valueOf(part.isEmpty()));
-        buttons.forEach((one, button) -> button.getElement().setAttribute("aria-pressed", String.valueOf(part.equals(Optional.of(one)))));
+        buttons.forEach((one, button) ->
+                button.getElement().setAttribute("aria-pressed", String.valueOf(part.equals(Optional.of(one)))));
     }
 }

@@ -1,18 +1,18 @@
 package io.faultline.ui.advisor;
 
-import java.util.function.Consumer;
-import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.HtmlContainer;
-import io.faultline.design.InfrastructureDesign;
-import java.util.stream.IntStream;
-import java.util.Locale;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
-import java.util.Optional;
-import io.faultline.design.ReplicaTarget;
-import io.faultline.advisor.ScenarioField;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /// Draws a design: sites, hosts, storage, the witness and the link between the sites. Each part is a button that fails
 /// it; the effect is drawn through attributes, so that the focus stays.
@@ -33,13 +33,15 @@ final class DesignDiagram extends Div {
         addClassName("plan");
         setClassName("alone", !two);
         setClassName("even", topology.stretched());
-        Div names = Pieces.div("names", part("site", FailureImpact.Part.SITE, siteName("Primary site", ScenarioField.HOSTS)));
+        Div names = Pieces.div(
+                "names", part("site", FailureImpact.Part.SITE, siteName("Primary site", ScenarioField.HOSTS)));
         if (design.witness().isPresent()) {
             names.add(part("witness", FailureImpact.Part.WITNESS, "Witness"));
         }
         add(names, plates(two), site(true, topology.primaryHosts(), topology.clustered()));
         if (two) {
-            names.add(Pieces.span("other", secondSite ? siteName("Second site", ScenarioField.SECOND_SITE_HOSTS) : "Azure"));
+            names.add(Pieces.span(
+                    "other", secondSite ? siteName("Second site", ScenarioField.SECOND_SITE_HOSTS) : "Azure"));
             add(
                     part("line", FailureImpact.Part.LINE, topology.stretched() ? "One cluster" : "Replication"),
                     secondSite
@@ -53,7 +55,9 @@ final class DesignDiagram extends Div {
         getElement()
                 .setAttribute("data-lost", impact.map(one -> word(one.part())).orElse(""))
                 .setAttribute("data-stops", impact.map(one -> word(one.reach())).orElse(""))
-                .setAttribute("data-back", impact.filter(FailureImpact::recoversElsewhere).isPresent() ? "elsewhere" : "");
+                .setAttribute(
+                        "data-back",
+                        impact.filter(FailureImpact::recoversElsewhere).isPresent() ? "elsewhere" : "");
     }
 
     private Div plates(boolean two) {
@@ -103,7 +107,8 @@ final class DesignDiagram extends Div {
 
     private String siteName(String site, ScenarioField<Integer> hosts) {
         int count = design.get(hosts);
-        return site + ", " + count + (count == 1 ? " host" : " hosts") + (design.values().isStated(hosts) ? "" : " (assumed)");
+        return site + ", " + count + (count == 1 ? " host" : " hosts")
+                + (design.values().isStated(hosts) ? "" : " (assumed)");
     }
 
     private static String word(Enum<?> constant) {

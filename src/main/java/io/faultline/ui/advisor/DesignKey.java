@@ -1,14 +1,14 @@
 package io.faultline.ui.advisor;
 
-import java.util.ArrayList;
+import io.faultline.advisor.Technology;
 import io.faultline.assessment.AssessedDesign;
-import java.util.stream.Collectors;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.stream.Stream;
-import io.faultline.advisor.Technology;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Identifies a design across releases by its technologies, so that rewording its title changes nothing.
 ///
@@ -41,7 +41,10 @@ record DesignKey(SortedSet<String> technologies, boolean coarse) {
 
     static DesignKey parse(String text) {
         return new DesignKey(
-                Stream.of(text.split("\\+", -1)).filter(name -> !name.isEmpty()).collect(Collectors.toCollection(TreeSet::new)), false);
+                Stream.of(text.split("\\+", -1))
+                        .filter(name -> !name.isEmpty())
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                false);
     }
 
     /// Reads the title by which a record of an earlier release names its design.

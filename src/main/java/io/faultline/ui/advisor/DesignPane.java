@@ -1,7 +1,5 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.assessment.AssessedDesign;
-
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Aside;
 import com.vaadin.flow.component.html.Div;
@@ -11,6 +9,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Line;
+import io.faultline.assessment.AssessedDesign;
 import java.util.HashSet;
 import java.util.List;
 

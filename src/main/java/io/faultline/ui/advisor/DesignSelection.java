@@ -1,14 +1,14 @@
 package io.faultline.ui.advisor;
 
 import io.faultline.advisor.Advice;
+import io.faultline.advisor.Scenario;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.DesignAim;
+import io.faultline.assessment.Threshold;
 import io.faultline.proof.DesignProof;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
-import io.faultline.advisor.Scenario;
-import io.faultline.assessment.Threshold;
+import java.util.stream.IntStream;
 
 /// The designs for a scenario, and the one that the page is about.
 ///
@@ -29,7 +29,8 @@ record DesignSelection(ScenarioAnalysis analysis, int index) {
                 IntStream.range(0, designs.size())
                         .filter(index -> word.equals(NO_PURCHASES)
                                 ? designs.get(index).design().equals(current.design())
-                                : designs.get(index).aims().stream().anyMatch(aim -> word(aim).equals(word)))
+                                : designs.get(index).aims().stream()
+                                        .anyMatch(aim -> word(aim).equals(word)))
                         .findFirst()
                         .orElse(0));
     }

@@ -1,25 +1,24 @@
 package io.faultline.ui.advisor;
 
-import java.util.function.Function;
-import com.vaadin.flow.component.html.H3;
-
-import java.util.ArrayList;
-import io.faultline.assessment.AssessedDesign;
 import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.assessment.AssessedDesign;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.Origin;
+import io.faultline.proof.SimulationCoverage;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import com.vaadin.flow.component.html.ListItem;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import io.faultline.design.Origin;
-import io.faultline.advisor.ScenarioField;
-import com.vaadin.flow.component.html.Section;
-import io.faultline.proof.SimulationCoverage;
-import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.html.UnorderedList;
+import java.util.function.Function;
 
 /// The sizing of a design, each of its values with its origin, and the given values that are not simulated.
 final class DesignValuesPane extends Section {
@@ -46,9 +45,17 @@ final class DesignValuesPane extends Section {
         }
         List<Row> rows = rows(assessed.design());
         for (Origin origin : ORIGINS) {
-            addGroup(VerdictText.origin(origin), origin.name().toLowerCase(Locale.ROOT), rows.stream().filter(row -> row.origin() == origin).toList(), Row::value);
+            addGroup(
+                    VerdictText.origin(origin),
+                    origin.name().toLowerCase(Locale.ROOT),
+                    rows.stream().filter(row -> row.origin() == origin).toList(),
+                    Row::value);
         }
-        addGroup("Not simulated", "omitted", rows.stream().filter(row -> !row.omittedBecause().isEmpty()).toList(), Row::omittedBecause);
+        addGroup(
+                "Not simulated",
+                "omitted",
+                rows.stream().filter(row -> !row.omittedBecause().isEmpty()).toList(),
+                Row::omittedBecause);
     }
 
     private void addGroup(String title, String look, List<Row> rows, Function<Row, String> text) {
@@ -84,8 +91,10 @@ final class DesignValuesPane extends Section {
                 }
             }
         }
-        omissions.values().forEach(omission ->
-                rows.add(new Row(omission.label(), omission.value(), Origin.GIVEN, omission.reason())));
+        omissions
+                .values()
+                .forEach(omission ->
+                        rows.add(new Row(omission.label(), omission.value(), Origin.GIVEN, omission.reason())));
         return rows;
     }
 }

@@ -37,8 +37,7 @@ final class Explained {
         if (cell.promise().isPresent()) {
             var claim = cell.promise().get().claim();
             verdict.add(Pieces.span(
-                    "dim",
-                    "RPO: " + Spoken.range(claim.rpo()) + ". RTO: " + Spoken.range(claim.rto()) + "."));
+                    "dim", "RPO: " + Spoken.range(claim.rpo()) + ". RTO: " + Spoken.range(claim.rto()) + "."));
         }
         Component body = cell.lines().isEmpty() ? Pieces.prose("No rule applies.") : lines;
         show(
@@ -67,8 +66,7 @@ final class Explained {
         var inputs = new UnorderedList();
         inputs.addClassName("inputs");
         line.inputs().forEach(input -> inputs.add(new ListItem(input)));
-        var said =
-                Pieces.div("one", text, Pieces.div("fired", Pieces.span("lead", "Inputs"), inputs));
+        var said = Pieces.div("one", text, Pieces.div("fired", Pieces.span("lead", "Inputs"), inputs));
         library.card(line.rule()).ifPresent(card -> said.add(card(card)));
         return said;
     }

@@ -1,20 +1,20 @@
 package io.faultline.ui.advisor;
 
-import java.util.ArrayList;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Times;
 import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.RecoveryEstimate;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.VerdictState;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.Topology;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.time.Duration;
-import io.faultline.design.InfrastructureDesign;
 import java.util.List;
-import io.faultline.advisor.Need;
 import java.util.Optional;
-import io.faultline.assessment.RecoveryEstimate;
-import io.faultline.design.ReplicaTarget;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.advisor.Times;
-import io.faultline.design.Topology;
-import io.faultline.assessment.VerdictState;
 
 /// What stops in a design when one part of it fails, and how it recovers.
 ///
@@ -74,27 +74,37 @@ record FailureImpact(Part part, Reach reach, String recovery, boolean recoversEl
         } else {
             impacts.add(stopping(Part.HOST, host, afterSite));
         }
-        impacts.add(switch (topology.storage()) {
-            case POOL -> new FailureImpact(Part.STORAGE, Reach.NOTHING, "The other hosts hold copies of the data on these drives.", false);
-            case SAN, FILE_SHARE -> stopping(Part.STORAGE, site, afterSite);
-            case LOCAL_DISKS ->
-                afterHost.map(sentence -> new FailureImpact(Part.STORAGE, host, sentence, false))
-                        .orElseGet(() -> stopping(Part.STORAGE, host, afterSite));
-        });
+        impacts.add(
+                switch (topology.storage()) {
+                    case POOL ->
+                        new FailureImpact(
+                                Part.STORAGE,
+                                Reach.NOTHING,
+                                "The other hosts hold copies of the data on these drives.",
+                                false);
+                    case SAN, FILE_SHARE -> stopping(Part.STORAGE, site, afterSite);
+                    case LOCAL_DISKS ->
+                        afterHost
+                                .map(sentence -> new FailureImpact(Part.STORAGE, host, sentence, false))
+                                .orElseGet(() -> stopping(Part.STORAGE, host, afterSite));
+                });
         if (topology.stretched()) {
             impacts.add(stopping(Part.LINE, Reach.ONE_SITE, afterSite));
         } else if (topology.secondaryHosts() > 0 || design.replicatesTo(ReplicaTarget.AZURE_REGION)) {
-            impacts.add(new FailureImpact(Part.LINE, Reach.NOTHING, "The replicas fall behind until the link returns.", false));
+            impacts.add(new FailureImpact(
+                    Part.LINE, Reach.NOTHING, "The replicas fall behind until the link returns.", false));
         }
         impacts.add(stopping(Part.SITE, site, afterSite));
         if (design.witness().isPresent()) {
-            impacts.add(new FailureImpact(Part.WITNESS, Reach.NOTHING, "Restore its vote before a node fails too.", false));
+            impacts.add(
+                    new FailureImpact(Part.WITNESS, Reach.NOTHING, "Restore its vote before a node fails too.", false));
         }
         return impacts;
     }
 
     private static FailureImpact stopping(Part part, Reach reach, Optional<String> recovery) {
-        return new FailureImpact(part, reach, recovery.orElse("Nothing in this design recovers them."), recovery.isPresent());
+        return new FailureImpact(
+                part, reach, recovery.orElse("Nothing in this design recovers them."), recovery.isPresent());
     }
 
     /// Returns the worst expected figures among the workloads for which the need is not known to fail.
@@ -102,13 +112,17 @@ record FailureImpact(Part part, Reach reach, String recovery, boolean recoversEl
         List<RequirementVerdict> covered = design.requirements().stream()
                 .filter(verdict -> verdict.need() == need && verdict.state() != VerdictState.NOT_MET)
                 .toList();
-        List<RecoveryEstimate> estimates = covered.stream().flatMap(verdict -> verdict.expected().stream()).toList();
+        List<RecoveryEstimate> estimates =
+                covered.stream().flatMap(verdict -> verdict.expected().stream()).toList();
         if (estimates.isEmpty()) {
             return Optional.empty();
         }
-        Duration rpo = Collections.max(estimates, Comparator.comparing(RecoveryEstimate::rpo)).rpo();
-        Duration rto = Collections.max(estimates, Comparator.comparing(RecoveryEstimate::rto)).rto();
+        Duration rpo = Collections.max(estimates, Comparator.comparing(RecoveryEstimate::rpo))
+                .rpo();
+        Duration rto = Collections.max(estimates, Comparator.comparing(RecoveryEstimate::rto))
+                .rto();
         String who = covered.size() < design.design().groups().size() ? "Those that are protected" : "They";
-        return Optional.of(who + " are expected to recover with RPO " + Times.words(rpo) + ", RTO " + Times.words(rto) + ".");
+        return Optional.of(
+                who + " are expected to recover with RPO " + Times.words(rpo) + ", RTO " + Times.words(rto) + ".");
     }
 }

@@ -1,8 +1,5 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.advisor.Line;
-import io.faultline.advisor.Scenario;
-
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableCell;
@@ -12,8 +9,10 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cell;
 import io.faultline.advisor.Design;
+import io.faultline.advisor.Line;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
+import io.faultline.advisor.Scenario;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -99,8 +98,7 @@ final class Matrix extends NativeTable {
         row.add(header("row", "Role in the design"));
         for (var option : columns) {
             var core = design.core().contains(option);
-            var data =
-                    new NativeTableCell(Others.role(option, design));
+            var data = new NativeTableCell(Others.role(option, design));
             data.setClassName("core", core);
             row.add(data);
         }

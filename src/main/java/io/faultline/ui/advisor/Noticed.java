@@ -21,12 +21,7 @@ final class Noticed extends Section {
         contradictions.forEach(one -> list.add(item(one, explained)));
         var edit = new NativeButton("Correct the scenario", _ -> change.run());
         edit.addClassNames("btn", "small");
-        add(
-                Pieces.div(
-                        "h",
-                        new H2("Contradictory inputs"),
-                        edit),
-                list);
+        add(Pieces.div("h", new H2("Contradictory inputs"), edit), list);
     }
 
     private static ListItem item(Finding one, Explained explained) {

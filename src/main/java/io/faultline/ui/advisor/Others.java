@@ -1,7 +1,5 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.advisor.Design;
-
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Article;
 import com.vaadin.flow.component.html.H2;
@@ -11,6 +9,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Advice;
+import io.faultline.advisor.Design;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Option;
 import java.util.HashSet;
@@ -32,7 +31,9 @@ final class Others extends Section {
         Stream.concat(advice.options().stream(), advice.further().stream())
                 .filter(option -> !design.core().contains(option))
                 .forEach(option -> add(article(
-                        option, role(option, design), design.spare().contains(option) || !option.technology().isFounding())));
+                        option,
+                        role(option, design),
+                        design.spare().contains(option) || !option.technology().isFounding())));
     }
 
     /// Returns what a technology is to a design, in a word or two.

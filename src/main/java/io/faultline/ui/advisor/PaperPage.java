@@ -77,7 +77,9 @@ final class PaperPage extends Article {
         var text = new Span();
         int from = 0;
         for (var id = UNBROKEN.matcher(words); id.find(); from = id.end()) {
-            text.add(new Text(words.substring(from, id.start())), Pieces.span(id.group().startsWith("(") ? "rule-id" : "figure", id.group()));
+            text.add(
+                    new Text(words.substring(from, id.start())),
+                    Pieces.span(id.group().startsWith("(") ? "rule-id" : "figure", id.group()));
         }
         text.add(new Text(words.substring(from)));
         return text;

@@ -1,18 +1,17 @@
 package io.faultline.ui.advisor;
 
-
-import io.faultline.assessment.AssessedDesign;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
-import java.util.Locale;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.TopicVerdict;
+import java.util.Locale;
 
 /// The top of the answer: the recommendation in one sentence, the requirements, CPU compatibility, quorum and the
 /// required changes of the selected design.
@@ -33,24 +32,36 @@ final class RecommendationSummary extends Section {
 
     void show(DesignSelection selection) {
         AssessedDesign design = selection.design();
-        label.setText((selection.index() == 0 ? "Recommended design: " : "Selected design: ") + VerdictText.aims(design).toLowerCase(Locale.ROOT));
+        label.setText((selection.index() == 0 ? "Recommended design: " : "Selected design: ")
+                + VerdictText.aims(design).toLowerCase(Locale.ROOT));
         label.setVisible(!design.design().technologies().isEmpty());
         sentence.setText(DesignPane.unbroken(design.recommendation()));
         body.removeAll();
-        selection.scenario().warnings().forEach(warning -> body.add(Pieces.in(new Paragraph("Warning: " + warning), "warning")));
+        selection
+                .scenario()
+                .warnings()
+                .forEach(warning -> body.add(Pieces.in(new Paragraph("Warning: " + warning), "warning")));
         body.add(
                 requirements(selection),
-                Pieces.div("topics", topic("CPU compatibility", design.cpuCompatibility()), topic("Quorum", design.quorum()), changes(design)));
+                Pieces.div(
+                        "topics",
+                        topic("CPU compatibility", design.cpuCompatibility()),
+                        topic("Quorum", design.quorum()),
+                        changes(design)));
     }
 
     /// A long table scrolls by itself, so that what follows it stays within reach.
     private Div requirements(DesignSelection selection) {
         RequirementsTable table = new RequirementsTable(
-                selection.design().requirements(), need -> selection.proof().ifPresent(proof -> new RunsDialog(need, proof, player).open()));
+                selection.design().requirements(),
+                need -> selection.proof().ifPresent(proof -> new RunsDialog(need, proof, player).open()));
         Div rows = Pieces.div("requirement-rows", table);
         if (table.getBody().getRows().size() > MOST_ROWS_WITHOUT_SCROLLING) {
             rows.addClassName("long");
-            rows.getElement().setAttribute("tabindex", "0").setAttribute("role", "group").setAttribute("aria-label", "Requirements");
+            rows.getElement()
+                    .setAttribute("tabindex", "0")
+                    .setAttribute("role", "group")
+                    .setAttribute("aria-label", "Requirements");
         }
         return rows;
     }
@@ -65,11 +76,14 @@ final class RecommendationSummary extends Section {
     private static Section changes(AssessedDesign design) {
         Section section = Pieces.section("topic changes", Pieces.div("h", new H2("Required changes")));
         if (design.changes().isEmpty()) {
-            section.add(new Paragraph(design.questions().isEmpty() ? "None." : "None so far; the open questions may add some."));
+            section.add(new Paragraph(
+                    design.questions().isEmpty() ? "None." : "None so far; the open questions may add some."));
             return section;
         }
         OrderedList list = new OrderedList();
-        design.changes().forEach(change -> list.add(new ListItem(new Span(change.text() + "."), Pieces.span("note", change.reason()))));
+        design.changes()
+                .forEach(change ->
+                        list.add(new ListItem(new Span(change.text() + "."), Pieces.span("note", change.reason()))));
         section.add(list);
         return section;
     }

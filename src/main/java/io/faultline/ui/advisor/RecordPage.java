@@ -1,8 +1,5 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.proof.DesignProof;
-import java.util.List;
-
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
@@ -10,7 +7,9 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Aside;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
+import io.faultline.proof.DesignProof;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 
 /// The record as it will be printed, and beside it what people say of the decision. The design is measured while they
@@ -50,7 +49,12 @@ final class RecordPage extends Div {
         var print = new NativeButton(
                 "Print", _ -> getUI().ifPresent(ui -> ui.getPage().executeJs("window.print()")));
         print.addClassNames("btn", "small", "primary");
-        beside.add(back, revisited, form, Pieces.div("actions", print, save, new ShareButton("record")), new SimulationStatus(job, this::progressed));
+        beside.add(
+                back,
+                revisited,
+                form,
+                Pieces.div("actions", print, save, new ShareButton("record")),
+                new SimulationStatus(job, this::progressed));
         beside.getElement().setAttribute("aria-label", "Decision details");
         add(beside, sheet);
         progressed();
@@ -91,7 +95,11 @@ final class RecordPage extends Div {
         }
         proofsShown = proofs;
         if (earlier) {
-            revisited.show(decision, selection.design(), seal.changes(Seal.of(selection.advice())), selection.proof().map(_ -> current()));
+            revisited.show(
+                    decision,
+                    selection.design(),
+                    seal.changes(Seal.of(selection.advice())),
+                    selection.proof().map(_ -> current()));
             show();
         } else {
             anew();
@@ -99,7 +107,8 @@ final class RecordPage extends Div {
     }
 
     private Decision current() {
-        return decision.on(selection.design(), today).with(selection.proof().map(DesignProof::evidence).orElse(List.of()));
+        return decision.on(selection.design(), today)
+                .with(selection.proof().map(DesignProof::evidence).orElse(List.of()));
     }
 
     /// What is true today is recorded in the place of what was.

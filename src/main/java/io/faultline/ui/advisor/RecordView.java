@@ -64,7 +64,11 @@ class RecordView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         var query = event.getLocation().getQueryParameters();
         if (Asking.of(query) instanceof Asking.Answered asked) {
             var today = LocalTimes.ofBrowser().local(clock.instant()).toLocalDate();
-            var page = new RecordPage(queue.open(advisors.current(), asked.scenario()), asked, query.getSingleParameter(SAID).flatMap(Decision::read), today);
+            var page = new RecordPage(
+                    queue.open(advisors.current(), asked.scenario()),
+                    asked,
+                    query.getSingleParameter(SAID).flatMap(Decision::read),
+                    today);
             if (visitor.isIn()) {
                 page.beside(new HandIn(assignments, workbench, page::markdown));
             }

@@ -1,26 +1,25 @@
 package io.faultline.ui.advisor;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import io.faultline.assessment.SimulatedResult;
-
-import java.util.Comparator;
 import com.vaadin.flow.component.Component;
-import java.util.function.Consumer;
 import com.vaadin.flow.component.html.Div;
-import java.util.List;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableCell;
 import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Need;
 import io.faultline.assessment.RequirementVerdict;
-import com.vaadin.flow.component.html.Span;
+import io.faultline.assessment.SimulatedResult;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import com.vaadin.flow.component.html.UnorderedList;
 
 /// One row per requirement: its targets, the expected and the simulated RPO and RTO, and the verdict.
 final class RequirementsTable extends NativeTable {
@@ -39,11 +38,14 @@ final class RequirementsTable extends NativeTable {
         NativeTableRow head = new NativeTableRow();
         COLUMNS.forEach(column -> head.add(header("col", new Span(column))));
         getHead().add(head);
-        List<List<RequirementVerdict>> rows = verdicts.size() > MOST_UNGROUPED ? grouped(verdicts) : verdicts.stream().map(List::of).toList();
+        List<List<RequirementVerdict>> rows = verdicts.size() > MOST_UNGROUPED
+                ? grouped(verdicts)
+                : verdicts.stream().map(List::of).toList();
         if (rows.size() < verdicts.size() || rows.size() > MOST_ROWS) {
-            setCaptionText(verdicts.size() + " requirements, the worst first. Workloads with the same result share a row"
-                    + (rows.size() > MOST_ROWS ? "; the first " + MOST_ROWS + " rows are shown" : "")
-                    + ". The decision record lists each requirement.");
+            setCaptionText(
+                    verdicts.size() + " requirements, the worst first. Workloads with the same result share a row"
+                            + (rows.size() > MOST_ROWS ? "; the first " + MOST_ROWS + " rows are shown" : "")
+                            + ". The decision record lists each requirement.");
         }
         rows.stream().limit(MOST_ROWS).forEach(alike -> getBody().add(row(alike, showRuns)));
     }
@@ -53,9 +55,15 @@ final class RequirementsTable extends NativeTable {
         Map<List<?>, List<RequirementVerdict>> groups = new LinkedHashMap<>();
         for (RequirementVerdict verdict : verdicts) {
             List<?> shown = List.of(
-                    verdict.need(), verdict.technology(), VerdictText.target(verdict), verdict.expected(),
-                    VerdictText.simulated(verdict), VerdictText.runs(verdict), verdict.simulated().map(SimulatedResult::note),
-                    verdict.state(), VerdictText.details(verdict));
+                    verdict.need(),
+                    verdict.technology(),
+                    VerdictText.target(verdict),
+                    verdict.expected(),
+                    VerdictText.simulated(verdict),
+                    VerdictText.runs(verdict),
+                    verdict.simulated().map(SimulatedResult::note),
+                    verdict.state(),
+                    VerdictText.details(verdict));
             groups.computeIfAbsent(shown, _ -> new ArrayList<>()).add(verdict);
         }
         return groups.values().stream()
@@ -65,7 +73,8 @@ final class RequirementsTable extends NativeTable {
 
     private static NativeTableRow row(List<RequirementVerdict> alike, Consumer<Need> showRuns) {
         RequirementVerdict verdict = alike.getFirst();
-        String title = VerdictText.requirement(verdict) + (alike.size() > 1 ? " and " + (alike.size() - 1) + " more" : "");
+        String title =
+                VerdictText.requirement(verdict) + (alike.size() > 1 ? " and " + (alike.size() - 1) + " more" : "");
         NativeTableCell simulated = cell(3, figures(VerdictText.simulated(verdict)));
         if (verdict.isSimulated()) {
             NativeButton runs = new NativeButton(VerdictText.runs(verdict), _ -> showRuns.accept(verdict.need()));
@@ -90,7 +99,8 @@ final class RequirementsTable extends NativeTable {
 
     /// Puts RPO and RTO on lines of their own.
     private static Div figures(String text) {
-        return Pieces.div("figures", Stream.of(text.split(", ", -1)).map(Span::new).toArray(Component[]::new));
+        return Pieces.div(
+                "figures", Stream.of(text.split(", ", -1)).map(Span::new).toArray(Component[]::new));
     }
 
     private static Span note(String text) {

@@ -1,15 +1,14 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.assessment.AssessedDesign;
-import java.util.List;
-import java.util.Optional;
-import io.faultline.assessment.VerdictState;
-
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.VerdictState;
+import java.util.List;
+import java.util.Optional;
 
 /// What has changed since a decision was recorded. A record that is new has nothing to say here.
 final class Revisited extends Section {
@@ -37,7 +36,8 @@ final class Revisited extends Section {
     void show(Decision then, AssessedDesign design, List<String> ruleChanges, Optional<Decision> measured) {
         changes.removeAll();
         if (then.key().filter(key -> !key.matches(design)).isPresent()) {
-            say("“" + then.design() + "” was chosen and is no longer proposed. This record shows “" + design.title() + "”.");
+            say("“" + then.design() + "” was chosen and is no longer proposed. This record shows “" + design.title()
+                    + "”.");
         }
         measured.ifPresent(now -> then.verdicts().forEach((need, was) -> {
             var state = now.verdicts().getOrDefault(need, was);
@@ -58,11 +58,12 @@ final class Revisited extends Section {
         measured.ifPresent(now -> now.measured().forEach((need, worst) -> {
             var was = then.measured().get(need);
             if (was != null && !was.equals(worst)) {
-                say(Wording.title(need) + " was simulated with " + was.words() + ", and now with " + worst.words() + ".");
+                say(Wording.title(need) + " was simulated with " + was.words() + ", and now with " + worst.words()
+                        + ".");
             }
         }));
-        title.setText("Recorded on " + then.on().map(DecisionRecord::day).orElse("an unknown date") + " and reassessed now: "
-                + (same ? "the decision is unchanged." : "the result has changed."));
+        title.setText("Recorded on " + then.on().map(DecisionRecord::day).orElse("an unknown date")
+                + " and reassessed now: " + (same ? "the decision is unchanged." : "the result has changed."));
         changes.setVisible(changes.getComponentCount() > 0);
         anew.setVisible(changes.isVisible());
         setVisible(true);

@@ -1,15 +1,14 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.advisor.Finding;
-
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.Finding;
 import io.faultline.advisor.Finding.About;
 import io.faultline.advisor.PoolSize;
 import io.faultline.advisor.Sizes;
+import io.faultline.assessment.AssessedDesign;
 import java.util.List;
 import java.util.Locale;
 
@@ -37,7 +36,8 @@ final class RoomPane extends Section {
 
     /// The rules size one pool at one site; a design across two sites has its capacity under Sizing.
     private static boolean hasOnePool(AssessedDesign design) {
-        return design.design().storage().pool().isPresent() && !design.design().topology().stretched();
+        return design.design().storage().pool().isPresent()
+                && !design.design().topology().stretched();
     }
 
     static List<Finding> findings(AssessedDesign design) {

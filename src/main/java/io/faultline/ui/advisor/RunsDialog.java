@@ -1,19 +1,19 @@
 package io.faultline.ui.advisor;
 
 import com.vaadin.flow.component.button.Button;
-import java.util.Comparator;
-import io.faultline.proof.DesignProof;
 import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.Div;
-import io.faultline.proof.Fabric;
-import io.faultline.proof.Measured;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableCell;
 import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
-import io.faultline.advisor.Need;
 import com.vaadin.flow.component.html.Paragraph;
+import io.faultline.advisor.Need;
+import io.faultline.proof.DesignProof;
+import io.faultline.proof.Fabric;
+import io.faultline.proof.Measured;
+import java.util.Comparator;
 import java.util.stream.Stream;
 
 /// The simulated runs of one need, those that missed a target first. A signed-in visitor can replay each.
@@ -33,7 +33,8 @@ final class RunsDialog extends Dialog {
         setMaxWidth("calc(100vw - 32px)");
         NativeTable table = new NativeTable();
         NativeTableRow head = new NativeTableRow();
-        Stream.of("Run", "First command", "RTO", "RPO", "Target").forEach(name -> head.add(new NativeTableHeaderCell(name)));
+        Stream.of("Run", "First command", "RTO", "RPO", "Target")
+                .forEach(name -> head.add(new NativeTableHeaderCell(name)));
         if (player.isAllowed()) {
             head.add(new NativeTableHeaderCell("Sandbox"));
         }
@@ -56,7 +57,8 @@ final class RunsDialog extends Dialog {
         int number = run.accident().run() + 1;
         NativeTableRow row = new NativeTableRow(
                 new NativeTableCell(String.valueOf(number)),
-                new NativeTableCell(run.done().isEmpty() ? "" : run.done().getFirst().text()),
+                new NativeTableCell(
+                        run.done().isEmpty() ? "" : run.done().getFirst().text()),
                 new NativeTableCell(run.rto().map(VerdictText::measured).orElse("Did not recover")),
                 new NativeTableCell(VerdictText.measured(run.rpo())),
                 new NativeTableCell(run.withinTargets() ? "Met" : "Missed"));
@@ -64,7 +66,11 @@ final class RunsDialog extends Dialog {
         if (player.isAllowed()) {
             NativeButton replay = new NativeButton("Replay", _ -> {
                 close();
-                player.open(title + ", run " + number, fabric, run.outcome(), run.accident().at());
+                player.open(
+                        title + ", run " + number,
+                        fabric,
+                        run.outcome(),
+                        run.accident().at());
             });
             replay.addClassNames("btn", "small");
             replay.setAriaLabel("Replay run " + number + " in the sandbox");

@@ -1,20 +1,19 @@
 package io.faultline.ui.advisor;
 
 import io.faultline.advisor.Advisor;
-import java.util.ArrayList;
+import io.faultline.advisor.Scenario;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessment;
 import io.faultline.assessment.Assessor;
-import io.faultline.proof.DesignProof;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.faultline.source.ProblemException;
-import io.faultline.proof.Proof;
-import io.faultline.advisor.Scenario;
-import java.util.stream.Stream;
 import io.faultline.assessment.Threshold;
 import io.faultline.assessment.ThresholdSearch;
-
+import io.faultline.proof.DesignProof;
+import io.faultline.proof.Proof;
+import io.faultline.source.ProblemException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,7 +112,8 @@ final class ScenarioAnalysis {
         search = null;
         proof = null;
         boolean searched = now.thresholds().size() > now.proofs().size();
-        progress = new Progress(searched ? now.thresholds() : plus(now.thresholds(), List.of()), plus(now.proofs(), result), 0, 0);
+        progress = new Progress(
+                searched ? now.thresholds() : plus(now.thresholds(), List.of()), plus(now.proofs(), result), 0, 0);
     }
 
     private static <T> List<T> plus(List<T> list, T last) {

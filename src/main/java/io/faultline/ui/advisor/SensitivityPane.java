@@ -1,19 +1,19 @@
 package io.faultline.ui.advisor;
 
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
 import com.vaadin.flow.component.html.H2;
-import java.util.List;
 import com.vaadin.flow.component.html.ListItem;
-import java.util.Map;
 import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.advisor.Need;
-import java.util.Optional;
-import io.faultline.advisor.Scenario;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.assessment.Threshold;
 import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
+import io.faultline.assessment.Threshold;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// The values at which the selected design stops meeting a requirement.
 final class SensitivityPane extends Section {
@@ -33,18 +33,25 @@ final class SensitivityPane extends Section {
     void show(Optional<List<Threshold>> thresholds) {
         list.removeAll();
         state.setText(thresholds
-                .map(all -> all.isEmpty() ? "No given value is a limit for this design." : "Limits of the selected design, one value at a time.")
+                .map(all -> all.isEmpty()
+                        ? "No given value is a limit for this design."
+                        : "Limits of the selected design, one value at a time.")
                 .orElse("Calculating…"));
         thresholds.orElse(List.of()).forEach(threshold -> {
             NativeButton beyond = new NativeButton("Try beyond it", _ -> open.accept(threshold.beyond()));
             beyond.addClassName("linkish");
             beyond.setAriaLabel("Try beyond it: " + condition(threshold));
-            list.add(new ListItem(Pieces.span("lean", ""), Pieces.span("if", condition(threshold)), Pieces.span("then", consequence(threshold)), beyond));
+            list.add(new ListItem(
+                    Pieces.span("lean", ""),
+                    Pieces.span("if", condition(threshold)),
+                    Pieces.span("then", consequence(threshold)),
+                    beyond));
         });
     }
 
     static String condition(Threshold threshold) {
-        return Need.of(threshold.key()).map(need -> Wording.title(need) + ", ").orElse("") + threshold.label() + ": " + threshold.limit();
+        return Need.of(threshold.key()).map(need -> Wording.title(need) + ", ").orElse("") + threshold.label() + ": "
+                + threshold.limit();
     }
 
     static String consequence(Threshold threshold) {
@@ -57,6 +64,8 @@ final class SensitivityPane extends Section {
         return thresholds.stream()
                 .collect(Collectors.groupingBy(
                         Threshold::key,
-                        Collectors.mapping(threshold -> condition(threshold) + ". " + consequence(threshold), Collectors.toList())));
+                        Collectors.mapping(
+                                threshold -> condition(threshold) + ". " + consequence(threshold),
+                                Collectors.toList())));
     }
 }

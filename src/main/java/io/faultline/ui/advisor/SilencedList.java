@@ -25,6 +25,7 @@ final class SilencedList extends UnorderedList {
         if (one.title().isEmpty()) {
             return "There is no rule with this ID.";
         }
-        return one.title() + (one.wouldSpeak() ? ". It applies to this scenario." : ". It does not apply to this scenario.");
+        return one.title()
+                + (one.wouldSpeak() ? ". It applies to this scenario." : ". It does not apply to this scenario.");
     }
 }

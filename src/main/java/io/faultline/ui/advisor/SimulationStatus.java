@@ -2,13 +2,12 @@ package io.faultline.ui.advisor;
 
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.DetachEvent;
-import com.vaadin.flow.component.html.Div;
-import java.util.List;
-import com.vaadin.flow.component.html.NativeButton;
-import org.jspecify.annotations.Nullable;
-import com.vaadin.flow.component.html.Span;
-import io.faultline.workbench.Subscription;
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Span;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Follows the simulation of a scenario while it is on the page, and says how far it is.
 final class SimulationStatus extends Div {
@@ -49,7 +48,8 @@ final class SimulationStatus extends Div {
 
     private boolean isFollowing() {
         return subscription != null
-                && List.of(AnalysisQueue.Status.WAITING, AnalysisQueue.Status.RUNNING).contains(subscription.status());
+                && List.of(AnalysisQueue.Status.WAITING, AnalysisQueue.Status.RUNNING)
+                        .contains(subscription.status());
     }
 
     private void subscribe(UI ui) {
@@ -70,7 +70,10 @@ final class SimulationStatus extends Div {
     }
 
     private void show() {
-        text.setText(subscription == null ? "Simulation stopped. Verdicts that it has not reached are calculated." : describe(subscription));
+        text.setText(
+                subscription == null
+                        ? "Simulation stopped. Verdicts that it has not reached are calculated."
+                        : describe(subscription));
         action.setText(isFollowing() ? "Stop" : "Simulate");
         action.setVisible(!job.analysis().isFinished());
         progressed.run();

@@ -1,9 +1,7 @@
 package io.faultline.ui.advisor;
 
 import io.faultline.advisor.Range;
-import io.faultline.advisor.Rates;
 import io.faultline.advisor.Times;
-import io.faultline.spaces.MediaType;
 import java.time.Duration;
 
 /// Amounts as a page says them, with a space before each unit: `4 min 55 s`, `200 Mbit/s`.

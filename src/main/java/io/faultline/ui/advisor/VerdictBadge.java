@@ -1,9 +1,9 @@
 package io.faultline.ui.advisor;
 
-import java.util.Locale;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Told;
 import io.faultline.assessment.VerdictState;
+import java.util.Locale;
 
 /// A verdict as a shape and a word.
 final class VerdictBadge extends Span {

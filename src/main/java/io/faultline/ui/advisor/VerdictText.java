@@ -1,25 +1,24 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.advisor.Need;
-
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Check;
-import java.util.stream.Collectors;
 import io.faultline.advisor.Cost;
 import io.faultline.advisor.Demand;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.Check;
 import io.faultline.assessment.DesignAim;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.SimulatedResult;
+import io.faultline.assessment.TopicVerdict;
+import io.faultline.assessment.VerdictState;
+import io.faultline.design.Origin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import io.faultline.design.Origin;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.SimulatedResult;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.faultline.advisor.Technology;
-import io.faultline.advisor.Times;
-import io.faultline.assessment.TopicVerdict;
-import io.faultline.assessment.VerdictState;
 
 /// The wording of verdicts, shared by the page and the decision record.
 final class VerdictText {
@@ -31,7 +30,9 @@ final class VerdictText {
     /// Returns `Least cost, least change`.
     static String aims(AssessedDesign design) {
         String aims = design.aims().stream().map(DesignAim::title).collect(Collectors.joining(", "));
-        return aims.isEmpty() ? "No purchases" : aims.charAt(0) + aims.substring(1).toLowerCase(Locale.ROOT);
+        return aims.isEmpty()
+                ? "No purchases"
+                : aims.charAt(0) + aims.substring(1).toLowerCase(Locale.ROOT);
     }
 
     static String cost(Cost cost) {
@@ -40,11 +41,14 @@ final class VerdictText {
 
     /// Returns `2 met, 1 unknown`, and says so while the simulation has not finished.
     static String summary(AssessedDesign design) {
-        boolean pending = design.requirements().stream().anyMatch(verdict -> verdict.simulated().isEmpty());
+        boolean pending = design.requirements().stream()
+                .anyMatch(verdict -> verdict.simulated().isEmpty());
         return Stream.of(VerdictState.values())
                         .filter(state -> design.count(state) > 0)
                         .map(state -> design.count(state) + " "
-                                + (state == VerdictState.MET_IF ? "met with changes" : state.title().toLowerCase(Locale.ROOT)))
+                                + (state == VerdictState.MET_IF
+                                        ? "met with changes"
+                                        : state.title().toLowerCase(Locale.ROOT)))
                         .collect(Collectors.joining(", "))
                 + (pending ? " (calculated)" : "");
     }
@@ -82,7 +86,8 @@ final class VerdictText {
     static String phases(RequirementVerdict verdict) {
         return verdict.expected().stream()
                 .flatMap(expected -> expected.phases().stream())
-                .map(part -> part.phase().title() + " " + Times.words(part.length()) + (part.assumed() ? " (assumed)" : ""))
+                .map(part ->
+                        part.phase().title() + " " + Times.words(part.length()) + (part.assumed() ? " (assumed)" : ""))
                 .collect(Collectors.joining(" + "));
     }
 
@@ -95,7 +100,9 @@ final class VerdictText {
         if (result.worstRto().isEmpty()) {
             return "VMs did not recover";
         }
-        boolean uninterrupted = verdict.expected().filter(expected -> expected.phases().isEmpty()).isPresent();
+        boolean uninterrupted = verdict.expected()
+                .filter(expected -> expected.phases().isEmpty())
+                .isPresent();
         Duration outage = result.worstRto().get();
         if (uninterrupted && result.missed() == 0) {
             return outage.isZero() ? "No interruption" : "Longest pause " + measured(outage);
@@ -126,7 +133,8 @@ final class VerdictText {
                 : verdict.conditions().stream().map(change -> lead + change.text() + ".");
         return Stream.concat(
                         Stream.concat(verdict.reasons().stream(), verdict.questions().stream())
-                                .filter(check -> verdict.state() != VerdictState.NOT_MET || check.result() == Check.Result.FAILED)
+                                .filter(check -> verdict.state() != VerdictState.NOT_MET
+                                        || check.result() == Check.Result.FAILED)
                                 .map(check -> check.text() + (check.rule().isEmpty() ? "" : " (" + check.rule() + ")")),
                         conditions)
                 .toList();
@@ -151,7 +159,9 @@ final class VerdictText {
     }
 
     private static String figures(Optional<Duration> rpo, Optional<Duration> rto) {
-        return Stream.concat(rpo.map(time -> "RPO " + Times.words(time)).stream(), rto.map(time -> "RTO " + Times.words(time)).stream())
+        return Stream.concat(
+                        rpo.map(time -> "RPO " + Times.words(time)).stream(),
+                        rto.map(time -> "RTO " + Times.words(time)).stream())
                 .collect(Collectors.joining(", "));
     }
 }

@@ -1,15 +1,14 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.advisor.Finding;
-import java.util.List;
-import io.faultline.advisor.ScenarioField;
-
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Section;
+import io.faultline.advisor.Finding;
 import io.faultline.advisor.Finding.About;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.assessment.AssessedDesign;
 import io.faultline.quorum.QuorumPlan;
+import java.util.List;
 
 /// The votes of the cluster that the hosts would make: a coin each, hollow where it does not count now, and an upright
 /// behind those that are enough.
@@ -23,7 +22,8 @@ final class VotesPane extends Section {
         var findings = findings(design);
         var plan = design.design()
                 .quorum()
-                .filter(votes -> votes.nodes() <= COINS && design.design().values().isStated(ScenarioField.HOSTS));
+                .filter(votes ->
+                        votes.nodes() <= COINS && design.design().values().isStated(ScenarioField.HOSTS));
         setVisible(!findings.isEmpty() || plan.isPresent());
         add(Pieces.div("h", new H2("Quorum votes")));
         plan.ifPresent(votes -> add(coins(votes)));

@@ -1,18 +1,18 @@
 package io.faultline.ui.advisor;
 
-import io.faultline.advisor.Advisor;
-import io.faultline.workbench.Errands;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
-import io.faultline.advisor.Scenario;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
 import io.faultline.ui.advisor.AnalysisQueue.Status;
 import io.faultline.ui.advisor.AnalysisQueue.Subscription;
+import io.faultline.workbench.Errands;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class AnalysisQueueTest {
     private final AnswerFixture fixture = new AnswerFixture();
@@ -25,7 +25,8 @@ class AnalysisQueueTest {
 
         Set<Integer> notified = new HashSet<>();
         List<Subscription> pages = IntStream.range(0, 50)
-                .mapToObj(page -> fixture.open(scenario(0)).subscribe("visitor " + page, () -> notified.add(page))).toList();
+                .mapToObj(page -> fixture.open(scenario(0)).subscribe("visitor " + page, () -> notified.add(page)))
+                .toList();
 
         assertThat(pages).extracting(Subscription::status).containsOnly(Status.RUNNING);
         assertThat(fixture.running()).isOne();
@@ -46,7 +47,9 @@ class AnalysisQueueTest {
 
         fixture.runOldest();
 
-        assertThat(List.of(first, second)).extracting(Subscription::status).containsExactly(Status.RUNNING, Status.WAITING);
+        assertThat(List.of(first, second))
+                .extracting(Subscription::status)
+                .containsExactly(Status.RUNNING, Status.WAITING);
         assertThat(second.position()).isZero();
         assertThat(fixture.running()).isEqualTo(AnalysisQueue.MOST_RUNNING);
     }
@@ -89,7 +92,10 @@ class AnalysisQueueTest {
         AnalysisQueue queue = new AnalysisQueue((Errands.Steps _) -> {
             throw new RejectedExecutionException();
         });
-        assertThat(queue.open(Advisor.shipped(), scenario(0)).subscribe("Ada", () -> {}).status()).isEqualTo(Status.SERVER_BUSY);
+        assertThat(queue.open(Advisor.shipped(), scenario(0))
+                        .subscribe("Ada", () -> {})
+                        .status())
+                .isEqualTo(Status.SERVER_BUSY);
     }
 
     private void occupyAllSlots() {
@@ -101,6 +107,7 @@ class AnalysisQueueTest {
     }
 
     private static Scenario scenario(int number) {
-        return AnswerFixture.scenario("needs: { storageMoveWithoutDowntime: yes }\nhave: { secondVolume: yes, vmCount: " + (number + 1) + " }");
+        return AnswerFixture.scenario("needs: { storageMoveWithoutDowntime: yes }\nhave: { secondVolume: yes, vmCount: "
+                + (number + 1) + " }");
     }
 }

@@ -1,20 +1,19 @@
 package io.faultline.ui.advisor;
 
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.server.VaadinSession;
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.testing.Screens;
+import io.faultline.workbench.Errands;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import io.faultline.workbench.Errands;
 import java.util.List;
-import java.time.LocalDate;
-import com.vaadin.flow.component.html.NativeButton;
 import java.util.Optional;
-import io.faultline.advisor.Scenario;
-import io.faultline.testing.Screens;
-import com.vaadin.flow.component.UI;
-
-import com.vaadin.flow.component.Component;
-import com.vaadin.flow.server.VaadinSession;
 
 /// Opens advisor pages on a queue whose background work the test runs itself.
 final class AnswerFixture {
@@ -38,7 +37,9 @@ final class AnswerFixture {
 
     static void press(Component within, String label) {
         Screens.click(Screens.all(within, NativeButton.class).stream()
-                .filter(button -> button.getText().equals(label)).findFirst().orElseThrow());
+                .filter(button -> button.getText().equals(label))
+                .findFirst()
+                .orElseThrow());
     }
 
     static String textOf(Component within, Class<? extends Component> part) {

@@ -1,23 +1,23 @@
 package io.faultline.ui.advisor;
 
-import java.util.stream.Collectors;
-import com.vaadin.flow.component.html.H1;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import java.util.List;
-import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.advisor.Scenario;
-import io.faultline.testing.Screens;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.faultline.ui.advisor.AnswerFixture.press;
 import static io.faultline.ui.advisor.AnswerFixture.scenario;
 import static io.faultline.ui.advisor.AnswerFixture.textOf;
-import com.vaadin.flow.component.Component;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.NativeButton;
+import io.faultline.advisor.Scenario;
+import io.faultline.testing.Screens;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 @ViewPackages(classes = AnswerPageTest.class)
 class AnswerPageTest extends BrowserlessTest {
@@ -26,13 +26,17 @@ class AnswerPageTest extends BrowserlessTest {
     @Test
     void verdictsAreLabelledCalculatedUntilTheRunsFinish() {
         AnswerPage page = show(Founding.HOST_FAILURE.scenario());
-        assertThat(textOf(page, RequirementsTable.class)).contains("RPO 0 s", "RTO 5 min", "Pending", "Met (calculated)");
+        assertThat(textOf(page, RequirementsTable.class))
+                .contains("RPO 0 s", "RTO 5 min", "Pending", "Met (calculated)");
         assertThat(textOf(page, DesignCard.class)).contains("1 met (calculated)");
         assertThat(markdown(page)).contains("Met (calculated)");
 
         fixture.simulate();
 
-        assertThat(textOf(page, RequirementsTable.class)).contains("Worst of 20 runs").endsWith("Met").doesNotContain("Pending");
+        assertThat(textOf(page, RequirementsTable.class))
+                .contains("Worst of 20 runs")
+                .endsWith("Met")
+                .doesNotContain("Pending");
         assertThat(textOf(page, DesignCard.class)).doesNotContain("(calculated)");
         assertThat(markdown(page)).doesNotContain("Met (calculated)");
         assertThat(textOf(page, SimulationStatus.class)).contains("Simulation finished.");
@@ -61,10 +65,14 @@ class AnswerPageTest extends BrowserlessTest {
         Set<String> shown = new HashSet<>();
         for (int index = cards.size() - 1; index >= 0; index--) {
             press(cards.get(index), "Select");
-            DesignSelection selection = new DesignSelection(fixture.open(scenario).analysis(), index);
-            assertThat(textOf(page, H1.class)).isEqualTo(DesignPane.unbroken(selection.design().recommendation()));
+            DesignSelection selection =
+                    new DesignSelection(fixture.open(scenario).analysis(), index);
+            assertThat(textOf(page, H1.class))
+                    .isEqualTo(DesignPane.unbroken(selection.design().recommendation()));
             assertThat(textOf(page, SensitivityPane.class))
-                    .contains(selection.thresholds().orElseThrow().stream().map(SensitivityPane::condition).toList());
+                    .contains(selection.thresholds().orElseThrow().stream()
+                            .map(SensitivityPane::condition)
+                            .toList());
             shown.add(textOf(page, SensitivityPane.class));
         }
         assertThat(shown).hasSizeGreaterThan(1);
@@ -88,19 +96,33 @@ class AnswerPageTest extends BrowserlessTest {
                 needs: { unplannedHostFailure: yes }
                 have: { hosts: 3, sharedStorage: yes, processors: 'Intel(R) Xeon(R) Gold 9999Z CPU' }"""));
         assertThat(textOf(page, RecommendationSummary.class))
-                .containsSubsequence("Use Failover Clustering", "Warning: ", "9999Z", "Host failure", "CPU compatibility", "QuorumMet");
+                .containsSubsequence(
+                        "Use Failover Clustering",
+                        "Warning: ",
+                        "9999Z",
+                        "Host failure",
+                        "CPU compatibility",
+                        "QuorumMet");
     }
 
     @Test
     void valuesAreListedByOriginAndThoseNotSimulatedWithAReason() {
-        assertThat(textOf(show(Founding.PAYROLL.scenario()), DesignValuesPane.class)).containsSubsequence(
-                "Proposed", "Replication frequency30 s", "Given", "Hosts at the primary site3",
-                "Assumed", "Number of VMs", "Not simulated", "Spare memory for one failed host");
+        assertThat(textOf(show(Founding.PAYROLL.scenario()), DesignValuesPane.class))
+                .containsSubsequence(
+                        "Proposed",
+                        "Replication frequency30 s",
+                        "Given",
+                        "Hosts at the primary site3",
+                        "Assumed",
+                        "Number of VMs",
+                        "Not simulated",
+                        "Spare memory for one failed host");
     }
 
     @Test
     void withoutADesignNothingIsRecommended() {
-        AnswerPage page = show(scenario("needs: { siteDisaster: { rpo: 0s, rto: 1s } }\nhave: { secondSite: no, azure: no }"));
+        AnswerPage page =
+                show(scenario("needs: { siteDisaster: { rpo: 0s, rto: 1s } }\nhave: { secondSite: no, azure: no }"));
         assertThat(textOf(page, RecommendationSummary.class)).contains("No design meets", "Not met");
         assertThat(Screens.all(page, DesignComparison.class)).singleElement().returns(false, Component::isVisible);
         assertThat(Screens.all(page, SensitivityPane.class)).singleElement().returns(false, Component::isVisible);
@@ -118,14 +140,19 @@ class AnswerPageTest extends BrowserlessTest {
     void manyWorkloadsWithOneResultShareARowBelowTheWorst() {
         AnswerPage page = show(scenario(IntStream.range(0, 30)
                 .mapToObj(number -> "- { name: app" + number + ", memory: 4GB }\n")
-                .collect(Collectors.joining("", """
+                .collect(Collectors.joining(
+                        "", """
                         needs: { unplannedHostFailure: { rto: 10m } }
                         have: { hosts: 3, sharedStorage: yes, spareMemoryForOneHost: yes }
                         workloads:
                         """, "- { name: strict, needs: { unplannedHostFailure: { rto: 1s } } }"))));
-        assertThat(Screens.all(page, RequirementsTable.class).getFirst().getBody().getRows()).satisfiesExactly(
-                row -> assertThat(Screens.text(row)).contains("Host failure: strict", "Not met"),
-                row -> assertThat(Screens.text(row)).contains("Host failure: app0 and 29 more"));
+        assertThat(Screens.all(page, RequirementsTable.class)
+                        .getFirst()
+                        .getBody()
+                        .getRows())
+                .satisfiesExactly(
+                        row -> assertThat(Screens.text(row)).contains("Host failure: strict", "Not met"),
+                        row -> assertThat(Screens.text(row)).contains("Host failure: app0 and 29 more"));
         assertThat(textOf(page, DesignCard.class)).contains("Host failure: strict", "out of 31 requirements");
     }
 
@@ -135,11 +162,16 @@ class AnswerPageTest extends BrowserlessTest {
         List<DesignDiagram> diagrams = Screens.all(page, DesignDiagram.class);
 
         press(page, "the primary site");
-        assertThat(diagrams).hasSizeGreaterThan(1).extracting(diagram -> diagram.getElement().getAttribute("data-lost")).containsOnly("site");
+        assertThat(diagrams)
+                .hasSizeGreaterThan(1)
+                .extracting(diagram -> diagram.getElement().getAttribute("data-lost"))
+                .containsOnly("site");
         assertThat(textOf(page, DesignCard.class)).contains("All VMs stop.", "expected to recover");
 
         Screens.click(Screens.all(diagrams.getFirst(), NativeButton.class).getFirst());
-        assertThat(diagrams).extracting(diagram -> diagram.getElement().getAttribute("data-lost")).containsOnly("");
+        assertThat(diagrams)
+                .extracting(diagram -> diagram.getElement().getAttribute("data-lost"))
+                .containsOnly("");
     }
 
     private AnswerPage show(Scenario scenario) {

@@ -1,11 +1,10 @@
 package io.faultline.ui.advisor;
 
-import com.vaadin.flow.component.html.Div;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeTableCell;
 import io.faultline.advisor.Advice;
@@ -69,8 +68,7 @@ class AnswerPaneTest extends BrowserlessTest {
     void answersBesideTheFoundingTableStandBelowTheOthers() {
         var pane = pane(review("needs: { siteDisaster: { rpo: 15m } }\nhave: { secondSite: yes }"));
         assertThat(Screens.text(pane).split("Other technologies", 2)[1])
-                .contains(
-                        "Storage Replica", "Stretched cluster", "Backup");
+                .contains("Storage Replica", "Stretched cluster", "Backup");
     }
 
     @Test
@@ -95,7 +93,9 @@ class AnswerPaneTest extends BrowserlessTest {
     void votesAreCoinsAndOnlyThoseThatCountAreFull() {
         var pane = pane(review(Founding.PAYROLL.scenario()));
         var votes = Screens.all(pane, VotesPane.class).getFirst();
-        assertThat(Screens.all(votes, Div.class)).extracting(div -> div.getElement().getAttribute("aria-label")).contains("Quorum: 2 of 3 votes required");
+        assertThat(Screens.all(votes, Div.class))
+                .extracting(div -> div.getElement().getAttribute("aria-label"))
+                .contains("Quorum: 2 of 3 votes required");
         assertThat(Screens.text(votes)).contains("111witness0");
     }
 
@@ -122,7 +122,8 @@ class AnswerPaneTest extends BrowserlessTest {
     }
 
     private AnswerPane pane(Advice advice) {
-        return new AnswerPane(AnswerFixture.calculated(advice.scenario()).design(), new AnswerFixture().services(), asked::add);
+        return new AnswerPane(
+                AnswerFixture.calculated(advice.scenario()).design(), new AnswerFixture().services(), asked::add);
     }
 
     private static Advice review(String facts) {

@@ -1,14 +1,13 @@
 package io.faultline.ui.advisor;
 
-import com.vaadin.flow.router.QueryParameters;
-import io.faultline.assessment.VerdictState;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
+import com.vaadin.flow.router.QueryParameters;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
+import io.faultline.assessment.VerdictState;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.Decision.Worst;
 import java.time.Duration;
@@ -34,12 +33,26 @@ class RecordTest extends BrowserlessTest {
 
     @Test
     void aRecordHasEachPartThatARoomAsksFor() {
-        assertThat(markdown(selection, decision)).containsSubsequence(
-                "# Hyper-V Replica to the second site", "## Summary", "| Site failure (Hyper-V Replica) | RPO 15 min, RTO 1 h |", "(calculated)",
-                "## Decision", "> It is there already.", "Decided by Ada, Grace on 3 December 2026.", "### Reasons",
-                "## Dissent", "> Too late for us.", "## Context", "## Options", "| Hyper-V Replica to the second site (selected) |",
-                "## Evidence", "The simulation has not finished", "## Consequences", "## Review date\n\nOn 15 June 2027.",
-                "- <https://learn.microsoft.com/");
+        assertThat(markdown(selection, decision))
+                .containsSubsequence(
+                        "# Hyper-V Replica to the second site",
+                        "## Summary",
+                        "| Site failure (Hyper-V Replica) | RPO 15 min, RTO 1 h |",
+                        "(calculated)",
+                        "## Decision",
+                        "> It is there already.",
+                        "Decided by Ada, Grace on 3 December 2026.",
+                        "### Reasons",
+                        "## Dissent",
+                        "> Too late for us.",
+                        "## Context",
+                        "## Options",
+                        "| Hyper-V Replica to the second site (selected) |",
+                        "## Evidence",
+                        "The simulation has not finished",
+                        "## Consequences",
+                        "## Review date\n\nOn 15 June 2027.",
+                        "- <https://learn.microsoft.com/");
     }
 
     @Test
@@ -48,7 +61,11 @@ class RecordTest extends BrowserlessTest {
             selection.analysis().step();
         }
         assertThat(markdown(selection, decision))
-                .contains("RTO 15 min 45 s. Worst of 20 runs", "Simulated with seed 1", "| Assumed |", "### Limits of this design");
+                .contains(
+                        "RTO 15 min 45 s. Worst of 20 runs",
+                        "Simulated with seed 1",
+                        "| Assumed |",
+                        "### Limits of this design");
     }
 
     @Test
@@ -78,7 +95,9 @@ class RecordTest extends BrowserlessTest {
     @Test
     void aDecisionGoesThroughItsAddress() {
         var measured = new Decision(
-                decision.design(), decision.key(), decision.verdicts(),
+                decision.design(),
+                decision.key(),
+                decision.verdicts(),
                 "Zürich – “so”\nand so",
                 "",
                 "",
@@ -102,12 +121,18 @@ class RecordTest extends BrowserlessTest {
 
     @Test
     void aRecordThatIsOpenedAgainSaysWhatHasChanged() {
-        var then = recorded("Backup", Optional.of(DesignKey.parse("BACKUP")), Map.of(Need.SITE_DISASTER, VerdictState.NOT_MET), worst(60));
+        var then = recorded(
+                "Backup",
+                Optional.of(DesignKey.parse("BACKUP")),
+                Map.of(Need.SITE_DISASTER, VerdictState.NOT_MET),
+                worst(60));
         var now = recorded(decision.design(), decision.key(), Map.of(Need.SITE_DISASTER, VerdictState.MET), worst(90));
-        assertThat(revisit(then, now)).contains(
-                "the result has changed.", "“Backup” was chosen and is no longer proposed.",
-                "Site failure was “Not met” and is now “Met”.",
-                "Site failure was simulated with RPO 0 s, RTO 1 min, and now with RPO 0 s, RTO 1 min 30 s.");
+        assertThat(revisit(then, now))
+                .contains(
+                        "the result has changed.",
+                        "“Backup” was chosen and is no longer proposed.",
+                        "Site failure was “Not met” and is now “Met”.",
+                        "Site failure was simulated with RPO 0 s, RTO 1 min, and now with RPO 0 s, RTO 1 min 30 s.");
     }
 
     @Test
@@ -115,7 +140,8 @@ class RecordTest extends BrowserlessTest {
         var other = selection.select(1);
         var link = (Asking.Answered) Asking.of(QueryParameters.fromString(Asking.query(other)));
         assertThat(selection.matching(DesignKey.of(other.design()))).isEqualTo(other);
-        assertThat(DesignSelection.of(selection.analysis(), link).matching(DesignKey.parse("REMOVED"))).isEqualTo(other);
+        assertThat(DesignSelection.of(selection.analysis(), link).matching(DesignKey.parse("REMOVED")))
+                .isEqualTo(other);
         assertThat(selection.matching(DesignKey.parse("REMOVED"))).isEqualTo(selection);
     }
 
@@ -125,7 +151,8 @@ class RecordTest extends BrowserlessTest {
         return Screens.text(revisited);
     }
 
-    private static Decision recorded(String title, Optional<DesignKey> key, Map<Need, VerdictState> verdicts, Map<Need, Worst> measured) {
+    private static Decision recorded(
+            String title, Optional<DesignKey> key, Map<Need, VerdictState> verdicts, Map<Need, Worst> measured) {
         return new Decision(title, key, verdicts, "", "", "", Optional.of(THEN), Optional.empty(), measured);
     }
 

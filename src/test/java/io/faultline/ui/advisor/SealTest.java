@@ -35,7 +35,8 @@ class SealTest {
     void theAddressOfAnAnswerCarriesScenarioAndRevision(Founding founding) {
         var selection = AnswerFixture.calculated(founding.scenario());
         assertThat(Asking.of(QueryParameters.fromString(Asking.query(selection))))
-                .isEqualTo(new Asking.Answered(founding.scenario(), Optional.of(Seal.of(selection.advice())), Optional.of(selection.word())));
+                .isEqualTo(new Asking.Answered(
+                        founding.scenario(), Optional.of(Seal.of(selection.advice())), Optional.of(selection.word())));
     }
 
     @ParameterizedTest
@@ -56,16 +57,27 @@ class SealTest {
 
     @Test
     void theDigitsOfAReleasedSealKeepTheirMeaning() {
-        assertThat(Seal.read(Packed.of("783bbe645fb0.012345.")).orElseThrow().fits()).isEqualTo(Map.of(
-                Technology.LIVE_MIGRATION, Fit.RECOMMENDED, Technology.FAILOVER_CLUSTERING, Fit.LIKELY,
-                Technology.STORAGE_SPACES_DIRECT, Fit.LACKING, Technology.HYPER_V_REPLICA, Fit.SUPPORTS,
-                Technology.AZURE_SITE_RECOVERY, Fit.BLOCKED, Technology.STORAGE_LIVE_MIGRATION, Fit.NOT_ITS_JOB));
+        assertThat(Seal.read(Packed.of("783bbe645fb0.012345.")).orElseThrow().fits())
+                .isEqualTo(Map.of(
+                        Technology.LIVE_MIGRATION,
+                        Fit.RECOMMENDED,
+                        Technology.FAILOVER_CLUSTERING,
+                        Fit.LIKELY,
+                        Technology.STORAGE_SPACES_DIRECT,
+                        Fit.LACKING,
+                        Technology.HYPER_V_REPLICA,
+                        Fit.SUPPORTS,
+                        Technology.AZURE_SITE_RECOVERY,
+                        Fit.BLOCKED,
+                        Technology.STORAGE_LIVE_MIGRATION,
+                        Fit.NOT_ITS_JOB));
     }
 
     @Test
     void otherRulesWithTheSameResultAreNoChange() {
         var now = Seal.of(PAYROLL);
-        assertThat(new Seal("000000000000", now.fits(), List.of("XX-001")).changes(now)).isEmpty();
+        assertThat(new Seal("000000000000", now.fits(), List.of("XX-001")).changes(now))
+                .isEmpty();
     }
 
     @Test
