@@ -82,12 +82,11 @@ final class DesignValuesPane extends Section {
                 if (design.values().origin(field).equals(Optional.of(origin))) {
                     SimulationCoverage.Omission omission = omissions.remove(field.key());
                     String value = resolved.display(field).orElse("");
-                    boolean replaced = omission != null && origin == Origin.PROPOSED;
-                    rows.add(new Row(
-                            field.label(),
-                            replaced ? value + " (given: " + omission.value() + ")" : value,
-                            origin,
-                            omission == null || replaced ? "" : omission.reason()));
+                    if (omission != null && origin == Origin.PROPOSED) {
+                        rows.add(new Row(field.label(), value + " (given: " + omission.value() + ")", origin, ""));
+                    } else {
+                        rows.add(new Row(field.label(), value, origin, omission == null ? "" : omission.reason()));
+                    }
                 }
             }
         }

@@ -50,7 +50,8 @@ final class AnswerFixture {
         return queue.open(Advisor.shipped(), scenario);
     }
 
-    /// Failure tests and replay are not available on these pages.
+    /// Returns the services of a page, without those for failure tests and replay, which the journeys cover.
+    @SuppressWarnings("NullAway")
     AnswerBody.Services services() {
         return new AnswerBody.Services(Advisor.shipped(), queue, null, null, asked::add, asked::add);
     }
