@@ -18,7 +18,12 @@ import java.util.Optional;
 /// @param repair nothing is left unrepaired when the next fault comes
 /// @param prevents a single point of failure that it makes redundant; this is calculated, not simulated
 public record Mend(
-        String title, String price, List<String> lines, Optional<Snapshot<FabricState>> fabric, boolean repair, Optional<Fault> prevents) {
+        String title,
+        String price,
+        List<String> lines,
+        Optional<Snapshot<FabricState>> fabric,
+        boolean repair,
+        Optional<Fault> prevents) {
     private static final int QUICK = 10;
 
     static Mend bought(String title, String price, Snapshot<FabricState> fabric) {
@@ -26,15 +31,21 @@ public record Mend(
     }
 
     static Mend redundant(Fault fault) {
-        return new Mend(fault.redundancy(), "calculated, not simulated", List.of(), Optional.empty(), false, Optional.of(fault));
+        return new Mend(
+                fault.redundancy(),
+                "calculated, not simulated",
+                List.of(),
+                Optional.empty(),
+                false,
+                Optional.of(fault));
     }
 
     /// What can be done with what is there.
     static List<Mend> of(FabricState state) {
         List<Mend> all = new ArrayList<>();
         all.add(new Mend(
-                "Repair what is lost before the next fault",
-                "spare parts, and somebody who comes the same day",
+                "Repair each failure before the next one",
+                "spare parts and same-day service",
                 List.of(),
                 Optional.empty(),
                 true,
@@ -44,17 +55,17 @@ public record Mend(
             if (cluster.version().compareTo(WindowsVersion.WS2016) >= 0
                     && cluster.settings().get(ClusterProperty.RESILIENCY_DEFAULT_PERIOD) > QUICK) {
                 all.add(typed(
-                        "Let " + cluster.id() + " wait " + QUICK + " s, and not "
+                        "Set ResiliencyDefaultPeriod of " + cluster.id() + " to " + QUICK + " s instead of "
                                 + Duration.ofSeconds(cluster.settings().get(ClusterProperty.RESILIENCY_DEFAULT_PERIOD))
                                         .toSeconds()
                                 + " s",
-                        "no purchase; a short silence then restarts VMs",
+                        "no purchase; a brief network outage then restarts VMs",
                         "(Get-Cluster " + cluster.id() + ").ResiliencyDefaultPeriod = " + QUICK));
             }
             if (!cluster.quorum().hasWitness()) {
                 all.add(typed(
-                        "A witness for " + cluster.id() + " in a third place",
-                        "a share, or a storage account",
+                        "Add a witness for " + cluster.id() + " at a third site",
+                        "a file share or an Azure storage account",
                         "Set-ClusterQuorum -FileShareWitness '\\\\FS9\\Witness'" + of));
             }
         }

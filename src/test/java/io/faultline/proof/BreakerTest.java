@@ -45,7 +45,7 @@ class BreakerTest {
         assertThat(names(found.broken())).contains("SAN1").containsAnyOf("HV01", "HV02");
         assertThat(found.mended())
                 .extracting(one -> one.mend().title())
-                .contains("A witness for CLU1 in a third place");
+                .contains("Add a witness for CLU1 at a third site");
     }
 
     @Test
@@ -81,7 +81,7 @@ class BreakerTest {
                 """));
         assertThat(names(found.broken()).getFirst()).isEqualTo("SAN1");
         assertThat(found.broken().getFirst().outcome().rto()).isEmpty();
-        assertThat(found.mended().getFirst().mend().title()).isEqualTo("A replica of each VM on another host");
+        assertThat(found.mended().getFirst().mend().title()).isEqualTo("Replicate every VM to a separate host");
     }
 
     private static Found searched(Scenario scenario) {

@@ -19,17 +19,9 @@ final class Noticed extends Section {
         setVisible(!contradictions.isEmpty());
         var list = new UnorderedList();
         contradictions.forEach(one -> list.add(item(one, explained)));
-        var edit = new NativeButton("Put it right", _ -> change.run());
+        var edit = new NativeButton("Correct the scenario", _ -> change.run());
         edit.addClassNames("btn", "small");
-        add(
-                Pieces.div(
-                        "h",
-                        new H2(
-                                contradictions.size() == 1
-                                        ? "Two of your answers exclude each other"
-                                        : "Some of your answers exclude each other"),
-                        edit),
-                list);
+        add(Pieces.div("h", new H2("Contradictory inputs"), edit), list);
     }
 
     private static ListItem item(Finding one, Explained explained) {

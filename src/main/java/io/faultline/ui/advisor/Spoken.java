@@ -1,9 +1,7 @@
 package io.faultline.ui.advisor;
 
 import io.faultline.advisor.Range;
-import io.faultline.advisor.Rates;
 import io.faultline.advisor.Times;
-import io.faultline.spaces.MediaType;
 import java.time.Duration;
 
 /// Amounts as a page says them, with a space before each unit: `4 min 55 s`, `200 Mbit/s`.
@@ -17,18 +15,6 @@ public final class Spoken {
 
     static String range(Range range) {
         return range.words();
-    }
-
-    public static String bits(long perSecond) {
-        return Rates.bits(perSecond);
-    }
-
-    public static String bytes(long perSecond) {
-        return Rates.bytes(perSecond);
-    }
-
-    public static String media(MediaType type) {
-        return type == MediaType.HDD ? "Hard disk drives (HDD)" : "Flash (SSD or NVMe)";
     }
 
     /// With a capital letter, as it stands alone.
