@@ -1,7 +1,6 @@
 package io.faultline.advisor;
 
 import java.util.Comparator;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +46,8 @@ public record Advice(
     /// Returns the technologies of the design and those that could replace one of them, best first.
     public List<Technology> suitable() {
         return Stream.concat(options.stream(), further.stream())
-                .filter(option -> design.core().contains(option) || design.spare().contains(option) || isLastResort(option))
+                .filter(option ->
+                        design.core().contains(option) || design.spare().contains(option) || isLastResort(option))
                 .sorted(Comparator.comparing(this::isLastResort))
                 .map(Option::technology)
                 .toList();
@@ -55,7 +55,8 @@ public record Advice(
 
     /// A move with downtime is part of no design, but remains where live migration is impossible.
     private boolean isLastResort(Option option) {
-        boolean withDowntime = option.technology() == Technology.QUICK_MIGRATION || option.technology() == Technology.COLD_MOVE;
+        boolean withDowntime =
+                option.technology() == Technology.QUICK_MIGRATION || option.technology() == Technology.COLD_MOVE;
         return withDowntime && design.unmet().stream().anyMatch(option::meets);
     }
 

@@ -85,7 +85,8 @@ public final class Advisor {
         selections.forEach(one ->
                 facts.add(new DesignChoice(one.need(), one.technology(), one.kind(), one.applicationReplicated())));
         Set<String> off = Set.copyOf(built.off());
-        List<Conclusion> conclusions = new ArrayList<>(compiled().judge(facts, off).conclusions());
+        List<Conclusion> conclusions =
+                new ArrayList<>(compiled().judge(facts, off).conclusions());
         if (!hasDesignRules) {
             conclusions.addAll(ShippedDesignRules.BASE.judge(facts, off).conclusions());
         }

@@ -18,7 +18,8 @@ public record Demand(Need need, Told wanted, Answer<Duration> rpo, Answer<Durati
     }
 
     private static Answer<Duration> shorter(Answer<Duration> one, Answer<Duration> other) {
-        if (one instanceof Answer.Known<Duration>(Duration left) && other instanceof Answer.Known<Duration>(Duration right)) {
+        if (one instanceof Answer.Known<Duration>(Duration left)
+                && other instanceof Answer.Known<Duration>(Duration right)) {
             return left.compareTo(right) <= 0 ? one : other;
         }
         return one.isKnown() ? one : other;

@@ -53,11 +53,13 @@ public record Design(
             });
             if (carriers.containsValue(option.technology()) || others.contains(option.technology())) {
                 core.add(option);
-            } else if (option.technology().isFounding() && carriers.keySet().stream().anyMatch(option::meets)) {
+            } else if (option.technology().isFounding()
+                    && carriers.keySet().stream().anyMatch(option::meets)) {
                 spare.add(option);
             }
         }
-        List<Need> unmet = wanted.stream().filter(need -> !carried.containsKey(need)).toList();
+        List<Need> unmet =
+                wanted.stream().filter(need -> !carried.containsKey(need)).toList();
         List<Missing> missing = unmet.stream()
                 .flatMap(need -> options.stream()
                         .filter(option -> option.technology().isFounding())

@@ -82,9 +82,17 @@ record ElsewhereOfFabric(FabricState state, List<Replication> all, List<Replicat
         return Holdings.UNKNOWN
                 .with(ScenarioField.BETWEEN_SITES, line())
                 .with(ScenarioField.WRITES, writes())
-                .with(ScenarioField.ROUND_TRIP, Answer.alike(lines(), line -> Duration.ofMillis(line.plan().line().latencyMillis())))
-                .with(ScenarioField.RECOVERY_POINTS, Answer.alike(owned, one -> one.settings().recoveryHistory()))
-                .with(ScenarioField.SECOND_SITE_HOSTS, hosts.isEmpty() ? Answer.<Integer>unknown() : Answer.of(hosts.size()))
+                .with(
+                        ScenarioField.ROUND_TRIP,
+                        Answer.alike(
+                                lines(),
+                                line -> Duration.ofMillis(line.plan().line().latencyMillis())))
+                .with(
+                        ScenarioField.RECOVERY_POINTS,
+                        Answer.alike(owned, one -> one.settings().recoveryHistory()))
+                .with(
+                        ScenarioField.SECOND_SITE_HOSTS,
+                        hosts.isEmpty() ? Answer.<Integer>unknown() : Answer.of(hosts.size()))
                 .with(ScenarioField.SECOND_SITE_WINDOWS, Answer.alike(hosts, Host::windows));
     }
 }

@@ -75,20 +75,25 @@ final class FabricScenario {
     private Holdings holdings() {
         Holdings have = elsewhere
                 .holdings()
-                .with(ScenarioField.SPARE_MEMORY_FOR_ONE_HOST,
+                .with(
+                        ScenarioField.SPARE_MEMORY_FOR_ONE_HOST,
                         hosts.size() < 2 ? Told.UNKNOWN : Told.of(hosts.stream().allMatch(this::fitsElsewhere)))
                 .with(ScenarioField.SECOND_VOLUME, volumes() == 0 ? Told.UNKNOWN : Told.of(volumes() > 1))
                 .with(ScenarioField.SECOND_SITE, secondSite())
                 .with(ScenarioField.AZURE, state.sites().stream().anyMatch(Site::azure) ? Told.YES : Told.UNKNOWN)
-                .with(ScenarioField.GUEST_BOOT, answer(
-                        state.vms().stream()
-                                .filter(vm -> alone ? !state.isAzure(vm.owner()) : isNode(vm.owner()))
-                                .map(vm -> vm.spec().guest().boot())
-                                .max(Comparator.naturalOrder()),
-                        Function.<Duration>identity()));
+                .with(
+                        ScenarioField.GUEST_BOOT,
+                        answer(
+                                state.vms().stream()
+                                        .filter(vm -> alone ? !state.isAzure(vm.owner()) : isNode(vm.owner()))
+                                        .map(vm -> vm.spec().guest().boot())
+                                        .max(Comparator.naturalOrder()),
+                                Function.<Duration>identity()));
         if (!hosts.isEmpty()) {
             have = have.with(ScenarioField.HOSTS, inFirstSite())
-                    .with(ScenarioField.PROCESSORS, processors().stream().map(ProcessorName::of).toList());
+                    .with(
+                            ScenarioField.PROCESSORS,
+                            processors().stream().map(ProcessorName::of).toList());
         }
         if (inFirstSite() < hosts.size()) {
             have = have.with(ScenarioField.SECOND_SITE_HOSTS, hosts.size() - inFirstSite());
@@ -106,13 +111,20 @@ final class FabricScenario {
                 .with(ScenarioField.WINDOWS, of.version())
                 .with(ScenarioField.ONE_CLUSTER, true)
                 .with(ScenarioField.STRETCHED, sites(hosts) > 1)
-                .with(ScenarioField.SHARED_STORAGE,
-                        state.volumes().stream().anyMatch(volume -> of.id().equals(volume.cluster()) && !volume.isPooled()))
+                .with(
+                        ScenarioField.SHARED_STORAGE,
+                        state.volumes().stream()
+                                .anyMatch(volume -> of.id().equals(volume.cluster()) && !volume.isPooled()))
                 .with(ScenarioField.SHARED_VOLUMES, positive(sharedVolumes(of)))
                 .with(ScenarioField.CLUSTER_NETWORKS, positive(networks(of)))
                 .with(ScenarioField.WITNESS, of.quorum().hasWitness())
-                .with(ScenarioField.WITNESS_KIND,
-                        answer(Optional.of(of.quorum()).filter(Quorum::hasWitness).map(Quorum::witness), Witness::kind));
+                .with(
+                        ScenarioField.WITNESS_KIND,
+                        answer(
+                                Optional.of(of.quorum())
+                                        .filter(Quorum::hasWitness)
+                                        .map(Quorum::witness),
+                                Witness::kind));
     }
 
     private static Answer<Integer> positive(int count) {

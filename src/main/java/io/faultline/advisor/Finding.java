@@ -5,7 +5,8 @@ import java.util.List;
 /// Something that a rule found about the scenario or a running fabric as a whole, rather than about one technology.
 ///
 /// @param needs those that the rule matched; none if it applies whatever is required
-public record Finding(About about, Weight weight, String text, String rule, List<String> inputs, String source, List<Need> needs)
+public record Finding(
+        About about, Weight weight, String text, String rule, List<String> inputs, String source, List<Need> needs)
         implements Sentence {
 
     /// What it is about.

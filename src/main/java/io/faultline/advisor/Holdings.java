@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 public final class Holdings {
 
     /// An environment about which nothing is known.
-    public static final Holdings UNKNOWN = new Holdings(new Object[ScenarioField.all().size()]);
+    public static final Holdings UNKNOWN =
+            new Holdings(new Object[ScenarioField.all().size()]);
 
-    public static final List<String> KEYS = ScenarioField.all().stream().map(ScenarioField::key).toList();
+    public static final List<String> KEYS =
+            ScenarioField.all().stream().map(ScenarioField::key).toList();
 
     private final @Nullable Object[] values;
 
@@ -190,24 +192,54 @@ public final class Holdings {
 
     public Answer<List<Processor>> processors() {
         return get(ScenarioField.PROCESSORS)
-                .map(names -> Answer.of(names.stream().map(ProcessorName::processor).toList()))
+                .map(names ->
+                        Answer.of(names.stream().map(ProcessorName::processor).toList()))
                 .orElseGet(Answer::unknown);
     }
 
     public Moves moves() {
-        return new Moves(told(ScenarioField.ONE_CLUSTER), answer(ScenarioField.AUTHENTICATION), answer(ScenarioField.PERFORMANCE_OPTION), told(ScenarioField.RDMA), told(ScenarioField.OWN_MIGRATION_NETWORK), answer(ScenarioField.MEMORY_WRITES), told(ScenarioField.GUEST_CLUSTERS));
+        return new Moves(
+                told(ScenarioField.ONE_CLUSTER),
+                answer(ScenarioField.AUTHENTICATION),
+                answer(ScenarioField.PERFORMANCE_OPTION),
+                told(ScenarioField.RDMA),
+                told(ScenarioField.OWN_MIGRATION_NETWORK),
+                answer(ScenarioField.MEMORY_WRITES),
+                told(ScenarioField.GUEST_CLUSTERS));
     }
 
     public PoolPlan pool() {
-        return new PoolPlan(answer(ScenarioField.CAPACITY_DRIVES), answer(ScenarioField.CAPACITY_DRIVE_SIZE), answer(ScenarioField.CAPACITY_MEDIA), answer(ScenarioField.CACHE_DRIVES), answer(ScenarioField.CACHE_DRIVE_SIZE), answer(ScenarioField.RESILIENCY), answer(ScenarioField.USABLE_CAPACITY));
+        return new PoolPlan(
+                answer(ScenarioField.CAPACITY_DRIVES),
+                answer(ScenarioField.CAPACITY_DRIVE_SIZE),
+                answer(ScenarioField.CAPACITY_MEDIA),
+                answer(ScenarioField.CACHE_DRIVES),
+                answer(ScenarioField.CACHE_DRIVE_SIZE),
+                answer(ScenarioField.RESILIENCY),
+                answer(ScenarioField.USABLE_CAPACITY));
     }
 
     public Elsewhere elsewhere() {
-        return new Elsewhere(answer(ScenarioField.ROUND_TRIP), answer(ScenarioField.RECOVERY_POINTS), answer(ScenarioField.SECOND_SITE_HOSTS), answer(ScenarioField.SECOND_SITE_WINDOWS), answer(ScenarioField.LARGEST_DISK), answer(ScenarioField.TO_AZURE), told(ScenarioField.COPIED_DISKS));
+        return new Elsewhere(
+                answer(ScenarioField.ROUND_TRIP),
+                answer(ScenarioField.RECOVERY_POINTS),
+                answer(ScenarioField.SECOND_SITE_HOSTS),
+                answer(ScenarioField.SECOND_SITE_WINDOWS),
+                answer(ScenarioField.LARGEST_DISK),
+                answer(ScenarioField.TO_AZURE),
+                told(ScenarioField.COPIED_DISKS));
     }
 
     public Means means() {
-        return new Means(told(ScenarioField.DOMAIN), answer(ScenarioField.HOST_MEMORY), answer(ScenarioField.VM_MEMORY), answer(ScenarioField.LARGEST_VM), get(ScenarioField.NEW_HOSTS).map(name->Answer.of(name.processor())).orElseGet(Answer::unknown), answer(ScenarioField.BUY));
+        return new Means(
+                told(ScenarioField.DOMAIN),
+                answer(ScenarioField.HOST_MEMORY),
+                answer(ScenarioField.VM_MEMORY),
+                answer(ScenarioField.LARGEST_VM),
+                get(ScenarioField.NEW_HOSTS)
+                        .map(name -> Answer.of(name.processor()))
+                        .orElseGet(Answer::unknown),
+                answer(ScenarioField.BUY));
     }
 
     /// Of the cluster that the hosts make, or would make: of both sites when it is stretched over them. Where nobody

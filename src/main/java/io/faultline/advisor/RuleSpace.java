@@ -138,7 +138,8 @@ final class RuleSpace {
         }
     }
 
-    /// A rule about a running fabric or a finished design speaks in its own suite, or nowhere. The scenarios are drawn for the current model
+    /// A rule about a running fabric or a finished design speaks in its own suite, or nowhere. The scenarios are drawn
+    /// for the current model
     /// and the shipped limits, so they may miss a rule of another library that does report in its suite.
     private void idle() {
         RuleBase base = advisor.compiled();
@@ -149,8 +150,9 @@ final class RuleSpace {
             }
             RuleSuite suite = file.cases();
             boolean aboutFabric = suite.cases().stream()
-                    .filter(one ->
-                            one.scenario().isEmpty() && (one.facts().stream().allMatch(FactText::isOfFabric) || one.facts().stream().anyMatch(DesignChoice.class::isInstance)))
+                    .filter(one -> one.scenario().isEmpty()
+                            && (one.facts().stream().allMatch(FactText::isOfFabric)
+                                    || one.facts().stream().anyMatch(DesignChoice.class::isInstance)))
                     .flatMap(one -> base.judge(one.facts(), Set.of()).conclusions().stream())
                     .map(Conclusion::rule)
                     .anyMatch(file.id()::equals);

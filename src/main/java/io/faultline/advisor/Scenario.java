@@ -5,12 +5,12 @@ import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.Yaml;
 import java.util.ArrayList;
-import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// What somebody needs, and what is there: all that the rules may judge. The name is for people and weighs nothing.
 ///
@@ -71,7 +71,8 @@ public record Scenario(
     /// @throws io.faultline.source.ProblemException if no file may say so
     public Scenario with(String key, String answer) {
         ScenarioField<?> field = ScenarioField.findByKey(key)
-                .orElseThrow(() -> ProblemException.of(Problem.unknown("the scenario", 0, "The key", key, Holdings.KEYS)));
+                .orElseThrow(
+                        () -> ProblemException.of(Problem.unknown("the scenario", 0, "The key", key, Holdings.KEYS)));
         return withHoldings(
                 Yaml.read("the scenario", key + ": " + answer, root -> have.withParsed(field, root.optional(key))));
     }

@@ -81,7 +81,9 @@ final class ScenarioSpace {
                 .with(ScenarioField.CACHE_DRIVE_SIZE, answer(TB, 2 * TB))
                 .with(ScenarioField.RESILIENCY, answer(Resiliency.values()))
                 .with(ScenarioField.USABLE_CAPACITY, answer(2 * TB, 10 * TB, 20 * TB, 50 * TB, 200 * TB))
-                .with(ScenarioField.ROUND_TRIP, answer(Duration.ofMillis(1), Duration.ofMillis(5), Duration.ofMillis(40)))
+                .with(
+                        ScenarioField.ROUND_TRIP,
+                        answer(Duration.ofMillis(1), Duration.ofMillis(5), Duration.ofMillis(40)))
                 .with(ScenarioField.RECOVERY_POINTS, answer(0, 4, 24, 72))
                 .with(ScenarioField.SECOND_SITE_HOSTS, answer(1, 2, 4, 8))
                 .with(ScenarioField.SECOND_SITE_WINDOWS, answer(WindowsVersion.values()))
@@ -92,7 +94,9 @@ final class ScenarioSpace {
                 .with(ScenarioField.HOST_MEMORY, answer(128 * GB, 512 * GB))
                 .with(ScenarioField.VM_MEMORY, answer(64 * GB, 300 * GB, 2_000 * GB))
                 .with(ScenarioField.LARGEST_VM, answer(16 * GB, 256 * GB))
-                .with(ScenarioField.NEW_HOSTS, random.nextInt(3) > 0 ? Answer.<ProcessorName>unknown() : Answer.of(processor()));
+                .with(
+                        ScenarioField.NEW_HOSTS,
+                        random.nextInt(3) > 0 ? Answer.<ProcessorName>unknown() : Answer.of(processor()));
     }
 
     /// None, mostly: each is judged by itself as well.
@@ -114,7 +118,8 @@ final class ScenarioSpace {
     private ProcessorName processor() {
         CpuVendor maker = pick(CpuVendor.values());
         List<String> known = CpuCompatibility.generations(maker);
-        return ProcessorName.of(new Processor(maker, random.nextInt(4) == 0 ? "" : known.get(random.nextInt(known.size()))));
+        return ProcessorName.of(
+                new Processor(maker, random.nextInt(4) == 0 ? "" : known.get(random.nextInt(known.size()))));
     }
 
     private Told told() {

@@ -8,7 +8,14 @@ import java.util.Map;
 /// @param memory bytes that its VMs have
 /// @param vms    number of its VMs
 /// @param applicationReplication whether the application already replicates to a second instance
-public record Workload(String name, Kind kind, Map<Need, Demand> demands, Answer<Long> writes, Answer<Long> memory, Answer<Integer> vms, Told applicationReplication) {
+public record Workload(
+        String name,
+        Kind kind,
+        Map<Need, Demand> demands,
+        Answer<Long> writes,
+        Answer<Long> memory,
+        Answer<Integer> vms,
+        Told applicationReplication) {
 
     /// What it is: some keep copies by themselves.
     public enum Kind {

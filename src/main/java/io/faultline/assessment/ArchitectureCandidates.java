@@ -1,27 +1,28 @@
 package io.faultline.assessment;
 
+import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+
 import io.faultline.advisor.Advice;
-import io.faultline.design.Architecture;
-import java.util.ArrayList;
 import io.faultline.advisor.Demand;
-import java.time.Duration;
-import java.util.EnumMap;
-import io.faultline.design.GroupOutline;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Line;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.design.Architecture;
+import io.faultline.design.GroupOutline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.faultline.advisor.Need;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
-import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
-import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import java.util.stream.Stream;
-import io.faultline.advisor.Technology;
-import io.faultline.advisor.Told;
+import org.jspecify.annotations.Nullable;
 
 /// Lists the combinations of technologies that are worth sizing for a scenario. Only a technology that the rules name
 /// as an answer to a need is tried for it.
@@ -61,7 +62,9 @@ final class ArchitectureCandidates {
             for (boolean pooled : storageOptions(way)) {
                 Architecture architecture = new Architecture(way, pooled);
                 all.add(architecture);
-                if (way.containsKey(Need.NO_EXTERNAL_SAN) && needsSharedVolumes(way) && have.sharedStorage() != Told.NO) {
+                if (way.containsKey(Need.NO_EXTERNAL_SAN)
+                        && needsSharedVolumes(way)
+                        && have.sharedStorage() != Told.NO) {
                     // If no pool is possible, the existing storage may still serve the other requirements.
                     all.add(new Architecture(way, false).without(Need.NO_EXTERNAL_SAN));
                 }
@@ -74,7 +77,9 @@ final class ArchitectureCandidates {
     }
 
     private Stream<Map<Need, Technology>> extend(Map<Need, Technology> way, Need need) {
-        List<Technology> options = technologies(need, way).stream().filter(technology -> isOffered(technology, need)).toList();
+        List<Technology> options = technologies(need, way).stream()
+                .filter(technology -> isOffered(technology, need))
+                .toList();
         if (options.isEmpty()) {
             return Stream.of(way);
         }
@@ -92,7 +97,10 @@ final class ArchitectureCandidates {
             case NO_EXTERNAL_SAN -> List.of(Technology.STORAGE_SPACES_DIRECT);
             case STORAGE_MOVE_WITHOUT_DOWNTIME -> List.of(Technology.STORAGE_LIVE_MIGRATION);
             case UNPLANNED_HOST_FAILURE ->
-                List.of(Technology.FAILOVER_CLUSTERING, Technology.HYPER_V_REPLICA, Technology.APPLICATION_AVAILABILITY);
+                List.of(
+                        Technology.FAILOVER_CLUSTERING,
+                        Technology.HYPER_V_REPLICA,
+                        Technology.APPLICATION_AVAILABILITY);
             case SITE_DISASTER -> SITE_TECHNOLOGIES;
             case PLANNED_SITE_MOVE -> siteMoveTechnologies(chosen.get(Need.SITE_DISASTER));
         };
@@ -112,7 +120,8 @@ final class ArchitectureCandidates {
     }
 
     private boolean isOffered(Technology technology, Need need) {
-        List<GroupOutline> affected = groups.stream().filter(group -> group.demand(need).isPresent()).toList();
+        List<GroupOutline> affected =
+                groups.stream().filter(group -> group.demand(need).isPresent()).toList();
         if (technology == Technology.LIVE_MIGRATION && need == Need.PLANNED_SITE_MOVE) {
             return true;
         }
@@ -123,12 +132,15 @@ final class ArchitectureCandidates {
             // It stands in for a cluster only where the rules doubt that one can be built.
             return answers(technology, need)
                     && have.stretched() != Told.YES
-                    && (have.sharedStorage() == Told.NO || !advice.option(Technology.FAILOVER_CLUSTERING).meets(need));
+                    && (have.sharedStorage() == Told.NO
+                            || !advice.option(Technology.FAILOVER_CLUSTERING).meets(need));
         }
         return answers(technology, need)
                 && (technology != Technology.APPLICATION_AVAILABILITY
-                        || affected.stream().allMatch(group -> group.workload().kind().copiesItself()))
-                && (technology != Technology.BACKUP || affected.stream().allMatch(ArchitectureCandidates::hasBothTargets))
+                        || affected.stream()
+                                .allMatch(group -> group.workload().kind().copiesItself()))
+                && (technology != Technology.BACKUP
+                        || affected.stream().allMatch(ArchitectureCandidates::hasBothTargets))
                 && (technology != Technology.CAMPUS_CLUSTER || isCampus());
     }
 
@@ -156,7 +168,10 @@ final class ArchitectureCandidates {
     private Map<Architecture.WorkloadNeed, Technology> backupExceptions() {
         Need need = Need.SITE_DISASTER;
         Duration restore = have.get(RESTORE_TIME)
-                .orElse(limits.get(have.secondSite() == Told.YES ? ProductLimit.RESTORE_TO_SECOND_SITE : ProductLimit.RESTORE_TO_NEW_HARDWARE))
+                .orElse(limits.get(
+                        have.secondSite() == Told.YES
+                                ? ProductLimit.RESTORE_TO_SECOND_SITE
+                                : ProductLimit.RESTORE_TO_NEW_HARDWARE))
                 .plus(have.decision().or(limits.get(ProductLimit.FAILOVER_DECISION)));
         Duration interval = limits.get(ProductLimit.SHORTEST_BACKUP_INTERVAL);
         Map<Architecture.WorkloadNeed, Technology> exceptions = new LinkedHashMap<>();
@@ -166,7 +181,8 @@ final class ArchitectureCandidates {
             affected += demand.isPresent() ? 1 : 0;
             demand.filter(one -> one.rpo().or(Duration.ZERO).compareTo(interval) >= 0
                             && one.rto().or(Duration.ZERO).compareTo(restore) >= 0)
-                    .ifPresent(_ -> exceptions.put(new Architecture.WorkloadNeed(group.index(), need), Technology.BACKUP));
+                    .ifPresent(
+                            _ -> exceptions.put(new Architecture.WorkloadNeed(group.index(), need), Technology.BACKUP));
         }
         return exceptions.size() < affected && answers(Technology.BACKUP, need) ? exceptions : Map.of();
     }
@@ -176,8 +192,8 @@ final class ArchitectureCandidates {
         if (way.containsKey(Need.NO_EXTERNAL_SAN) || way.containsValue(Technology.CAMPUS_CLUSTER)) {
             return List.of(true);
         }
-        boolean poolIsPlausible =
-                have.sharedStorage() == Told.NO || (have.sharedStorage() == Told.UNKNOWN && have.localDrives() == Told.YES);
+        boolean poolIsPlausible = have.sharedStorage() == Told.NO
+                || (have.sharedStorage() == Told.UNKNOWN && have.localDrives() == Told.YES);
         return needsSharedVolumes(way) && poolIsPlausible ? List.of(false, true) : List.of(false);
     }
 

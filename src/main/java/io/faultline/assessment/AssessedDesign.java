@@ -1,14 +1,14 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.Advice;
-import java.util.Comparator;
 import io.faultline.advisor.Cost;
-import java.util.EnumSet;
+import io.faultline.advisor.Technology;
 import io.faultline.design.InfrastructureDesign;
-import java.util.stream.IntStream;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import io.faultline.advisor.Technology;
+import java.util.stream.IntStream;
 
 /// A design with its required changes and a verdict on every requirement.
 ///
@@ -42,7 +42,10 @@ public record AssessedDesign(
 
     /// Returns the worst verdict.
     public VerdictState state() {
-        return requirements.stream().map(RequirementVerdict::state).max(Comparator.naturalOrder()).orElse(VerdictState.MET);
+        return requirements.stream()
+                .map(RequirementVerdict::state)
+                .max(Comparator.naturalOrder())
+                .orElse(VerdictState.MET);
     }
 
     public long count(VerdictState state) {
@@ -50,7 +53,10 @@ public record AssessedDesign(
     }
 
     public List<Check> questions() {
-        return requirements.stream().flatMap(verdict -> verdict.questions().stream()).distinct().toList();
+        return requirements.stream()
+                .flatMap(verdict -> verdict.questions().stream())
+                .distinct()
+                .toList();
     }
 
     /// Returns the recommendation in one sentence.
@@ -64,6 +70,14 @@ public record AssessedDesign(
                 .mapToObj(index -> requirements.get(index).with(results.get(index)))
                 .toList();
         return new AssessedDesign(
-                aims, design, changes, verdicts, cpuCompatibility, quorum, sizing, cost, VerdictBuilder.about(advice, verdicts));
+                aims,
+                design,
+                changes,
+                verdicts,
+                cpuCompatibility,
+                quorum,
+                sizing,
+                cost,
+                VerdictBuilder.about(advice, verdicts));
     }
 }

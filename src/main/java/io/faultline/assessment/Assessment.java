@@ -1,7 +1,7 @@
 package io.faultline.assessment;
 
-import java.util.List;
 import io.faultline.advisor.Scenario;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// The advisor's answer to a scenario.
@@ -31,7 +31,8 @@ public record Assessment(Scenario scenario, AssessedDesign withoutPurchases, Lis
     public List<AssessedDesign> allDesigns() {
         boolean separate = !withoutPurchases.technologies().isEmpty()
                 && designs.stream().noneMatch(design -> design.design().equals(withoutPurchases.design()));
-        return separate ? Stream.concat(designs.stream(), Stream.of(withoutPurchases)).toList() : designs;
+        return separate
+                ? Stream.concat(designs.stream(), Stream.of(withoutPurchases)).toList()
+                : designs;
     }
-
 }

@@ -1,47 +1,47 @@
 package io.faultline.assessment;
 
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+
 import io.faultline.advisor.Advice;
-import java.util.ArrayList;
+import io.faultline.advisor.AdviceJson;
+import io.faultline.advisor.Claim;
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Line;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Prerequisite;
-
-import io.faultline.advisor.AdviceJson;
-import tools.jackson.databind.node.ArrayNode;
-import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
-import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
-import io.faultline.advisor.Claim;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import io.faultline.design.DesignHost;
-import io.faultline.design.DesignValues;
-import java.time.Duration;
-import io.faultline.design.GroupFigure;
-import static io.faultline.advisor.ScenarioField.HOSTS;
-import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import io.faultline.advisor.Holdings;
-import io.faultline.design.InfrastructureDesign;
-import tools.jackson.databind.node.JsonNodeFactory;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import io.faultline.advisor.Need;
-import tools.jackson.databind.node.ObjectNode;
-import java.util.Optional;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Promise;
-import io.faultline.source.Quantity;
 import io.faultline.advisor.Range;
-import io.faultline.design.ReplicaTarget;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import java.util.stream.Stream;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
-import io.faultline.design.VmGroup;
 import io.faultline.advisor.Workload;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignValues;
+import io.faultline.design.GroupFigure;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.VmGroup;
+import io.faultline.source.Quantity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// An assessment as JSON, for `advise FILE`. Field names are public API; `advice.schema.json` describes them.
 public final class AssessmentJson {
@@ -88,7 +88,10 @@ public final class AssessmentJson {
             array.addObject()
                     .put("name", workload.name())
                     .put("kind", AdviceJson.word(workload.kind()))
-                    .set("design", AdviceJson.design(VerdictBuilder.about(design.advice(), verdicts).design()));
+                    .set(
+                            "design",
+                            AdviceJson.design(VerdictBuilder.about(design.advice(), verdicts)
+                                    .design()));
         }
         return array;
     }
@@ -106,19 +109,28 @@ public final class AssessmentJson {
         node.set("toGet", changes(assessed.changes()));
         node.set("toCheck", questions(assessed));
         node.set("claims", claims(assessed));
-        node.set("doesNotProtectFrom", AdviceJson.lines(assessed.advice().design().doesNotProtect().stream().distinct().toList()));
+        node.set(
+                "doesNotProtectFrom",
+                AdviceJson.lines(assessed.advice().design().doesNotProtect().stream()
+                        .distinct()
+                        .toList()));
         ObjectNode cost = node.putObject("cost").put("class", assessed.cost().grade());
         ArrayNode reasons = cost.putArray("reasons");
-        assessed.cost().reasons().forEach(reason ->
-                reasons.addObject().put("kind", reason.kind()).put("class", reason.grade()).put("text", reason.text()));
+        assessed.cost()
+                .reasons()
+                .forEach(reason -> reasons.addObject()
+                        .put("kind", reason.kind())
+                        .put("class", reason.grade())
+                        .put("text", reason.text()));
         node.set("sizing", sizing(assessed.design(), limits));
         ObjectNode values = node.putObject("values");
         DesignValues all = assessed.design().values();
         Holdings resolved = all.resolved();
         for (ScenarioField<?> field : ScenarioField.all()) {
-            all.origin(field).ifPresent(origin -> values.putObject(field.key())
-                    .put("value", resolved.text(field).orElse(""))
-                    .put("origin", AdviceJson.word(origin)));
+            all.origin(field)
+                    .ifPresent(origin -> values.putObject(field.key())
+                            .put("value", resolved.text(field).orElse(""))
+                            .put("origin", AdviceJson.word(origin)));
         }
         return node;
     }
@@ -133,13 +145,21 @@ public final class AssessmentJson {
             node.put("technology", verdict.technology().map(Technology::name).orElse(null));
             node.put("verdict", AdviceJson.word(verdict.state()));
             node.put("basis", verdict.isSimulated() ? "simulated" : "calculated");
-            times(node.putObject("target"), verdict.demand().rpo().optional(), verdict.demand().rto().optional());
-            verdict.expected().ifPresent(expected ->
-                    times(node.putObject("expected"), Optional.of(expected.rpo()), Optional.of(expected.rto())));
-            verdict.simulated().ifPresent(result -> times(
-                    node.putObject("simulated").put("runs", result.runs()).put("missed", result.missed()).put("note", result.note()),
-                    result.worstRpo(),
-                    result.worstRto()));
+            times(
+                    node.putObject("target"),
+                    verdict.demand().rpo().optional(),
+                    verdict.demand().rto().optional());
+            verdict.expected()
+                    .ifPresent(expected -> times(
+                            node.putObject("expected"), Optional.of(expected.rpo()), Optional.of(expected.rto())));
+            verdict.simulated()
+                    .ifPresent(result -> times(
+                            node.putObject("simulated")
+                                    .put("runs", result.runs())
+                                    .put("missed", result.missed())
+                                    .put("note", result.note()),
+                            result.worstRpo(),
+                            result.worstRto()));
             node.set("conditions", changes(verdict.conditions()));
             node.set("questions", checks(verdict.questions()));
             node.set("reasons", checks(verdict.reasons()));
@@ -148,7 +168,8 @@ public final class AssessmentJson {
     }
 
     private static void times(ObjectNode node, Optional<Duration> rpo, Optional<Duration> rto) {
-        node.put("rpo", rpo.map(Quantity::print).orElse(null)).put("rto", rto.map(Quantity::print).orElse(null));
+        node.put("rpo", rpo.map(Quantity::print).orElse(null))
+                .put("rto", rto.map(Quantity::print).orElse(null));
     }
 
     private static ObjectNode topic(TopicVerdict verdict) {
@@ -160,9 +181,13 @@ public final class AssessmentJson {
     private static ArrayNode changes(List<Change> changes) {
         ArrayNode array = JSON.arrayNode();
         for (Change change : changes) {
-            ObjectNode node = array.addObject().put("piece", change.piece().key()).put("text", change.text()).put("reason", change.reason());
+            ObjectNode node = array.addObject()
+                    .put("piece", change.piece().key())
+                    .put("text", change.text())
+                    .put("reason", change.reason());
             ObjectNode have = node.putObject("have");
-            ScenarioField.all().forEach(field -> change.values().text(field).ifPresent(value -> have.put(field.key(), value)));
+            ScenarioField.all()
+                    .forEach(field -> change.values().text(field).ifPresent(value -> have.put(field.key(), value)));
         }
         return array;
     }
@@ -174,16 +199,23 @@ public final class AssessmentJson {
     }
 
     private static ObjectNode check(Check check) {
-        return JSON.objectNode().put("text", check.text()).put("rule", check.rule()).put("source", check.source());
+        return JSON.objectNode()
+                .put("text", check.text())
+                .put("rule", check.rule())
+                .put("source", check.source());
     }
 
     private static ArrayNode questions(AssessedDesign design) {
         Map<Check, List<RequirementVerdict>> askedFor = new LinkedHashMap<>();
-        design.requirements().forEach(verdict -> verdict.questions()
-                .forEach(question -> askedFor.computeIfAbsent(question, _ -> new ArrayList<>()).add(verdict)));
+        design.requirements()
+                .forEach(verdict -> verdict.questions()
+                        .forEach(question -> askedFor.computeIfAbsent(question, _ -> new ArrayList<>())
+                                .add(verdict)));
         ArrayNode array = JSON.arrayNode();
         askedFor.forEach((question, verdicts) -> {
-            ObjectNode node = check(question).put("state", Told.UNKNOWN.state()).put("piece", question.piece().key());
+            ObjectNode node = check(question)
+                    .put("state", Told.UNKNOWN.state())
+                    .put("piece", question.piece().key());
             if (question.rule().isEmpty()) {
                 relatedRule(design.advice(), verdicts.getFirst(), question.piece())
                         .ifPresent(line -> node.put("rule", line.rule()).put("source", line.source()));
@@ -201,13 +233,15 @@ public final class AssessmentJson {
     private static Optional<Line> relatedRule(Advice advice, RequirementVerdict verdict, Piece piece) {
         Technology technology = verdict.technology().orElseThrow();
         List<Option> options = Stream.concat(advice.further().stream(), advice.options().stream())
-                .filter(option -> option.technology() == technology || option.technology() == VerdictBuilder.asInRules(technology))
+                .filter(option -> option.technology() == technology
+                        || option.technology() == VerdictBuilder.asInRules(technology))
                 .toList();
         Stream<Line> prerequisites = options.stream()
                 .flatMap(option -> option.prerequisites().stream())
                 .filter(prerequisite -> prerequisite.piece() == piece)
                 .map(Prerequisite::line);
-        return Stream.concat(prerequisites, options.stream().flatMap(option -> option.lines().stream())).findFirst();
+        return Stream.concat(prerequisites, options.stream().flatMap(option -> option.lines().stream()))
+                .findFirst();
     }
 
     /// The sentence of a claim is the rule's; its figures are those calculated for this design.
@@ -216,10 +250,13 @@ public final class AssessmentJson {
         for (Promise promise : design.advice().design().promises()) {
             design.requirements().stream()
                     .filter(verdict -> verdict.need() == promise.need()
-                            && verdict.technology().map(VerdictBuilder::asInRules).equals(Optional.of(promise.line().technology())))
+                            && verdict.technology()
+                                    .map(VerdictBuilder::asInRules)
+                                    .equals(Optional.of(promise.line().technology())))
                     .flatMap(verdict -> verdict.expected().stream())
                     .max(Comparator.comparing(RecoveryEstimate::rto).thenComparing(RecoveryEstimate::rpo))
-                    .ifPresent(expected -> array.add(AdviceJson.claim(new Promise(promise.need(), claim(expected), promise.line()))));
+                    .ifPresent(expected ->
+                            array.add(AdviceJson.claim(new Promise(promise.need(), claim(expected), promise.line()))));
         }
         return array;
     }
@@ -228,7 +265,9 @@ public final class AssessmentJson {
         return new Claim(
                 Range.of(Duration.ZERO, expected.rpo()),
                 Range.of(expected.rto(), expected.rto()),
-                expected.phases().stream().map(part -> new Claim.Part(part.phase().title(), part.length(), part.assumed())).toList());
+                expected.phases().stream()
+                        .map(part -> new Claim.Part(part.phase().title(), part.length(), part.assumed()))
+                        .toList());
     }
 
     private static ObjectNode sizing(InfrastructureDesign design, ProductLimits limits) {
@@ -247,11 +286,13 @@ public final class AssessmentJson {
                     .put("wanted", Quantity.print(memory.amount()))
                     .put("fits", MemoryChecks.survivesHostLoss(design, reserve));
         }
-        design.storage().pool()
+        design.storage()
+                .pool()
                 .filter(_ -> values.isStated(CAPACITY_DRIVES) && values.isStated(CAPACITY_DRIVE_SIZE))
                 .ifPresent(pool -> node.set("pool", AdviceJson.pool(pool)));
         Stream.of(ReplicaTarget.SECONDARY_SITE, ReplicaTarget.AZURE_REGION)
-                .filter(target -> target == ReplicaTarget.AZURE_REGION || design.groups().stream().anyMatch(VmGroup::usesSecondSite))
+                .filter(target -> target == ReplicaTarget.AZURE_REGION
+                        || design.groups().stream().anyMatch(VmGroup::usesSecondSite))
                 .flatMap(target -> ReplicationLink.to(target, design, limits).stream())
                 .filter(link -> link.writes().amount() > 0)
                 .findFirst()
@@ -259,12 +300,14 @@ public final class AssessmentJson {
                         .put("neededBitsPerSecond", link.required())
                         .put("bitsPerSecond", link.stated() ? link.bitsPerSecond() : 0)
                         .put("carries", link.carries().state()));
-        design.quorum().filter(_ -> values.isStated(HOSTS)).ifPresent(votes -> node.putObject("votes")
-                .put("nodes", votes.nodes())
-                .put("witness", votes.witness())
-                .put("total", votes.total())
-                .put("needed", votes.needed())
-                .put("lostAtOnce", votes.lostAtOnce()));
+        design.quorum()
+                .filter(_ -> values.isStated(HOSTS))
+                .ifPresent(votes -> node.putObject("votes")
+                        .put("nodes", votes.nodes())
+                        .put("witness", votes.witness())
+                        .put("total", votes.total())
+                        .put("needed", votes.needed())
+                        .put("lostAtOnce", votes.lostAtOnce()));
         return node;
     }
 }

@@ -1,17 +1,18 @@
 package io.faultline.assessment;
 
+import static io.faultline.advisor.ScenarioField.BUY;
+
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Scenario;
 import io.faultline.design.Architecture;
 import java.util.ArrayList;
-import static io.faultline.advisor.ScenarioField.BUY;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.Scenario;
 
 /// Plans and assesses designs with the rules and limits of an advisor. Thread-safe.
 public final class Assessor {
@@ -22,25 +23,34 @@ public final class Assessor {
         this.advisor = advisor;
     }
 
-    /// Returns the cheapest design, the one that recovers best and the one that changes least, with calculated verdicts.
+    /// Returns the cheapest design, the one that recovers best and the one that changes least, with calculated
+    /// verdicts.
     public Assessment assess(Scenario scenario) {
         Advice advice = advisor.review(scenario);
         DesignEvaluator evaluator = new DesignEvaluator(advisor);
         List<Architecture> candidates = new ArchitectureCandidates(advice, evaluator.limits()).list();
         Optional<List<Piece>> listed = scenario.have().get(BUY);
-        DesignPlanner planner = new DesignPlanner(evaluator, scenario, piece -> listed.map(pieces -> pieces.contains(piece)).orElse(true));
-        DesignPlanner frugal = new DesignPlanner(evaluator, scenario, piece -> listed.orElse(List.of()).contains(piece));
+        DesignPlanner planner = new DesignPlanner(
+                evaluator,
+                scenario,
+                piece -> listed.map(pieces -> pieces.contains(piece)).orElse(true));
+        DesignPlanner frugal = new DesignPlanner(
+                evaluator, scenario, piece -> listed.orElse(List.of()).contains(piece));
         List<RankedPlan> plans = new ArrayList<>();
         List<RankedPlan> frugalPlans = new ArrayList<>();
         for (Architecture candidate : candidates) {
             RankedPlan plan = RankedPlan.of(planner.plan(candidate), advice);
             plans.add(plan);
-            frugalPlans.add(plan.plan().changes().stream().allMatch(frugal::permits) ? plan : RankedPlan.of(frugal.plan(candidate), advice));
+            frugalPlans.add(
+                    plan.plan().changes().stream().allMatch(frugal::permits)
+                            ? plan
+                            : RankedPlan.of(frugal.plan(candidate), advice));
         }
         VerdictBuilder verdicts = verdictBuilder(evaluator, advice, plans);
         Map<RankedPlan, List<DesignAim>> winners = new LinkedHashMap<>();
         for (DesignAim aim : DesignAim.values()) {
-            winners.computeIfAbsent(Collections.min(plans, RankedPlan.orderFor(aim)), _ -> new ArrayList<>()).add(aim);
+            winners.computeIfAbsent(Collections.min(plans, RankedPlan.orderFor(aim)), _ -> new ArrayList<>())
+                    .add(aim);
         }
         RankedPlan withoutPurchases = Collections.min(frugalPlans, RankedPlan.orderFor(DesignAim.LEAST_COST));
         return new Assessment(
@@ -56,7 +66,12 @@ public final class Assessor {
         Advice advice = advisor.review(scenario);
         DesignEvaluator evaluator = new DesignEvaluator(advisor);
         DesignPlanner planner = new DesignPlanner(
-                evaluator, scenario, piece -> scenario.have().get(BUY).map(pieces -> pieces.contains(piece)).orElse(true));
+                evaluator,
+                scenario,
+                piece -> scenario.have()
+                        .get(BUY)
+                        .map(pieces -> pieces.contains(piece))
+                        .orElse(true));
         RankedPlan plan = RankedPlan.of(planner.plan(architecture), advice);
         return verdictBuilder(evaluator, advice, List.of(plan)).build(plan, List.of(), false);
     }
@@ -67,6 +82,7 @@ public final class Assessor {
     }
 
     private VerdictBuilder verdictBuilder(DesignEvaluator evaluator, Advice advice, List<RankedPlan> plans) {
-        return new VerdictBuilder(advisor, evaluator, advice, plans.stream().map(RankedPlan::plan).toList());
+        return new VerdictBuilder(
+                advisor, evaluator, advice, plans.stream().map(RankedPlan::plan).toList());
     }
 }

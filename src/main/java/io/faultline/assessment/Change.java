@@ -1,13 +1,13 @@
 package io.faultline.assessment;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import io.faultline.advisor.Holdings;
-import java.util.List;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Workload;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 
 /// Something to buy or configure for a design, with the scenario values that result.
 ///

@@ -1,22 +1,23 @@
 package io.faultline.assessment;
 
-import java.util.ArrayList;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+
 import io.faultline.advisor.Demand;
-import io.faultline.design.DesignValues;
-import io.faultline.design.InfrastructureDesign;
-import java.util.List;
-import java.util.Optional;
-import io.faultline.design.Origin;
 import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.design.DesignValues;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.Origin;
 import io.faultline.design.Topology;
 import io.faultline.design.VmGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The design under review, and the checks that have been made on it so far, each with the requirements it affects.
 final class CheckContext {

@@ -1,24 +1,24 @@
 package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.AZURE;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.PROCESSORS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+import static io.faultline.advisor.ScenarioField.STRETCHED;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
+import static io.faultline.advisor.ScenarioField.WITNESS;
 
-import java.util.ArrayList;
 import io.faultline.advisor.Cost;
-import static io.faultline.advisor.ScenarioField.HOSTS;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Technology;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.Origin;
+import io.faultline.design.StorageLayout;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.faultline.design.Origin;
-import static io.faultline.advisor.ScenarioField.PROCESSORS;
-import io.faultline.advisor.Piece;
-import static io.faultline.advisor.ScenarioField.STRETCHED;
 import java.util.Set;
-import io.faultline.design.StorageLayout;
-import io.faultline.advisor.Technology;
-import static io.faultline.advisor.ScenarioField.WITNESS;
 
 /// Rates the cost of a design in classes from 1 to 5, since prices vary by country and year. The classes are chosen.
 final class CostClasses {
@@ -34,11 +34,15 @@ final class CostClasses {
         } else if (used.contains(Technology.FAILOVER_CLUSTERING) || used.contains(Technology.STRETCHED_CLUSTER)) {
             reasons.add(new Cost.Reason("storage", 2, "A SAN or file server that every host can access."));
         }
-        boolean newlyStretched = design.values().origin(STRETCHED).equals(Optional.of(Origin.PROPOSED)) && design.topology().stretched();
+        boolean newlyStretched = design.values().origin(STRETCHED).equals(Optional.of(Origin.PROPOSED))
+                && design.topology().stretched();
         if (newlyStretched) {
-            reasons.add(design.topology().campus()
-                    ? new Cost.Reason("second site", 4, "Equal all-flash hosts in two rooms, connected by fiber.")
-                    : new Cost.Reason("second site", 5, "Hosts and storage at both sites, and a fast low-latency link."));
+            reasons.add(
+                    design.topology().campus()
+                            ? new Cost.Reason(
+                                    "second site", 4, "Equal all-flash hosts in two rooms, connected by fiber.")
+                            : new Cost.Reason(
+                                    "second site", 5, "Hosts and storage at both sites, and a fast low-latency link."));
         }
         used.stream().flatMap(technology -> runningCost(technology).stream()).forEach(reasons::add);
         for (Change change : changes) {
@@ -52,16 +56,27 @@ final class CostClasses {
     private static Optional<Cost.Reason> runningCost(Technology technology) {
         return switch (technology) {
             case HYPER_V_REPLICA ->
-                Optional.of(new Cost.Reason("storage", 1, "Storage for one replica of each VM; Hyper-V Replica has no license fee."));
+                Optional.of(new Cost.Reason(
+                        "storage", 1, "Storage for one replica of each VM; Hyper-V Replica has no license fee."));
             case AZURE_SITE_RECOVERY ->
-                Optional.of(new Cost.Reason("Azure", 2, "A monthly fee per VM, storage, and compute while VMs run in Azure."));
+                Optional.of(new Cost.Reason(
+                        "Azure", 2, "A monthly fee per VM, storage, and compute while VMs run in Azure."));
             case STORAGE_REPLICA ->
-                Optional.of(new Cost.Reason("storage", 3, "Equal data and log volumes at both sites; usually Datacenter edition."));
+                Optional.of(new Cost.Reason(
+                        "storage", 3, "Equal data and log volumes at both sites; usually Datacenter edition."));
             case APPLICATION_AVAILABILITY ->
-                Optional.of(new Cost.Reason("licences", 3, "A second running instance of each replicated application."));
+                Optional.of(
+                        new Cost.Reason("licences", 3, "A second running instance of each replicated application."));
             case BACKUP -> Optional.of(new Cost.Reason("storage", 1, "Backup storage at another location."));
-            case LIVE_MIGRATION, FAILOVER_CLUSTERING, STORAGE_SPACES_DIRECT, STORAGE_LIVE_MIGRATION,
-                    SHARED_NOTHING_LIVE_MIGRATION, QUICK_MIGRATION, COLD_MOVE, STRETCHED_CLUSTER, CAMPUS_CLUSTER -> Optional.empty();
+            case LIVE_MIGRATION,
+                    FAILOVER_CLUSTERING,
+                    STORAGE_SPACES_DIRECT,
+                    STORAGE_LIVE_MIGRATION,
+                    SHARED_NOTHING_LIVE_MIGRATION,
+                    QUICK_MIGRATION,
+                    COLD_MOVE,
+                    STRETCHED_CLUSTER,
+                    CAMPUS_CLUSTER -> Optional.empty();
         };
     }
 

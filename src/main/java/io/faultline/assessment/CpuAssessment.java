@@ -1,11 +1,11 @@
 package io.faultline.assessment;
 
-import io.faultline.processor.CpuCompatibility;
 import io.faultline.advisor.Holdings;
-import java.util.List;
 import io.faultline.advisor.Processor;
-import java.util.stream.Stream;
 import io.faultline.advisor.Told;
+import io.faultline.processor.CpuCompatibility;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Whether running VMs can live-migrate between all the processors of a scenario.
 ///
@@ -21,7 +21,8 @@ record CpuAssessment(Outcome outcome, String text) {
     }
 
     static CpuAssessment of(Holdings have) {
-        List<Processor> present = have.processors().or(List.of()).stream().distinct().toList();
+        List<Processor> present =
+                have.processors().or(List.of()).stream().distinct().toList();
         if (present.isEmpty()) {
             return new CpuAssessment(Outcome.MODELS_UNKNOWN, "Which processors do the hosts have?");
         }
@@ -30,22 +31,32 @@ record CpuAssessment(Outcome outcome, String text) {
                 .toList();
         String names = Phrases.shortList(all.stream().map(Processor::words).toList());
         if (all.stream().map(Processor::maker).distinct().count() > 1) {
-            return new CpuAssessment(Outcome.DIFFERENT_VENDORS, "VMs cannot live-migrate between Intel and AMD (" + names + ").");
+            return new CpuAssessment(
+                    Outcome.DIFFERENT_VENDORS, "VMs cannot live-migrate between Intel and AMD (" + names + ").");
         }
         if (have.compatibilityMode() == Told.YES) {
-            return new CpuAssessment(Outcome.COMPATIBLE, "With processor compatibility mode, VMs live-migrate between all hosts (" + names + ").");
+            return new CpuAssessment(
+                    Outcome.COMPATIBLE,
+                    "With processor compatibility mode, VMs live-migrate between all hosts (" + names + ").");
         }
         if (all.stream().anyMatch(processor -> processor.known().isEmpty())) {
             return new CpuAssessment(
                     Outcome.GENERATION_UNKNOWN,
-                    "Which generation are the " + all.getFirst().maker() + " processors, and is it the same in all hosts?");
+                    "Which generation are the " + all.getFirst().maker()
+                            + " processors, and is it the same in all hosts?");
         }
-        boolean live = present.stream().allMatch(from -> all.stream()
-                .allMatch(to -> CpuCompatibility.way(from.known().orElseThrow(), to.known().orElseThrow()) == CpuCompatibility.Way.LIVE));
+        boolean live = present.stream()
+                .allMatch(from -> all.stream()
+                        .allMatch(to -> CpuCompatibility.way(
+                                        from.known().orElseThrow(), to.known().orElseThrow())
+                                == CpuCompatibility.Way.LIVE));
         return live
-                ? new CpuAssessment(Outcome.COMPATIBLE, "VMs live-migrate between all hosts (" + names + ") without compatibility mode.")
+                ? new CpuAssessment(
+                        Outcome.COMPATIBLE,
+                        "VMs live-migrate between all hosts (" + names + ") without compatibility mode.")
                 : new CpuAssessment(
                         Outcome.NEEDS_COMPATIBILITY_MODE,
-                        "The processors (" + names + ") differ in features, so VMs cannot live-migrate in every direction.");
+                        "The processors (" + names
+                                + ") differ in features, so VMs cannot live-migrate in every direction.");
     }
 }

@@ -1,9 +1,9 @@
 package io.faultline.assessment;
 
-import java.util.ArrayList;
-import io.faultline.design.InfrastructureDesign;
-import java.util.List;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.design.InfrastructureDesign;
+import java.util.ArrayList;
+import java.util.List;
 
 /// All checks on one design: the calculated ones at once, and the rules when the results are first asked for.
 final class DesignEvaluation {

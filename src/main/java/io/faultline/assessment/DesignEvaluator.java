@@ -1,16 +1,16 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.design.Architecture;
-import java.util.Collection;
 import io.faultline.advisor.DesignReview;
-import java.util.HashMap;
 import io.faultline.advisor.Holdings;
-import io.faultline.design.InfrastructureDesign;
-import java.util.List;
-import java.util.Map;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
+import io.faultline.design.Architecture;
+import io.faultline.design.InfrastructureDesign;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /// Builds and checks designs for one scenario, running the rules once for each distinct input. Not thread-safe.
 final class DesignEvaluator {

@@ -1,26 +1,24 @@
 package io.faultline.assessment;
 
-import java.util.ArrayList;
-import java.util.EnumMap;
-
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Technology;
 import io.faultline.design.Architecture;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.faultline.advisor.Need;
 import java.util.Optional;
-import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
-import io.faultline.advisor.Scenario;
 import java.util.Set;
-import io.faultline.advisor.Technology;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Makes an architecture work: applies the remedy of each failed check and builds the design again, until nothing more
 /// can be resolved within the budget. Not thread-safe.
@@ -29,10 +27,11 @@ final class DesignPlanner {
     /// More than there are topics of changes, so that only a cycle of remedies could reach it.
     private static final int MOST_CHANGES = 60;
 
-    private static final Comparator<RequirementResult> STRICTEST_FIRST = Comparator.<RequirementResult, Boolean>comparing(
-                    result -> !result.requirement().spansSites())
-            .thenComparing(result -> result.requirement().demand().rto().or(ChronoUnit.FOREVER.getDuration()))
-            .thenComparing(result -> result.requirement().demand().rpo().or(ChronoUnit.FOREVER.getDuration()));
+    private static final Comparator<RequirementResult> STRICTEST_FIRST =
+            Comparator.<RequirementResult, Boolean>comparing(
+                            result -> !result.requirement().spansSites())
+                    .thenComparing(result -> result.requirement().demand().rto().or(ChronoUnit.FOREVER.getDuration()))
+                    .thenComparing(result -> result.requirement().demand().rpo().or(ChronoUnit.FOREVER.getDuration()));
 
     private final DesignEvaluator evaluator;
     private final Scenario scenario;
@@ -64,7 +63,8 @@ final class DesignPlanner {
         Map<Architecture.WorkloadNeed, Technology> fallbacks = new LinkedHashMap<>();
         for (RequirementResult result : plan.evaluation().results()) {
             Requirement requirement = result.requirement();
-            boolean failure = requirement.need() == Need.UNPLANNED_HOST_FAILURE || requirement.need() == Need.SITE_DISASTER;
+            boolean failure =
+                    requirement.need() == Need.UNPLANNED_HOST_FAILURE || requirement.need() == Need.SITE_DISASTER;
             if (failure
                     && requirement.group().kind().copiesItself()
                     && !requirement.uses(Technology.APPLICATION_AVAILABILITY)
@@ -75,7 +75,8 @@ final class DesignPlanner {
         if (fallbacks.isEmpty()) {
             return plan;
         }
-        DesignPlan other = withApplicationFallback(resolve(plan.design().architecture().withExceptions(fallbacks)));
+        DesignPlan other =
+                withApplicationFallback(resolve(plan.design().architecture().withExceptions(fallbacks)));
         return other.unmetCount() < plan.unmetCount() ? other : plan;
     }
 
@@ -115,7 +116,8 @@ final class DesignPlanner {
         while (tried.size() < MOST_CHANGES) {
             Scenario built = evaluation.design().scenario();
             Predicate<Change> usable = change -> permits(change) && !tried.contains(change) && alters(change, built);
-            Map<Change, Set<Need>> offered = offers(evaluation.calculatedResults(), RequirementResult::calculated, usable);
+            Map<Change, Set<Need>> offered =
+                    offers(evaluation.calculatedResults(), RequirementResult::calculated, usable);
             if (offered.isEmpty()) {
                 offered = offers(evaluation.results(), RequirementResult::reported, usable);
             }
@@ -140,14 +142,17 @@ final class DesignPlanner {
     /// Returns the first remedy of each requirement that can still be met, those of the strictest targets first, since
     /// a setting that satisfies these satisfies the others too.
     private static Map<Change, Set<Need>> offers(
-            List<RequirementResult> results, Function<RequirementResult, List<RemediableCheck>> checks, Predicate<Change> usable) {
-        Map<RemediableCheck, Optional<Change>> remedies = new IdentityHashMap<>();
-        Function<RemediableCheck, Optional<Change>> remedy =
-                check -> remedies.computeIfAbsent(check, _ -> check.remedies().stream().filter(usable).findFirst());
+            List<RequirementResult> results,
+            Function<RequirementResult, List<RemediableCheck>> checks,
+            Predicate<Change> usable) {
+        Map<RemediableCheck, Optional<Change>> remedies = new HashMap<>();
+        Function<RemediableCheck, Optional<Change>> remedy = check -> remedies.computeIfAbsent(
+                check, _ -> check.remedies().stream().filter(usable).findFirst());
         Map<Change, Set<Need>> offered = new LinkedHashMap<>();
         for (RequirementResult result : results.stream().sorted(STRICTEST_FIRST).toList()) {
             boolean hopeless = result.calculated().stream()
-                    .anyMatch(check -> check.is(Check.Result.FAILED) && remedy.apply(check).isEmpty());
+                    .anyMatch(check ->
+                            check.is(Check.Result.FAILED) && remedy.apply(check).isEmpty());
             if (!hopeless) {
                 checks.apply(result).stream()
                         .flatMap(check -> remedy.apply(check).stream())

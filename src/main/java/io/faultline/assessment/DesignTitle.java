@@ -1,13 +1,13 @@
 package io.faultline.assessment;
 
-import java.util.ArrayList;
-import io.faultline.design.InfrastructureDesign;
-import java.util.List;
-import io.faultline.design.ReplicaTarget;
-import java.util.Set;
-import io.faultline.design.StorageLayout;
-import java.util.stream.Stream;
 import io.faultline.advisor.Technology;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.StorageLayout;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Names a design, and states the recommendation in one sentence.
 final class DesignTitle {
@@ -31,17 +31,22 @@ final class DesignTitle {
         if (used.contains(Technology.CAMPUS_CLUSTER)) {
             parts.add("a campus cluster" + storage);
         } else if (used.contains(Technology.STRETCHED_CLUSTER)) {
-            parts.add("Failover Clustering as a stretch cluster" + storage);
+            parts.add("Failover Clustering (stretch cluster)" + storage);
         } else if (used.contains(Technology.FAILOVER_CLUSTERING)) {
             parts.add("Failover Clustering" + storage);
         } else if (pooled) {
             parts.add("Storage Spaces Direct");
         }
-        Stream.of(Technology.LIVE_MIGRATION, Technology.STORAGE_LIVE_MIGRATION).filter(used::contains).forEach(one -> parts.add(one.title()));
+        Stream.of(Technology.LIVE_MIGRATION, Technology.STORAGE_LIVE_MIGRATION)
+                .filter(used::contains)
+                .forEach(one -> parts.add(one.title()));
         if (used.contains(Technology.HYPER_V_REPLICA)) {
-            parts.add("Hyper-V Replica " + (design.replicatesTo(ReplicaTarget.SECONDARY_SITE) ? "to the second site" : "between hosts"));
+            parts.add("Hyper-V Replica "
+                    + (design.replicatesTo(ReplicaTarget.SECONDARY_SITE) ? "to the second site" : "between hosts"));
         }
-        Stream.of(Technology.AZURE_SITE_RECOVERY, Technology.STORAGE_REPLICA).filter(used::contains).forEach(one -> parts.add(one.title()));
+        Stream.of(Technology.AZURE_SITE_RECOVERY, Technology.STORAGE_REPLICA)
+                .filter(used::contains)
+                .forEach(one -> parts.add(one.title()));
         if (used.contains(Technology.APPLICATION_AVAILABILITY)) {
             parts.add("application-level replication");
         }
@@ -55,10 +60,14 @@ final class DesignTitle {
         int all = assessed.requirements().size();
         List<String> parts = parts(assessed.design());
         if (parts.isEmpty()) {
-            return all == 0 ? "The scenario has no requirements." : "No design meets the " + (all == 1 ? "requirement." : "requirements.");
+            return all == 0
+                    ? "The scenario has no requirements."
+                    : "No design meets the " + (all == 1 ? "requirement." : "requirements.");
         }
         String use = "Use " + Phrases.list(parts);
-        String changes = assessed.changes().isEmpty() ? "" : Phrases.count(assessed.changes().size(), "required change");
+        String changes = assessed.changes().isEmpty()
+                ? ""
+                : Phrases.count(assessed.changes().size(), "required change");
         String every = all == 1 ? "the requirement" : all == 2 ? "both requirements" : "all " + all + " requirements";
         long unmet = assessed.count(VerdictState.NOT_MET);
         int questions = assessed.questions().size();
@@ -66,12 +75,14 @@ final class DesignTitle {
             case MET -> use + ", which meets " + every + ".";
             case MET_IF -> use + ", which meets " + every + " after " + changes + ".";
             case UNKNOWN ->
-                use + (changes.isEmpty() ? "" : " with " + changes) + ", subject to " + Phrases.count(questions, "open question") + ".";
+                use + (changes.isEmpty() ? "" : " with " + changes) + ", subject to "
+                        + Phrases.count(questions, "open question") + ".";
             case NOT_MET ->
                 unmet == all
-                        ? of(assessed.design()) + " does not meet " + (all == 1 ? "the requirement." : "the requirements.")
-                        : use + (changes.isEmpty() ? "" : " with " + changes) + ", but " + unmet + " of " + all + " requirements "
-                                + (unmet == 1 ? "is" : "are") + " not met.";
+                        ? of(assessed.design()) + " does not meet "
+                                + (all == 1 ? "the requirement." : "the requirements.")
+                        : use + (changes.isEmpty() ? "" : " with " + changes) + ", but " + unmet + " of " + all
+                                + " requirements " + (unmet == 1 ? "is" : "are") + " not met.";
         };
     }
 }

@@ -1,23 +1,24 @@
 package io.faultline.assessment;
 
-import java.math.BigDecimal;
-import io.faultline.design.DesignValues;
-import java.time.Duration;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+
 import io.faultline.advisor.LinkSizing;
-import java.util.List;
-import java.math.MathContext;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
 import io.faultline.advisor.ProductLimit;
-import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import io.faultline.advisor.Rates;
-import io.faultline.design.ReplicaTarget;
-import java.math.RoundingMode;
-import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import java.util.function.Supplier;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
+import io.faultline.design.DesignValues;
+import io.faultline.design.ReplicaTarget;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Checks the bandwidth and the latency of the links that replication uses.
 final class LinkChecks {
@@ -39,7 +40,8 @@ final class LinkChecks {
     }
 
     private void bandwidth(ReplicaTarget target, Predicate<Requirement> scope) {
-        ReplicationLink link = ReplicationLink.to(target, context.design, context.limits).orElse(null);
+        ReplicationLink link =
+                ReplicationLink.to(target, context.design, context.limits).orElse(null);
         if (link == null) {
             return;
         }
@@ -47,7 +49,9 @@ final class LinkChecks {
         boolean complete = link.writes().complete();
         Supplier<List<Change>> upgrade = () -> link.upgrade(link.required(), context);
         if (link.carries() == Told.NO) {
-            context.add(scope, new RemediableCheck(Check.calculated(Check.Result.FAILED, Piece.LINE, shortfall(link)), upgrade));
+            context.add(
+                    scope,
+                    new RemediableCheck(Check.calculated(Check.Result.FAILED, Piece.LINE, shortfall(link)), upgrade));
         } else if (link.carries() == Told.YES) {
             context.pass(
                     scope,
@@ -65,10 +69,16 @@ final class LinkChecks {
             context.add(
                     scope,
                     new RemediableCheck(
-                            Check.calculated(Check.Result.OPEN, Piece.LINE, "How fast is the " + link.name() + "? " + required + " is required."),
+                            Check.calculated(
+                                    Check.Result.OPEN,
+                                    Piece.LINE,
+                                    "How fast is the " + link.name() + "? " + required + " is required."),
                             proposed ? upgrade : List::of));
         } else {
-            context.ask(scope, Piece.LINE, "How fast is the " + link.name() + ", and what is the peak write rate of the replicated VMs?");
+            context.ask(
+                    scope,
+                    Piece.LINE,
+                    "How fast is the " + link.name() + ", and what is the peak write rate of the replicated VMs?");
         }
     }
 
@@ -80,8 +90,10 @@ final class LinkChecks {
             return peak + " exceed " + present + ".";
         }
         return link.bitsPerSecond() < link.minimum()
-                ? "This replication needs at least " + LinkSizing.format(link.minimum()) + ", more than " + present + "."
-                : peak + " leave less than " + context.limit(ProductLimit.LINK_HEADROOM_PERCENT) + " % headroom on " + present + ".";
+                ? "This replication needs at least " + LinkSizing.format(link.minimum()) + ", more than " + present
+                        + "."
+                : peak + " leave less than " + context.limit(ProductLimit.LINK_HEADROOM_PERCENT) + " % headroom on "
+                        + present + ".";
     }
 
     /// Returns the highest write rate that the link supports with headroom, rounded down.
@@ -96,7 +108,9 @@ final class LinkChecks {
 
     /// Replicated writes also pass the network adapters of the hosts.
     private void hostNetwork() {
-        long writes = context.design.writes(group -> group.replicaTarget() != ReplicaTarget.NONE).amount();
+        long writes = context.design
+                .writes(group -> group.replicaTarget() != ReplicaTarget.NONE)
+                .amount();
         long required = Math.max(1, LinkSizing.requiredBitsPerSecond(writes, context.limits));
         if (values.get(STORAGE_NETWORK) < required) {
             context.add(
@@ -105,8 +119,9 @@ final class LinkChecks {
                             Check.calculated(
                                     Check.Result.FAILED,
                                     Piece.NETWORK,
-                                    "Replication requires " + LinkSizing.format(required) + ", more than the host network ("
-                                            + Rates.bits(values.get(STORAGE_NETWORK)) + ")."),
+                                    "Replication requires " + LinkSizing.format(required)
+                                            + ", more than the host network (" + Rates.bits(values.get(STORAGE_NETWORK))
+                                            + ")."),
                             () -> Remedies.hostNetwork(required)));
         }
     }
@@ -120,7 +135,11 @@ final class LinkChecks {
         Duration synchronous = context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP);
         String actual = "; the round trip is " + Times.words(roundTrip) + ".";
         if (!values.isStated(ROUND_TRIP) && context.isSecondSiteProposed()) {
-            context.ask(Requirement::spansSites, Piece.LINE, "How far away is the second site?", Remedies.nearbySite(context));
+            context.ask(
+                    Requirement::spansSites,
+                    Piece.LINE,
+                    "How far away is the second site?",
+                    Remedies.nearbySite(context));
         } else if (!values.isStated(ROUND_TRIP)) {
             context.ask(
                     Requirement::spansSites,
@@ -131,12 +150,15 @@ final class LinkChecks {
                                     : "Synchronous replication needs less than " + Times.words(synchronous) + "."));
         } else if (context.topology.campus() && roundTrip.compareTo(campus) > 0) {
             context.fail(
-                    Requirement::needsCluster, Piece.LINE, "A campus cluster permits a round trip of " + Times.words(campus) + actual);
+                    Requirement::needsCluster,
+                    Piece.LINE,
+                    "A campus cluster permits a round trip of " + Times.words(campus) + actual);
         } else if (roundTrip.compareTo(synchronous) >= 0) {
             context.fail(
                     requirement -> requirement.spansSites() && requirement.need() == Need.PLANNED_SITE_MOVE,
                     Piece.LINE,
-                    "Live migration between sites needs synchronous replication, below " + Times.words(synchronous) + actual);
+                    "Live migration between sites needs synchronous replication, below " + Times.words(synchronous)
+                            + actual);
         }
     }
 }

@@ -1,32 +1,33 @@
 package io.faultline.assessment;
 
-import java.util.ArrayList;
-import io.faultline.design.DesignHost;
-import io.faultline.design.DesignValues;
-import io.faultline.design.GroupFigure;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import io.faultline.design.InfrastructureDesign;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
-import java.util.List;
-import java.util.function.LongPredicate;
-import java.util.LongSummaryStatistics;
-import java.util.OptionalLong;
-import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
-import io.faultline.advisor.ProductLimit;
-import io.faultline.design.ReplicaTarget;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
+
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Sizes;
-import io.faultline.design.StorageLayout;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignValues;
+import io.faultline.design.GroupFigure;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.design.VmPlacement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /// Checks that the VMs fit on the hosts, after the loss of a host (N+1), and at the site that remains.
 final class MemoryChecks {
@@ -64,7 +65,8 @@ final class MemoryChecks {
         } else if (needsSpare && production() > 1) {
             spareHost(sized, memory, survives);
         }
-        if (design.replicatesTo(ReplicaTarget.LOCAL_HOST) && design.technologies().contains(Technology.LIVE_MIGRATION)) {
+        if (design.replicatesTo(ReplicaTarget.LOCAL_HOST)
+                && design.technologies().contains(Technology.LIVE_MIGRATION)) {
             maintenanceBesideReplicas(survives);
         }
         if (context.any(Requirement::usesSecondSite)) {
@@ -73,7 +75,8 @@ final class MemoryChecks {
     }
 
     private void maintenanceBesideReplicas(Predicate<InfrastructureDesign> survives) {
-        Predicate<InfrastructureDesign> movable = other -> VmPlacement.maintenanceHosts(other).size() == other.vms().size();
+        Predicate<InfrastructureDesign> movable = other ->
+                VmPlacement.maintenanceHosts(other).size() == other.vms().size();
         if (!movable.test(design)) {
             fail(
                     requirement -> requirement.uses(Technology.LIVE_MIGRATION),
@@ -100,18 +103,33 @@ final class MemoryChecks {
         boolean allSized = sized && (!topology.stretched() || isSecondSiteSized());
         if (sized && !survivesHostLoss(design, reserve)) {
             boolean fragmented = memory.amount() <= usable;
-            fail(scope, true, comparison + (fragmented ? ", but no single host has enough free for every VM." : "."), survives);
+            fail(
+                    scope,
+                    true,
+                    comparison + (fragmented ? ", but no single host has enough free for every VM." : "."),
+                    survives);
         } else if (allSized && memory.complete() && values.isNo(SPARE_MEMORY_FOR_ONE_HOST)) {
-            context.ask(scope, Piece.SETTING, comparison + ", yet the scenario says there is no spare memory. Which is correct?");
+            context.ask(
+                    scope,
+                    Piece.SETTING,
+                    comparison + ", yet the scenario says there is no spare memory. Which is correct?");
         } else if (allSized && memory.complete()) {
             context.pass(scope, Piece.MEMORY, comparison + ".");
         } else if (values.isNo(SPARE_MEMORY_FOR_ONE_HOST)) {
             Change freeUp = Change.of(
-                    Piece.MEMORY, "Add memory until the VMs of any one host fit on the others", SPARE_MEMORY_FOR_ONE_HOST, true);
+                    Piece.MEMORY,
+                    "Add memory until the VMs of any one host fit on the others",
+                    SPARE_MEMORY_FOR_ONE_HOST,
+                    true);
             Change addHost = values.isStated(HOSTS) && topology.nodes() < mostNodes()
                     ? Remedies.hosts(context, true, topology.primaryHosts() + 1).and(SPARE_MEMORY_FOR_ONE_HOST, true)
                     : freeUp;
-            context.fail(scope, Piece.MEMORY, "The other hosts have no spare memory for the VMs of one host.", addHost, freeUp);
+            context.fail(
+                    scope,
+                    Piece.MEMORY,
+                    "The other hosts have no spare memory for the VMs of one host.",
+                    addHost,
+                    freeUp);
         } else if (!values.isYes(SPARE_MEMORY_FOR_ONE_HOST)) {
             context.ask(scope, Piece.MEMORY, memoryQuestion(sized, memory, usable));
         }
@@ -136,7 +154,9 @@ final class MemoryChecks {
     }
 
     private boolean isSecondSiteSized() {
-        boolean likePrimary = topology.stretched() && values.given().stretched() == Told.YES && values.given().has(HOST_MEMORY);
+        boolean likePrimary = topology.stretched()
+                && values.given().stretched() == Told.YES
+                && values.given().has(HOST_MEMORY);
         return values.isStated(SECOND_SITE_HOSTS) && (values.isStated(SECOND_SITE_HOST_MEMORY) || likePrimary);
     }
 
@@ -161,7 +181,8 @@ final class MemoryChecks {
         } else if (isSecondSiteSized() && memory.complete() && !values.isNo(SECOND_SITE_CAPACITY)) {
             context.pass(scope, Piece.MEMORY, comparison + ".");
         } else if (isSecondSiteSized() && memory.complete()) {
-            context.ask(scope, Piece.SETTING, comparison + ", yet the scenario says it cannot run them. Which is correct?");
+            context.ask(
+                    scope, Piece.SETTING, comparison + ", yet the scenario says it cannot run them. Which is correct?");
         } else if (values.isNo(SECOND_SITE_CAPACITY)) {
             context.fail(scope, Piece.MEMORY, "The second site cannot run all protected VMs.", equipSecondSite(memory));
         } else if (!values.isYes(SECOND_SITE_CAPACITY)) {
@@ -169,7 +190,7 @@ final class MemoryChecks {
                     scope,
                     Piece.MEMORY,
                     memory.complete()
-                            ? "How many hosts with how much memory does the second site have? " + hostSizes(false)
+                            ? "How many hosts does the second site have, and how much memory each? " + hostSizes(false)
                                     + " would be enough for " + vmSizes(memory) + "."
                             : "How much memory do the protected VMs have, and can the second site run them all?");
         }
@@ -178,15 +199,26 @@ final class MemoryChecks {
     private Change equipSecondSite(GroupFigure.Total memory) {
         Piece piece = context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS;
         if (!memory.complete()) {
-            return Change.of(piece, "Provide hosts at the second site with as much memory as the protected VMs have", SECOND_SITE_CAPACITY, true);
+            return Change.of(
+                    piece,
+                    "Provide hosts at the second site with as much memory as the protected VMs have",
+                    SECOND_SITE_CAPACITY,
+                    true);
         }
-        return Change.of(piece, "Provide " + hostSizes(false) + " at the second site", SECOND_SITE_HOSTS, topology.secondaryHosts())
+        return Change.of(
+                        piece,
+                        "Provide " + hostSizes(false) + " at the second site",
+                        SECOND_SITE_HOSTS,
+                        topology.secondaryHosts())
                 .and(SECOND_SITE_HOST_MEMORY, values.get(SECOND_SITE_HOST_MEMORY))
                 .and(SECOND_SITE_CAPACITY, true);
     }
 
     private String vmSizes(GroupFigure.Total memory) {
-        String largest = values.stated().display(LARGEST_VM).map(size -> ", the largest with " + size).orElse("");
+        String largest = values.stated()
+                .display(LARGEST_VM)
+                .map(size -> ", the largest with " + size)
+                .orElse("");
         return memory.amount() == 0
                 ? "VMs" + largest
                 : (memory.complete() ? "" : "at least ") + Sizes.words(memory.amount()) + " of VMs" + largest;
@@ -199,13 +231,17 @@ final class MemoryChecks {
 
     private int mostNodes() {
         return context.limit(
-                topology.storage() == StorageLayout.Kind.POOL ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES);
+                topology.storage() == StorageLayout.Kind.POOL
+                        ? ProductLimit.S2D_MAXIMUM_NODES
+                        : ProductLimit.CLUSTER_NODES);
     }
 
-    private void fail(Predicate<Requirement> scope, boolean primary, String reason, Predicate<InfrastructureDesign> goal) {
+    private void fail(
+            Predicate<Requirement> scope, boolean primary, String reason, Predicate<InfrastructureDesign> goal) {
         context.add(
                 scope,
-                new RemediableCheck(Check.calculated(Check.Result.FAILED, Piece.MEMORY, reason), () -> remedies(primary, goal)));
+                new RemediableCheck(
+                        Check.calculated(Check.Result.FAILED, Piece.MEMORY, reason), () -> remedies(primary, goal)));
     }
 
     /// Prefers a few more hosts of the same size to a memory upgrade of all hosts, and that to many more hosts.
@@ -214,20 +250,26 @@ final class MemoryChecks {
         int most = topology.clustered() && (primary || topology.stretched())
                 ? now + mostNodes() - topology.nodes()
                 : context.limit(ProductLimit.CLUSTER_NODES);
-        OptionalLong hosts = leastThat(now, 1, most, total -> goal.test(context.rebuild(primary ? HOSTS : SECOND_SITE_HOSTS, (int) total)));
+        OptionalLong hosts = leastThat(
+                now, 1, most, total -> goal.test(context.rebuild(primary ? HOSTS : SECOND_SITE_HOSTS, (int) total)));
         ScenarioField<Long> memoryField = primary ? HOST_MEMORY : SECOND_SITE_HOST_MEMORY;
         long present = values.get(memoryField) / MEMORY_STEP * MEMORY_STEP;
-        OptionalLong memory = leastThat(present, MEMORY_STEP, LARGEST_HOST, bytes -> goal.test(context.rebuild(memoryField, bytes)));
+        OptionalLong memory =
+                leastThat(present, MEMORY_STEP, LARGEST_HOST, bytes -> goal.test(context.rebuild(memoryField, bytes)));
         List<Change> changes = new ArrayList<>();
         memory.ifPresent(bytes -> changes.add(Change.of(
                 Piece.MEMORY,
-                "Upgrade each host" + (primary ? "" : " at the second site") + " to " + Phrases.size(bytes) + " of memory",
+                "Upgrade each host" + (primary ? "" : " at the second site") + " to " + Phrases.size(bytes)
+                        + " of memory",
                 memoryField,
                 bytes)));
         hosts.ifPresent(total -> changes.add(
-                total - now <= Math.max(1, now / 4) ? 0 : changes.size(), Remedies.hosts(context, primary, (int) total)));
+                total - now <= Math.max(1, now / 4) ? 0 : changes.size(),
+                Remedies.hosts(context, primary, (int) total)));
         ScenarioField<Boolean> enough = primary ? SPARE_MEMORY_FOR_ONE_HOST : SECOND_SITE_CAPACITY;
-        return values.isNo(enough) ? changes.stream().map(change -> change.and(enough, true)).toList() : changes;
+        return values.isNo(enough)
+                ? changes.stream().map(change -> change.and(enough, true)).toList()
+                : changes;
     }
 
     /// Returns the least of `from + n * step` (n > 0) that is enough: found by doubling and then bisecting.

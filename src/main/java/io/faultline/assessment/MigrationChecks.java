@@ -1,31 +1,28 @@
 package io.faultline.assessment;
 
-import static io.faultline.advisor.ScenarioField.OWN_MIGRATION_NETWORK;
-import static io.faultline.advisor.ScenarioField.REFS;
-import io.faultline.design.StorageLayout;
-
-import io.faultline.design.ReplicaTarget;
-
 import static io.faultline.advisor.ScenarioField.AUTHENTICATION;
-
-import io.faultline.design.DesignValues;
-import io.faultline.advisor.LinkSizing;
-import java.util.List;
 import static io.faultline.advisor.ScenarioField.MEMORY_WRITES;
-import io.faultline.fabric.MigrationAuthentication;
-import io.faultline.fabric.MigrationPerformance;
-import io.faultline.copying.MigrationPolicy;
 import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
-import java.util.Optional;
+import static io.faultline.advisor.ScenarioField.OWN_MIGRATION_NETWORK;
 import static io.faultline.advisor.ScenarioField.PERFORMANCE_OPTION;
+import static io.faultline.advisor.ScenarioField.REFS;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.Rates;
-import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import io.faultline.advisor.Technology;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
+import io.faultline.copying.MigrationPolicy;
+import io.faultline.design.DesignValues;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.StorageLayout;
+import io.faultline.fabric.MigrationAuthentication;
+import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.WindowsVersion;
+import java.util.List;
+import java.util.Optional;
 
 /// Checks the processors, the authentication and the network that live migration needs.
 final class MigrationChecks {
@@ -36,8 +33,6 @@ final class MigrationChecks {
     /// A network this many times faster than required suffices even when redirected I/O takes most of it.
     private static final int AMPLE_NETWORK_FACTOR = 10;
 
-    private static final Predicate<Requirement> SCOPE = requirement -> requirement.uses(Technology.LIVE_MIGRATION);
-
     private final CheckContext context;
     private final DesignValues values;
 
@@ -47,13 +42,13 @@ final class MigrationChecks {
     }
 
     void run() {
-        if (!context.any(SCOPE)) {
+        if (!context.any(MigrationChecks::migrates)) {
             return;
         }
         processors();
         if (values.isNo(ONE_CLUSTER) && !context.topology.clustered() && !values.isStated(AUTHENTICATION)) {
             context.ask(
-                    SCOPE,
+                    MigrationChecks::migrates,
                     Piece.SETTING,
                     "How do the hosts authenticate live migrations?",
                     Change.of(
@@ -65,15 +60,25 @@ final class MigrationChecks {
         network();
     }
 
+    private static boolean migrates(Requirement requirement) {
+        return requirement.uses(Technology.LIVE_MIGRATION);
+    }
+
     private void processors() {
         CpuAssessment cpu = CpuAssessment.of(values.stated());
         switch (cpu.outcome()) {
             case COMPATIBLE -> {}
-            case MODELS_UNKNOWN -> context.ask(SCOPE, Piece.PROCESSORS, cpu.text());
-            case GENERATION_UNKNOWN -> context.ask(SCOPE, Piece.SETTING, cpu.text(), Remedies.compatibilityMode());
-            case NEEDS_COMPATIBILITY_MODE -> context.fail(SCOPE, Piece.SETTING, cpu.text(), Remedies.compatibilityMode());
+            case MODELS_UNKNOWN -> context.ask(MigrationChecks::migrates, Piece.PROCESSORS, cpu.text());
+            case GENERATION_UNKNOWN ->
+                context.ask(MigrationChecks::migrates, Piece.SETTING, cpu.text(), Remedies.compatibilityMode());
+            case NEEDS_COMPATIBILITY_MODE ->
+                context.fail(MigrationChecks::migrates, Piece.SETTING, cpu.text(), Remedies.compatibilityMode());
             case DIFFERENT_VENDORS ->
-                context.fail(SCOPE, Piece.PROCESSORS, cpu.text(), Remedies.oneVendor(context).toArray(Change[]::new));
+                context.fail(
+                        MigrationChecks::migrates,
+                        Piece.PROCESSORS,
+                        cpu.text(),
+                        Remedies.oneVendor(context).toArray(Change[]::new));
         }
     }
 
@@ -87,17 +92,25 @@ final class MigrationChecks {
         boolean smb = values.stated().get(PERFORMANCE_OPTION).equals(Optional.of(MigrationPerformance.SMB))
                 && values.get(WINDOWS).hasMigrationPerformance();
         if (speed < minimum) {
-            fail("Live migration needs a network of at least " + LinkSizing.format(minimum) + ".", Remedies.hostNetwork(minimum));
+            fail(
+                    "Live migration needs a network of at least " + LinkSizing.format(minimum) + ".",
+                    Remedies.hostNetwork(minimum));
         } else if (!smb && (double) perMigration > MigrationPolicy.HYPER_V.bytesPerSecond() * Byte.SIZE) {
             fail(
                     tooBusy + "one TCP stream is slower.",
                     List.of(
                             values.get(WINDOWS).hasMigrationPerformance()
-                                    ? Change.of(Piece.SETTING, "Set the live migration performance option to SMB", PERFORMANCE_OPTION, MigrationPerformance.SMB)
+                                    ? Change.of(
+                                            Piece.SETTING,
+                                            "Set the live migration performance option to SMB",
+                                            PERFORMANCE_OPTION,
+                                            MigrationPerformance.SMB)
                                     : Remedies.upgrade(WindowsVersion.WS2025)));
-        } else if (dirtyRate > 0 && !values.isStated(STORAGE_NETWORK) && perMigration * CONCURRENT_MIGRATIONS > minimum) {
+        } else if (dirtyRate > 0
+                && !values.isStated(STORAGE_NETWORK)
+                && perMigration * CONCURRENT_MIGRATIONS > minimum) {
             context.ask(
-                    SCOPE,
+                    MigrationChecks::migrates,
                     Piece.NETWORK,
                     "How fast is the network between the hosts? The busiest VM needs "
                             + LinkSizing.format(perMigration * CONCURRENT_MIGRATIONS) + " to live-migrate.");
@@ -115,9 +128,11 @@ final class MigrationChecks {
 
     /// ReFS on a SAN sends all I/O through the coordinator node, over the network that live migration also uses.
     private void redirectedIo() {
-        if (values.isYes(REFS) && context.topology.storage() == StorageLayout.Kind.SAN && !values.isYes(OWN_MIGRATION_NETWORK)) {
+        if (values.isYes(REFS)
+                && context.topology.storage() == StorageLayout.Kind.SAN
+                && !values.isYes(OWN_MIGRATION_NETWORK)) {
             context.fail(
-                    SCOPE,
+                    MigrationChecks::migrates,
                     Piece.SETTING,
                     "ReFS volumes on a SAN run in redirected mode, and their I/O can leave too little bandwidth for live migration.",
                     Change.of(Piece.SETTING, "Use NTFS for the Cluster Shared Volumes", REFS, false));
@@ -126,17 +141,27 @@ final class MigrationChecks {
 
     /// A stretch cluster may drain a node to the other site.
     private void wanLink(long required) {
-        ReplicationLink link = ReplicationLink.to(ReplicaTarget.SECONDARY_SITE, context.design, context.limits).orElseThrow();
+        ReplicationLink link = ReplicationLink.to(ReplicaTarget.SECONDARY_SITE, context.design, context.limits)
+                .orElseThrow();
         String need = "Live migration between the sites needs " + LinkSizing.format(required);
-        Change[] upgrade = link.upgrade(Math.max(required, link.required()), context).toArray(Change[]::new);
+        Change[] upgrade =
+                link.upgrade(Math.max(required, link.required()), context).toArray(Change[]::new);
         if (!link.stated()) {
-            context.ask(SCOPE, Piece.LINE, need + ". Is the WAN link that fast?", context.isSecondSiteProposed() ? upgrade : new Change[0]);
+            context.ask(
+                    MigrationChecks::migrates,
+                    Piece.LINE,
+                    need + ". Is the WAN link that fast?",
+                    context.isSecondSiteProposed() ? upgrade : new Change[0]);
         } else if (link.bitsPerSecond() < required) {
-            context.fail(SCOPE, Piece.LINE, need + ", more than the WAN link (" + Rates.bits(link.bitsPerSecond()) + ").", upgrade);
+            context.fail(
+                    MigrationChecks::migrates,
+                    Piece.LINE,
+                    need + ", more than the WAN link (" + Rates.bits(link.bitsPerSecond()) + ").",
+                    upgrade);
         }
     }
 
     private void fail(String reason, List<Change> remedies) {
-        context.fail(SCOPE, Piece.NETWORK, reason, remedies.toArray(Change[]::new));
+        context.fail(MigrationChecks::migrates, Piece.NETWORK, reason, remedies.toArray(Change[]::new));
     }
 }

@@ -1,8 +1,7 @@
 package io.faultline.assessment;
 
-import java.time.Duration;
 import io.faultline.advisor.Times;
-
+import java.time.Duration;
 import java.util.List;
 
 /// Wording that several checks share.
@@ -20,7 +19,9 @@ final class Phrases {
     /// Returns `a, b and c`.
     static String list(List<String> items) {
         int last = items.size() - 1;
-        return last < 1 ? String.join("", items) : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+        return last < 1
+                ? String.join("", items)
+                : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
     }
 
     /// Returns a list that names the first few items and counts the rest.
@@ -32,7 +33,9 @@ final class Phrases {
 
     /// Formats whole hours as such, as backup schedules do: `24 h`, `47 h`.
     static String hours(Duration time) {
-        return time.toHours() > 0 && time.equals(Duration.ofHours(time.toHours())) ? time.toHours() + " h" : Times.words(time);
+        return time.toHours() > 0 && time.equals(Duration.ofHours(time.toHours()))
+                ? time.toHours() + " h"
+                : Times.words(time);
     }
 
     /// Formats a size without rounding it by more than 1 GB, upwards: `512 GB`, `1088 GB`, `2 TB`.

@@ -1,31 +1,30 @@
 package io.faultline.assessment;
 
-import io.faultline.design.ReplicaTarget;
-
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE;
-import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
-
-import io.faultline.design.DesignValues;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
-import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
-import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
 import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
 import static io.faultline.advisor.ScenarioField.STRETCHED;
-import io.faultline.design.StorageLayout;
-import io.faultline.advisor.Technology;
-import io.faultline.advisor.Told;
-import io.faultline.design.Topology;
 import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.VM_COUNT;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.design.DesignValues;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.StorageLayout;
+import io.faultline.design.Topology;
 import io.faultline.fabric.WindowsVersion;
+import java.util.function.Predicate;
 
 /// Checks that the hosts, the cluster, the storage and the second site which a design needs are there.
 final class PlatformChecks {
@@ -115,12 +114,20 @@ final class PlatformChecks {
         int mostVms = context.limit(ProductLimit.CLUSTER_VMS);
         int vms = context.design.vms().size();
         if (topology.nodes() > mostNodes || vms > mostVms) {
-            String limit = (pooled ? "One Storage Spaces Direct cluster" : "One cluster") + " supports " + mostNodes + " nodes and " + mostVms + " VMs";
+            String limit = (pooled ? "One Storage Spaces Direct cluster" : "One cluster") + " supports " + mostNodes
+                    + " nodes and " + mostVms + " VMs";
             String actual = topology.nodes() + " hosts and " + vms + " VMs";
             if (values.isYes(ONE_CLUSTER)) {
-                context.fail(onCluster, Piece.SETTING, limit + ", not " + actual + ". Divide them, and assess each cluster as its own scenario.");
+                context.fail(
+                        onCluster,
+                        Piece.SETTING,
+                        limit + ", not " + actual + ". Divide them, and assess each cluster as its own scenario.");
             } else {
-                context.ask(onCluster, Piece.SETTING, limit + ". How are the " + actual + " divided into clusters? Assess each cluster as its own scenario.");
+                context.ask(
+                        onCluster,
+                        Piece.SETTING,
+                        limit + ". How are the " + actual
+                                + " divided into clusters? Assess each cluster as its own scenario.");
             }
         }
         int perHost = context.limit(ProductLimit.HOST_VMS);
@@ -129,7 +136,8 @@ final class PlatformChecks {
             context.fail(
                     Requirement::needsSpareHost,
                     Piece.HOSTS,
-                    "A host runs at most " + perHost + " VMs, so " + Phrases.count(survivors, "host") + " cannot run " + vms + ".",
+                    "A host runs at most " + perHost + " VMs, so " + Phrases.count(survivors, "host") + " cannot run "
+                            + vms + ".",
                     Remedies.hosts(context, true, Math.ceilDiv(vms, perHost) + 1));
         }
     }
@@ -156,28 +164,42 @@ final class PlatformChecks {
                 COPIED_DISKS,
                 "The volumes are not replicated to the second site.",
                 "Does Storage Replica or the SAN replicate the volumes to the second site?",
-                Change.of(Piece.SETTING, "Replicate the volumes to the second site with Storage Replica", COPIED_DISKS, true));
+                Change.of(
+                        Piece.SETTING,
+                        "Replicate the volumes to the second site with Storage Replica",
+                        COPIED_DISKS,
+                        true));
         if (values.given().told(COPIED_DISKS) == Told.YES) {
             return;
         }
         Predicate<Requirement> scope = stretchedVolumes.or(storageReplica);
         WindowsVersion windows = values.get(WINDOWS);
         if (!values.isStated(WINDOWS)) {
-            context.ask(scope, Piece.WINDOWS, "Which Windows Server version do the hosts run? Storage Replica needs 2016 or later.");
+            context.ask(
+                    scope,
+                    Piece.WINDOWS,
+                    "Which Windows Server version do the hosts run? Storage Replica needs 2016 or later.");
         } else if (!windows.isAtLeast(WindowsVersion.WS2016)) {
             context.fail(
-                    scope, Piece.WINDOWS, "Storage Replica needs Windows Server 2016 or later.", Remedies.upgrade(WindowsVersion.WS2025));
+                    scope,
+                    Piece.WINDOWS,
+                    "Storage Replica needs Windows Server 2016 or later.",
+                    Remedies.upgrade(WindowsVersion.WS2025));
         }
         long standardLimit = context.limit(ProductLimit.STORAGE_REPLICA_STANDARD_VOLUME);
         boolean standardSuffices = windows.isAtLeast(WindowsVersion.WS2019)
                 && values.stated().get(SHARED_VOLUMES).orElse(1) == 1
-                && values.stated().get(USABLE_CAPACITY).or(() -> values.stated().get(VM_STORAGE)).orElse(Long.MAX_VALUE) <= standardLimit;
+                && values.stated()
+                                .get(USABLE_CAPACITY)
+                                .or(() -> values.stated().get(VM_STORAGE))
+                                .orElse(Long.MAX_VALUE)
+                        <= standardLimit;
         if (!standardSuffices) {
             context.require(
                     scope,
                     DATACENTER_EDITION,
-                    "Storage Replica needs Datacenter edition, except for one volume of up to " + Phrases.size(standardLimit)
-                            + " on Windows Server 2019 or later.",
+                    "Storage Replica needs Datacenter edition, except for one volume of up to "
+                            + Phrases.size(standardLimit) + " on Windows Server 2019 or later.",
                     "Do the hosts run Datacenter edition, which Storage Replica needs?",
                     Remedies.datacenterEdition());
         }
@@ -190,8 +212,8 @@ final class PlatformChecks {
         }
         WindowsVersion primary = values.get(WINDOWS);
         WindowsVersion secondary = values.get(SECOND_SITE_WINDOWS);
-        Predicate<Requirement> scope = requirement ->
-                (requirement.usesSecondSite() && !requirement.uses(Technology.APPLICATION_AVAILABILITY))
+        Predicate<Requirement> scope =
+                requirement -> (requirement.usesSecondSite() && !requirement.uses(Technology.APPLICATION_AVAILABILITY))
                         || (topology.stretched() && requirement.usesCluster(topology));
         if (!values.isStated(WINDOWS) && secondary != WindowsVersion.WS2025) {
             context.ask(
@@ -203,13 +225,19 @@ final class PlatformChecks {
             context.fail(
                     scope,
                     Piece.WINDOWS,
-                    "VMs created on Windows Server " + primary + " do not start on " + secondary + " at the second site.",
-                    Change.of(Piece.WINDOWS, "Upgrade the second site to Windows Server " + primary, SECOND_SITE_WINDOWS, primary));
+                    "VMs created on Windows Server " + primary + " do not start on " + secondary
+                            + " at the second site.",
+                    Change.of(
+                            Piece.WINDOWS,
+                            "Upgrade the second site to Windows Server " + primary,
+                            SECOND_SITE_WINDOWS,
+                            primary));
         } else if (topology.stretched() && secondary != primary) {
             context.fail(
                     scope,
                     Piece.WINDOWS,
-                    "Nodes of one cluster may run different versions (" + primary + " and " + secondary + ") only during an upgrade.",
+                    "Nodes of one cluster may run different versions (" + primary + " and " + secondary
+                            + ") only during an upgrade.",
                     Remedies.upgrade(secondary));
         }
     }

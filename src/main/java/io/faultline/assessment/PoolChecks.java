@@ -4,27 +4,28 @@ import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
-import java.util.Collections;
-import io.faultline.design.DesignValues;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.LARGEST_DISK;
-import io.faultline.spaces.MediaType;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.PoolSize;
-import java.util.function.Predicate;
-import io.faultline.advisor.ProductLimit;
 import static io.faultline.advisor.ScenarioField.RESILIENCY;
-import io.faultline.spaces.Resiliency;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
 import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
-import io.faultline.advisor.Sizes;
-import io.faultline.design.StorageLayout;
-import io.faultline.design.Topology;
 import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
-import io.faultline.pool.VolumeLimits;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.PoolSize;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.Sizes;
+import io.faultline.design.DesignValues;
+import io.faultline.design.StorageLayout;
+import io.faultline.design.Topology;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.pool.VolumeLimits;
+import io.faultline.spaces.MediaType;
+import io.faultline.spaces.Resiliency;
+import java.util.Collections;
+import java.util.function.Predicate;
 
 /// Checks the servers, drives, resiliency and capacity of a Storage Spaces Direct pool.
 final class PoolChecks {
@@ -54,7 +55,8 @@ final class PoolChecks {
                     scope,
                     Piece.SETTING,
                     "The VMs are on shared storage today.",
-                    Change.of(Piece.SETTING, "Move the VMs from the shared storage to the pool", SHARED_STORAGE, false));
+                    Change.of(
+                            Piece.SETTING, "Move the VMs from the shared storage to the pool", SHARED_STORAGE, false));
         }
         servers();
         drives();
@@ -91,7 +93,11 @@ final class PoolChecks {
     private void drives() {
         int least = context.limit(ProductLimit.S2D_MINIMUM_CAPACITY_DRIVES);
         if (values.get(CAPACITY_DRIVES) < least) {
-            context.fail(scope, Piece.DRIVES, "Each server needs at least " + least + " capacity drives.", capacityDrives(least));
+            context.fail(
+                    scope,
+                    Piece.DRIVES,
+                    "Each server needs at least " + least + " capacity drives.",
+                    capacityDrives(least));
         }
         boolean hardDisks = values.get(CAPACITY_MEDIA) == MediaType.HDD;
         int cache = values.get(CACHE_DRIVES);
@@ -105,8 +111,13 @@ final class PoolChecks {
             context.fail(
                     scope,
                     Piece.DRIVES,
-                    (hardDisks ? "A pool of hard disks" : "A cache") + " needs " + CACHE_DRIVES_REQUIRED + " cache drives in each server.",
-                    Change.of(Piece.DRIVES, "Equip each host with " + CACHE_DRIVES_REQUIRED + " cache drives", CACHE_DRIVES, CACHE_DRIVES_REQUIRED));
+                    (hardDisks ? "A pool of hard disks" : "A cache") + " needs " + CACHE_DRIVES_REQUIRED
+                            + " cache drives in each server.",
+                    Change.of(
+                            Piece.DRIVES,
+                            "Equip each host with " + CACHE_DRIVES_REQUIRED + " cache drives",
+                            CACHE_DRIVES,
+                            CACHE_DRIVES_REQUIRED));
         }
     }
 
@@ -130,17 +141,27 @@ final class PoolChecks {
         } else {
             return;
         }
-        context.fail(scope, Piece.SETTING, reason, Change.of(Piece.SETTING, "Create the volumes as " + usual, RESILIENCY, usual));
+        context.fail(
+                scope,
+                Piece.SETTING,
+                reason,
+                Change.of(Piece.SETTING, "Create the volumes as " + usual, RESILIENCY, usual));
     }
 
     private void capacity(PoolSize pool) {
         StorageLayout storage = context.design.storage();
-        boolean required = values.isStated(USABLE_CAPACITY) || values.isStated(VM_STORAGE) || values.isStated(LARGEST_DISK);
-        boolean drivesStated = values.isStated(CAPACITY_DRIVES) && values.isStated(CAPACITY_DRIVE_SIZE) && values.isStated(HOSTS);
+        boolean required =
+                values.isStated(USABLE_CAPACITY) || values.isStated(VM_STORAGE) || values.isStated(LARGEST_DISK);
+        boolean drivesStated =
+                values.isStated(CAPACITY_DRIVES) && values.isStated(CAPACITY_DRIVE_SIZE) && values.isStated(HOSTS);
         String holds = "The pool holds " + Sizes.words(pool.usableBytes()) + " as " + pool.resiliency();
         String needed = Sizes.words(storage.totalBytes());
         if (pool.usableBytes() < storage.totalBytes()) {
-            context.fail(scope, Piece.DRIVES, holds + ", and " + needed + " is required.", moreCapacity(pool, storage.totalBytes()));
+            context.fail(
+                    scope,
+                    Piece.DRIVES,
+                    holds + ", and " + needed + " is required.",
+                    moreCapacity(pool, storage.totalBytes()));
         } else if (drivesStated) {
             context.pass(scope, Piece.DRIVES, holds + (required ? ", and " + needed + " is required." : "."));
         } else if (required) {
@@ -148,17 +169,24 @@ final class PoolChecks {
                     scope,
                     Piece.DRIVES,
                     "Which capacity drives does each host have? " + values.get(CAPACITY_DRIVES) + " drives of "
-                            + Phrases.size(values.get(CAPACITY_DRIVE_SIZE)) + " would hold the required " + needed + ".");
+                            + Phrases.size(values.get(CAPACITY_DRIVE_SIZE)) + " would hold the required " + needed
+                            + ".");
         }
         VolumeLimits most = VolumeLimits.of(values.get(WINDOWS));
-        if (storage.volumeBytes().size() > most.volumes() || Collections.max(storage.volumeBytes()) > most.sizeBytes()) {
+        if (storage.volumeBytes().size() > most.volumes()
+                || Collections.max(storage.volumeBytes()) > most.sizeBytes()) {
             int volumes = Math.clamp(Math.ceilDiv(storage.totalBytes(), most.sizeBytes()), 1, most.volumes());
             int count = Math.min(most.volumes(), Math.ceilDiv(volumes, pool.servers()) * pool.servers());
             context.fail(
                     scope,
                     Piece.SETTING,
-                    "A pool supports " + most.volumes() + " volumes of up to " + Sizes.words(most.sizeBytes()) + " each.",
-                    Change.of(Piece.SETTING, "Divide the capacity into " + Phrases.count(count, "volume"), SHARED_VOLUMES, count));
+                    "A pool supports " + most.volumes() + " volumes of up to " + Sizes.words(most.sizeBytes())
+                            + " each.",
+                    Change.of(
+                            Piece.SETTING,
+                            "Divide the capacity into " + Phrases.count(count, "volume"),
+                            SHARED_VOLUMES,
+                            count));
         }
     }
 
@@ -177,7 +205,8 @@ final class PoolChecks {
 
     private Change capacityDrives(int count) {
         long size = values.get(CAPACITY_DRIVE_SIZE);
-        return Change.of(Piece.DRIVES, equip(count, size), CAPACITY_DRIVES, count).and(CAPACITY_DRIVE_SIZE, size);
+        return Change.of(Piece.DRIVES, equip(count, size), CAPACITY_DRIVES, count)
+                .and(CAPACITY_DRIVE_SIZE, size);
     }
 
     private static String equip(int drives, long bytes) {

@@ -1,35 +1,35 @@
 package io.faultline.assessment;
 
-import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
-
-import io.faultline.advisor.Answer;
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
-import java.util.Comparator;
 import static io.faultline.advisor.ScenarioField.DECISION;
-import io.faultline.advisor.Demand;
-import io.faultline.design.DesignValues;
-import java.time.Duration;
-import java.util.function.Function;
-import io.faultline.design.GroupFigure;
-import io.faultline.advisor.Holdings;
-import io.faultline.advisor.LinkSizing;
-import java.util.List;
-import java.util.Optional;
-import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
-import io.faultline.advisor.ProductLimit;
 import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
-import io.faultline.advisor.Rates;
-import io.faultline.design.ReplicaTarget;
+import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
-import java.util.stream.Stream;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.Rates;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
-import io.faultline.design.VmGroup;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
-import io.faultline.fabric.WindowsVersion;
 import io.faultline.advisor.Workload;
+import io.faultline.design.DesignValues;
+import io.faultline.design.GroupFigure;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.VmGroup;
+import io.faultline.fabric.WindowsVersion;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Checks the settings of VM replication, application-level replication and backup.
 final class ProtectionChecks {
@@ -78,17 +78,23 @@ final class ProtectionChecks {
             context.fail(
                     Requirement::replicatesVms,
                     Piece.SETTING,
-                    (first ? "Windows Server 2012" : "This replication") + " does not support a frequency of " + Times.words(frequency) + ".",
+                    (first ? "Windows Server 2012" : "This replication") + " does not support a frequency of "
+                            + Times.words(frequency) + ".",
                     Remedies.frequency(context.limit(ProductLimit.REPLICA_DEFAULT_FREQUENCY)));
         }
         int points = values.get(RECOVERY_POINTS);
-        int most = context.limit(first ? ProductLimit.REPLICA_RECOVERY_POINTS_2012 : ProductLimit.REPLICA_RECOVERY_POINTS);
+        int most =
+                context.limit(first ? ProductLimit.REPLICA_RECOVERY_POINTS_2012 : ProductLimit.REPLICA_RECOVERY_POINTS);
         if (points > most) {
             context.fail(
                     Requirement::replicatesVms,
                     Piece.SETTING,
                     "Replication keeps at most " + most + " hourly recovery points, not " + points + ".",
-                    Change.of(Piece.SETTING, "Keep " + most + " recovery points, and use backup for older ones", RECOVERY_POINTS, most));
+                    Change.of(
+                            Piece.SETTING,
+                            "Keep " + most + " recovery points, and use backup for older ones",
+                            RECOVERY_POINTS,
+                            most));
         }
     }
 
@@ -116,15 +122,19 @@ final class ProtectionChecks {
                 + Times.words(values.get(REPLICATION_FREQUENCY));
         Predicate<Requirement> tooBusy = requirement -> requirement.uses(Technology.AZURE_SITE_RECOVERY)
                 && requirement.group().writes().amount() / requirement.group().vmCount() > most;
-        Predicate<Requirement> certain = requirement ->
-                requirement.group().countStated() && requirement.group().writes().basis() == GroupFigure.Basis.STATED;
-        context.fail(tooBusy.and(certain), Piece.SETTING, limit + ", and the VMs write more on average.", Remedies.frequency(usual));
+        Predicate<Requirement> certain = requirement -> requirement.group().countStated()
+                && requirement.group().writes().basis() == GroupFigure.Basis.STATED;
+        context.fail(
+                tooBusy.and(certain),
+                Piece.SETTING,
+                limit + ", and the VMs write more on average.",
+                Remedies.frequency(usual));
         context.ask(tooBusy.and(certain.negate()), Piece.OTHER, limit + ". How many VMs share the write rate?");
     }
 
     private void applicationReplication() {
-        Predicate<Requirement> scope = requirement ->
-                requirement.uses(Technology.APPLICATION_AVAILABILITY) && !requirement.group().applicationReplicated();
+        Predicate<Requirement> scope = requirement -> requirement.uses(Technology.APPLICATION_AVAILABILITY)
+                && !requirement.group().applicationReplicated();
         if (!context.any(scope)) {
             return;
         }
@@ -133,7 +143,8 @@ final class ProtectionChecks {
                 .map(Requirement::group)
                 .distinct()
                 .toList();
-        String names = Phrases.shortList(groups.stream().map(group -> group.name() + means(group.kind())).toList());
+        String names = Phrases.shortList(
+                groups.stream().map(group -> group.name() + means(group.kind())).toList());
         boolean remote = context.any(scope.and(Requirement::usesSecondSite));
         context.ask(
                 scope,
@@ -141,7 +152,8 @@ final class ProtectionChecks {
                 "Does the application replicate to a second instance?",
                 new Change(
                         Piece.SETTING,
-                        "Run a second instance " + (remote ? "at the second site" : "on another host") + " for " + names,
+                        "Run a second instance " + (remote ? "at the second site" : "on another host") + " for "
+                                + names,
                         "",
                         "applicationReplication",
                         Holdings.UNKNOWN,
@@ -165,7 +177,11 @@ final class ProtectionChecks {
             Duration interval = shortestTarget(scope, Demand::rpo)
                     .flatMap(rpo -> backupInterval(rpo, context))
                     .orElse(values.get(BACKUP_INTERVAL));
-            context.ask(scope, Piece.SETTING, "How often are the VMs backed up to another location?", backUpEvery(interval));
+            context.ask(
+                    scope,
+                    Piece.SETTING,
+                    "How often are the VMs backed up to another location?",
+                    backUpEvery(interval));
         }
         if (!values.isStated(RESTORE_TIME)) {
             Duration usual = values.get(RESTORE_TIME);
@@ -202,6 +218,10 @@ final class ProtectionChecks {
     }
 
     static Change backUpEvery(Duration interval) {
-        return Change.of(Piece.SETTING, "Back up the VMs to another location every " + Phrases.hours(interval), BACKUP_INTERVAL, interval);
+        return Change.of(
+                Piece.SETTING,
+                "Back up the VMs to another location every " + Phrases.hours(interval),
+                BACKUP_INTERVAL,
+                interval);
     }
 }

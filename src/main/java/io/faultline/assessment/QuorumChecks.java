@@ -1,25 +1,25 @@
 package io.faultline.assessment;
 
-import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
-
 import static io.faultline.advisor.ScenarioField.AZURE;
-import io.faultline.design.DesignValues;
+import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
 import static io.faultline.advisor.ScenarioField.HOSTS;
-import io.faultline.advisor.Need;
-import java.util.Optional;
-import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
-import io.faultline.quorum.QuorumPlan;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
-import io.faultline.design.StorageLayout;
-import io.faultline.advisor.Told;
-import io.faultline.design.Topology;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Told;
+import io.faultline.design.DesignValues;
+import io.faultline.design.StorageLayout;
+import io.faultline.design.Topology;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
+import io.faultline.quorum.QuorumPlan;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Checks that the cluster keeps quorum when a node or, in a stretch cluster, either site fails.
 final class QuorumChecks {
@@ -67,7 +67,10 @@ final class QuorumChecks {
             return;
         }
         if (!values.isStated(HOSTS) || !values.isStated(SECOND_SITE_HOSTS)) {
-            context.ask(Requirement::spansSites, Piece.WITNESS, "How many hosts does each site have? Both need the same number of votes.");
+            context.ask(
+                    Requirement::spansSites,
+                    Piece.WITNESS,
+                    "How many hosts does each site have? Both need the same number of votes.");
         } else if (larger > smaller) {
             QuorumPlan votes = QuorumPlan.of(topology.nodes(), true, values.get(WINDOWS));
             int remaining = smaller + votes.total() - topology.nodes();
@@ -109,14 +112,19 @@ final class QuorumChecks {
 
     /// Returns the change to a supported witness in a location of its own.
     static Change witness(CheckContext context) {
-        boolean cloud = !context.values.isNo(AZURE) && whyUnsupported(Witness.Kind.CLOUD, context).isEmpty();
+        boolean cloud = !context.values.isNo(AZURE)
+                && whyUnsupported(Witness.Kind.CLOUD, context).isEmpty();
         Witness.Kind kind = context.values
                 .stated()
                 .get(WITNESS_KIND)
                 .filter(stated -> whyUnsupported(stated, context).isEmpty())
                 .orElse(cloud ? Witness.Kind.CLOUD : Witness.Kind.FILE_SHARE);
         String where = context.topology.stretched() ? " in a third location" : " that is on none of the nodes";
-        return Change.of(Piece.WITNESS, "Configure a " + name(kind) + (kind == Witness.Kind.CLOUD ? "" : where), WITNESS, true)
+        return Change.of(
+                        Piece.WITNESS,
+                        "Configure a " + name(kind) + (kind == Witness.Kind.CLOUD ? "" : where),
+                        WITNESS,
+                        true)
                 .and(WITNESS_KIND, kind)
                 .and(WITNESS_APART, true);
     }

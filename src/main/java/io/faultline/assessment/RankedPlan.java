@@ -1,17 +1,17 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.Need;
-import io.faultline.advisor.Workload;
-
 import io.faultline.advisor.Advice;
-import java.util.Comparator;
 import io.faultline.advisor.Cost;
-import java.util.EnumMap;
-import java.util.Map;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Piece;
-import java.util.stream.Stream;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.Workload;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// A plan with the figures by which plans are compared.
 ///
@@ -19,7 +19,19 @@ import io.faultline.advisor.Technology;
 ///                   merely because little is known about it
 /// @param preference how the rules rank its technologies; lower is better
 record RankedPlan(
-        DesignPlan plan, Cost cost, long unmet, int exposure, int purchases, long unknown, int preference, long rpoSeconds, long manualRecoveries, long rtoSeconds) {
+        DesignPlan plan,
+        Cost cost,
+        long unmet,
+        int exposure,
+        int purchases,
+        long unknown,
+        int preference,
+        long rpoSeconds,
+        long manualRecoveries,
+        long rtoSeconds) {
+
+    /// In the order of preference among equally good answers.
+    private static final List<Technology> TECHNOLOGIES = List.of(Technology.values());
 
     private static final Comparator<RankedPlan> CHEAPEST = Comparator.comparingInt(RankedPlan::exposure)
             .thenComparingInt(RankedPlan::purchases)
@@ -36,23 +48,36 @@ record RankedPlan(
         long rto = 0;
         long manual = 0;
         Map<Technology, Option> options = new EnumMap<>(Technology.class);
-        Stream.concat(advice.options().stream(), advice.further().stream()).forEach(option -> options.put(option.technology(), option));
+        Stream.concat(advice.options().stream(), advice.further().stream())
+                .forEach(option -> options.put(option.technology(), option));
         for (RequirementResult result : plan.evaluation().results()) {
             Requirement requirement = result.requirement();
             for (Check open : result.checks(Check.Result.OPEN)) {
-                exposure = Math.max(exposure, open.piece() == Piece.OTHER ? 0 : open.piece().cost());
+                exposure = Math.max(
+                        exposure, open.piece() == Piece.OTHER ? 0 : open.piece().cost());
             }
             Option option = options.get(requirement.technology());
             boolean doubted = option == null || !option.meets(requirement.need());
-            preference += (isOwnReplication(requirement) ? 0 : requirement.technology().ordinal())
-                    + (doubted ? Technology.values().length : 0);
+            preference += (isOwnReplication(requirement) ? 0 : TECHNOLOGIES.indexOf(requirement.technology()))
+                    + (doubted ? TECHNOLOGIES.size() : 0);
             rpo += result.estimate().rpo().toSeconds();
             manual += result.estimate().isManual() ? 1 : 0;
             rto += result.estimate().rto().toSeconds();
         }
-        int purchases = plan.changes().stream().mapToInt(change -> change.piece().cost()).sum();
+        int purchases = plan.changes().stream()
+                .mapToInt(change -> change.piece().cost())
+                .sum();
         return new RankedPlan(
-                plan, cost, plan.unmetCount(), exposure, purchases, plan.evaluation().count(VerdictState.UNKNOWN), preference, rpo, manual, rto);
+                plan,
+                cost,
+                plan.unmetCount(),
+                exposure,
+                purchases,
+                plan.evaluation().count(VerdictState.UNKNOWN),
+                preference,
+                rpo,
+                manual,
+                rto);
     }
 
     /// Microsoft recommends that Exchange and Active Directory replicate by their own means.
@@ -69,10 +94,14 @@ record RankedPlan(
         Comparator<RankedPlan> byAim = switch (aim) {
             case LEAST_COST -> fewestUnmet;
             case BEST_RECOVERY ->
-                fewestUnmet.thenComparingLong(RankedPlan::rpoSeconds).thenComparingLong(RankedPlan::manualRecoveries).thenComparingLong(RankedPlan::rtoSeconds);
+                fewestUnmet
+                        .thenComparingLong(RankedPlan::rpoSeconds)
+                        .thenComparingLong(RankedPlan::manualRecoveries)
+                        .thenComparingLong(RankedPlan::rtoSeconds);
             case LEAST_CHANGE ->
-                fewestUnmet.thenComparingLong(
-                        ranked -> ranked.plan.changes().stream().filter(change -> !change.piece().isFree()).count());
+                fewestUnmet.thenComparingLong(ranked -> ranked.plan.changes().stream()
+                        .filter(change -> !change.piece().isFree())
+                        .count());
         };
         return byAim.thenComparing(CHEAPEST);
     }

@@ -1,9 +1,9 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.Demand;
+import io.faultline.advisor.Told;
 import java.time.Duration;
 import java.util.List;
-import io.faultline.advisor.Told;
 
 /// The worst data loss and outage that a design is calculated to have for one requirement.
 ///

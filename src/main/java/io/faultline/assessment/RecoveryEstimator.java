@@ -1,32 +1,32 @@
 package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
-import io.faultline.fabric.ClusterSettings;
 import static io.faultline.advisor.ScenarioField.DECISION;
-import io.faultline.design.DesignValues;
-import java.time.Duration;
-import java.util.EnumMap;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
-import io.faultline.advisor.LinkSizing;
-import java.util.Map;
-import io.faultline.advisor.Need;
-import java.util.Objects;
-import io.faultline.advisor.ProductLimit;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
-import io.faultline.design.ReplicaTarget;
-import io.faultline.fabric.Route;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
-import java.util.stream.Stream;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
 import io.faultline.advisor.Workload;
-
 import io.faultline.assessment.RecoveryEstimate.Part;
 import io.faultline.assessment.RecoveryEstimate.Phase;
+import io.faultline.design.DesignValues;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.fabric.ClusterSettings;
+import io.faultline.fabric.Route;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Calculates the RPO and RTO of each requirement from the values of the design.
 final class RecoveryEstimator {
@@ -42,7 +42,9 @@ final class RecoveryEstimator {
         for (ReplicaTarget target : ReplicaTarget.values()) {
             ReplicationLink.to(target, context.design, context.limits).ifPresent(link -> links.put(target, link));
         }
-        replicatedWrites = context.design.writes(group -> group.replicaTarget() != ReplicaTarget.NONE).amount();
+        replicatedWrites = context.design
+                .writes(group -> group.replicaTarget() != ReplicaTarget.NONE)
+                .amount();
     }
 
     RecoveryEstimate estimate(Requirement requirement) {
@@ -58,7 +60,11 @@ final class RecoveryEstimator {
                 Duration frequency = values.get(REPLICATION_FREQUENCY);
                 Duration loss = dataLoss(requirement, frequency);
                 yield planned
-                        ? of(Duration.ZERO, shutdown(), new Part(Phase.FINAL_REPLICATION, loss.minus(frequency), false), boot())
+                        ? of(
+                                Duration.ZERO,
+                                shutdown(),
+                                new Part(Phase.FINAL_REPLICATION, loss.minus(frequency), false),
+                                boot())
                         : of(loss, decision(), boot());
             }
             case AZURE_SITE_RECOVERY ->
@@ -67,9 +73,9 @@ final class RecoveryEstimator {
                         decision(),
                         new Part(Phase.AZURE_PROVISIONING, context.limit(ProductLimit.AZURE_VM_START), true),
                         boot());
-            case STORAGE_REPLICA, APPLICATION_AVAILABILITY -> withReplicationMode(requirement, usesSynchronous(requirement));
-            case BACKUP ->
-                of(values.get(BACKUP_INTERVAL), decision(), part(Phase.BACKUP_RESTORE, RESTORE_TIME));
+            case STORAGE_REPLICA, APPLICATION_AVAILABILITY ->
+                withReplicationMode(requirement, usesSynchronous(requirement));
+            case BACKUP -> of(values.get(BACKUP_INTERVAL), decision(), part(Phase.BACKUP_RESTORE, RESTORE_TIME));
             case SHARED_NOTHING_LIVE_MIGRATION, QUICK_MIGRATION, COLD_MOVE ->
                 throw new IllegalArgumentException("No design uses " + requirement.technology());
         };
@@ -77,12 +83,14 @@ final class RecoveryEstimator {
 
     /// Returns whether a requirement is met only by synchronous replication over a link of unknown latency.
     boolean dependsOnUnknownLatency(Requirement requirement) {
-        boolean replicates = requirement.uses(Technology.STORAGE_REPLICA) || requirement.uses(Technology.APPLICATION_AVAILABILITY);
+        boolean replicates =
+                requirement.uses(Technology.STORAGE_REPLICA) || requirement.uses(Technology.APPLICATION_AVAILABILITY);
         if (!replicates || !requirement.usesSecondSite() || values.isStated(ROUND_TRIP)) {
             return false;
         }
         RecoveryEstimate asynchronous = withReplicationMode(requirement, false);
-        return !asynchronous.meets(requirement.demand()) && !asynchronous.equals(withReplicationMode(requirement, true))
+        return !asynchronous.meets(requirement.demand())
+                && !asynchronous.equals(withReplicationMode(requirement, true))
                 && (requirement.uses(Technology.APPLICATION_AVAILABILITY)
                         || requirement.demand().rpo().holds(target -> target.compareTo(lag()) < 0) == Told.YES);
     }
@@ -104,7 +112,8 @@ final class RecoveryEstimator {
         Part failover = new Part(Phase.APPLICATION_FAILOVER, context.limit(ProductLimit.APPLICATION_FAILOVER), true);
         Workload.Kind kind = requirement.group().kind();
         if (kind == Workload.Kind.WEB || kind == Workload.Kind.DOMAIN_CONTROLLER || kind == Workload.Kind.EXCHANGE) {
-            // These fail over automatically at any distance. Active Directory and Exchange always replicate asynchronously.
+            // These fail over automatically at any distance. Active Directory and Exchange always replicate
+            // asynchronously.
             return of(kind == Workload.Kind.WEB ? Duration.ZERO : lag(), failover);
         }
         return synchronous ? of(loss, failover) : of(loss, decision(), failover);
@@ -120,15 +129,18 @@ final class RecoveryEstimator {
         if (!link.stated() || !link.writes().complete()) {
             return LinkSizing.dataLoss(frequency, 0, 0, context.limits);
         }
-        Duration onLink =
-                LinkSizing.dataLoss(frequency, Math.max(1, link.writes().amount()), link.bitsPerSecond(), context.limits);
-        Duration onHosts =
-                LinkSizing.dataLoss(frequency, Math.max(1, replicatedWrites), values.get(STORAGE_NETWORK), context.limits);
+        Duration onLink = LinkSizing.dataLoss(
+                frequency, Math.max(1, link.writes().amount()), link.bitsPerSecond(), context.limits);
+        Duration onHosts = LinkSizing.dataLoss(
+                frequency, Math.max(1, replicatedWrites), values.get(STORAGE_NETWORK), context.limits);
         return onLink.compareTo(onHosts) >= 0 ? onLink : onHosts;
     }
 
     private boolean isSynchronous() {
-        return values.find(ROUND_TRIP).orElse(Duration.ZERO).compareTo(context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP)) < 0;
+        return values.find(ROUND_TRIP)
+                        .orElse(Duration.ZERO)
+                        .compareTo(context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP))
+                < 0;
     }
 
     private Duration lag() {
@@ -162,6 +174,7 @@ final class RecoveryEstimator {
     }
 
     private static RecoveryEstimate of(Duration rpo, Part... phases) {
-        return new RecoveryEstimate(rpo, Stream.of(phases).filter(part -> !part.length().isZero()).toList());
+        return new RecoveryEstimate(
+                rpo, Stream.of(phases).filter(part -> !part.length().isZero()).toList());
     }
 }

@@ -1,9 +1,9 @@
 package io.faultline.assessment;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.faultline.advisor.Piece;
+import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A check with the changes that would resolve it.
 final class RemediableCheck {

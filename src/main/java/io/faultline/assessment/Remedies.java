@@ -1,39 +1,38 @@
 package io.faultline.assessment;
 
-import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
-
 import static io.faultline.advisor.ScenarioField.AZURE;
-import static io.faultline.advisor.ScenarioField.HOSTS;
-import static io.faultline.advisor.ScenarioField.PROCESSORS;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
-import static io.faultline.advisor.ScenarioField.WITNESS;
-
-import java.util.ArrayList;
-import java.util.Arrays;
 import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
-import io.faultline.fabric.CpuVendor;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
 import static io.faultline.advisor.ScenarioField.DOMAIN;
-import java.time.Duration;
+import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.LOCAL_DRIVES;
-import io.faultline.advisor.LinkSizing;
-import java.util.List;
 import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.ProcessorName;
-import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.PROCESSORS;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_VOLUME;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
 import io.faultline.design.Topology;
+import io.faultline.fabric.CpuVendor;
 import io.faultline.fabric.WindowsVersion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /// Changes that several checks propose, and those that supply a prerequisite which a rule reports as missing.
 final class Remedies {
@@ -53,7 +52,10 @@ final class Remedies {
                 ? context.limit(ProductLimit.CAMPUS_ROUND_TRIP)
                 : context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP).minusMillis(1);
         return Change.of(
-                Piece.SECOND_SITE, "Choose a second site within a round trip of " + Times.words(roundTrip), ROUND_TRIP, roundTrip);
+                Piece.SECOND_SITE,
+                "Choose a second site within a round trip of " + Times.words(roundTrip),
+                ROUND_TRIP,
+                roundTrip);
     }
 
     static Change sharedStorage(Topology topology) {
@@ -75,21 +77,31 @@ final class Remedies {
 
     static Change frequency(Duration frequency) {
         return Change.of(
-                Piece.SETTING, "Set the replication frequency to " + Times.words(frequency), REPLICATION_FREQUENCY, frequency);
+                Piece.SETTING,
+                "Set the replication frequency to " + Times.words(frequency),
+                REPLICATION_FREQUENCY,
+                frequency);
     }
 
     /// Returns the change to a total number of hosts at one site.
     static Change hosts(CheckContext context, boolean primarySite, int total) {
         ScenarioField<Integer> field = primarySite ? HOSTS : SECOND_SITE_HOSTS;
         ScenarioField<Long> memory = primarySite ? HOST_MEMORY : SECOND_SITE_HOST_MEMORY;
-        String size = context.values.stated().get(memory).map(bytes -> " of " + Phrases.size(bytes)).orElse("");
-        String where = !primarySite ? " at the second site" : context.topology.secondaryHosts() > 0 ? " at the primary site" : "";
+        String size = context.values
+                .stated()
+                .get(memory)
+                .map(bytes -> " of " + Phrases.size(bytes))
+                .orElse("");
+        String where = !primarySite
+                ? " at the second site"
+                : context.topology.secondaryHosts() > 0 ? " at the primary site" : "";
         String text = context.values
                 .given()
                 .get(field)
                 .map(now -> "Add " + Phrases.count(total - now, "host") + size + where + " (" + total + " in total)")
                 .orElse("Provide " + Phrases.count(total, "host") + size + where);
-        return Change.of(!primarySite && context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS, text, field, total);
+        return Change.of(
+                !primarySite && context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS, text, field, total);
     }
 
     /// Returns the change to the slowest common Ethernet speed that is fast enough, if there is one.
@@ -109,7 +121,8 @@ final class Remedies {
             case SETTING -> List.of(compatibilityMode());
             case WITNESS -> List.of(QuorumChecks.witness(context));
             case VOLUME ->
-                List.of(Change.of(Piece.VOLUME, "Add a destination volume with space for the disks", SECOND_VOLUME, true));
+                List.of(Change.of(
+                        Piece.VOLUME, "Add a destination volume with space for the disks", SECOND_VOLUME, true));
             case DRIVES ->
                 context.values.isNo(LOCAL_DRIVES)
                         ? List.of(Change.of(Piece.DRIVES, "Install local drives in every host", LOCAL_DRIVES, true))
@@ -143,11 +156,21 @@ final class Remedies {
             return List.of();
         }
         CpuVendor vendor = present.getFirst().processor().maker();
-        List<ProcessorName> kept = present.stream().filter(name -> name.processor().maker() == vendor).toList();
+        List<ProcessorName> kept = present.stream()
+                .filter(name -> name.processor().maker() == vendor)
+                .toList();
         String model = kept.getFirst().processor().words();
         return List.of(
                 kept.size() < present.size()
-                        ? Change.of(Piece.PROCESSORS, "Replace the hosts of the other processor vendor with " + model + " hosts", PROCESSORS, kept)
-                        : Change.of(Piece.PROCESSORS, "Order the replacement hosts with " + model + " processors", NEW_HOSTS, kept.getFirst()));
+                        ? Change.of(
+                                Piece.PROCESSORS,
+                                "Replace the hosts of the other processor vendor with " + model + " hosts",
+                                PROCESSORS,
+                                kept)
+                        : Change.of(
+                                Piece.PROCESSORS,
+                                "Order the replacement hosts with " + model + " processors",
+                                NEW_HOSTS,
+                                kept.getFirst()));
     }
 }

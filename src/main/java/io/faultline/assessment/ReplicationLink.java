@@ -1,24 +1,25 @@
 package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.TO_AZURE;
+
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
 import io.faultline.design.DesignValues;
 import io.faultline.design.GroupFigure;
 import io.faultline.design.InfrastructureDesign;
-import io.faultline.advisor.LinkSizing;
-import java.util.List;
-import java.util.Optional;
-import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
-import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.design.ReplicaTarget;
-import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import io.faultline.advisor.ScenarioField;
-import static io.faultline.advisor.ScenarioField.TO_AZURE;
-import io.faultline.advisor.Technology;
-import io.faultline.advisor.Told;
 import io.faultline.design.Topology;
 import io.faultline.design.VmGroup;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The link that replicated writes cross, and the load on it.
 ///
@@ -39,7 +40,8 @@ public record ReplicationLink(
     private static final long SLOWEST_LINK = 1_000_000;
 
     /// Returns the link of a design to a target, if any VM is replicated there.
-    public static Optional<ReplicationLink> to(ReplicaTarget target, InfrastructureDesign design, ProductLimits limits) {
+    public static Optional<ReplicationLink> to(
+            ReplicaTarget target, InfrastructureDesign design, ProductLimits limits) {
         DesignValues values = design.values();
         Topology topology = design.topology();
         Predicate<VmGroup> crossing = target == ReplicaTarget.SECONDARY_SITE
@@ -48,10 +50,12 @@ public record ReplicationLink(
         if (target == ReplicaTarget.NONE || design.groups().stream().noneMatch(crossing)) {
             return Optional.empty();
         }
-        ScenarioField<Long> field =
-                target == ReplicaTarget.SECONDARY_SITE ? BETWEEN_SITES : target == ReplicaTarget.AZURE_REGION ? TO_AZURE : STORAGE_NETWORK;
-        String name =
-                target == ReplicaTarget.SECONDARY_SITE ? "WAN link" : target == ReplicaTarget.AZURE_REGION ? "link to Azure" : "host network";
+        ScenarioField<Long> field = target == ReplicaTarget.SECONDARY_SITE
+                ? BETWEEN_SITES
+                : target == ReplicaTarget.AZURE_REGION ? TO_AZURE : STORAGE_NETWORK;
+        String name = target == ReplicaTarget.SECONDARY_SITE
+                ? "WAN link"
+                : target == ReplicaTarget.AZURE_REGION ? "link to Azure" : "host network";
         long minimum = SLOWEST_LINK;
         if (target == ReplicaTarget.SECONDARY_SITE && topology.campus()) {
             minimum = limits.get(ProductLimit.S2D_MINIMUM_NETWORK);

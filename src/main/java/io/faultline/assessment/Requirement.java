@@ -1,11 +1,10 @@
 package io.faultline.assessment;
 
-import io.faultline.design.Architecture;
-
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
-import io.faultline.design.ReplicaTarget;
 import io.faultline.advisor.Technology;
+import io.faultline.design.Architecture;
+import io.faultline.design.ReplicaTarget;
 import io.faultline.design.Topology;
 import io.faultline.design.VmGroup;
 

@@ -1,12 +1,11 @@
 package io.faultline.assessment;
 
-import java.util.stream.Collectors;
-import java.util.Optional;
-
+import io.faultline.advisor.Piece;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import io.faultline.advisor.Piece;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The checks on one requirement of one design.
@@ -19,7 +18,10 @@ final class RequirementResult {
     private final List<RemediableCheck> reported = new ArrayList<>();
 
     RequirementResult(
-            Requirement requirement, RecoveryEstimate estimate, List<RemediableCheck> designChecks, List<RemediableCheck> targetChecks) {
+            Requirement requirement,
+            RecoveryEstimate estimate,
+            List<RemediableCheck> designChecks,
+            List<RemediableCheck> targetChecks) {
         this.requirement = requirement;
         this.estimate = estimate;
         this.targetChecks = targetChecks;
@@ -47,8 +49,12 @@ final class RequirementResult {
         for (RemediableCheck check : checks) {
             boolean repeated = check.check().piece() != Piece.OTHER
                     && calculated.stream()
-                            .anyMatch(other -> other.check().piece() == check.check().piece()
-                                    && other.check().result().compareTo(check.check().result()) >= 0);
+                            .anyMatch(other -> other.check().piece()
+                                            == check.check().piece()
+                                    && other.check()
+                                                    .result()
+                                                    .compareTo(check.check().result())
+                                            >= 0);
             if (!repeated) {
                 reported.add(check);
             }
@@ -71,13 +77,15 @@ final class RequirementResult {
     Optional<Check> obstacle() {
         return Stream.concat(calculated.stream(), reported.stream())
                 .filter(check -> check.is(Check.Result.FAILED))
-                .min(Comparator.comparing(check -> !check.check().rule().isEmpty() || !check.remedies().isEmpty()))
+                .min(Comparator.comparing(check ->
+                        !check.check().rule().isEmpty() || !check.remedies().isEmpty()))
                 .map(failed -> {
                     Check check = failed.check();
                     String purchase = failed.remedies().stream()
                             .limit(1)
                             .filter(change -> !change.piece().isFree())
-                            .map(change -> " This would require a purchase: " + change.piece().title() + ".")
+                            .map(change -> " This would require a purchase: "
+                                    + change.piece().title() + ".")
                             .collect(Collectors.joining());
                     String text = requirement.technology().title() + ": " + check.text() + purchase;
                     return new Check(check.result(), check.piece(), text, check.rule(), check.source());

@@ -1,11 +1,11 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.Demand;
-import java.util.List;
 import io.faultline.advisor.Need;
-import java.util.Optional;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Technology;
+import java.util.List;
+import java.util.Optional;
 
 /// The verdict on one need of one workload, with its evidence.
 ///
@@ -46,9 +46,19 @@ public record RequirementVerdict(
                 ? List.of(Check.calculated(
                         Check.Result.FAILED,
                         Piece.OTHER,
-                        "The target was missed in " + result.missed() + " of " + Phrases.count(result.runs(), "simulated run") + "."))
+                        "The target was missed in " + result.missed() + " of "
+                                + Phrases.count(result.runs(), "simulated run") + "."))
                 : reasons;
         return new RequirementVerdict(
-                group, workload, demand, technology, refuted ? VerdictState.NOT_MET : state, expected, conditions, questions, why, Optional.of(result));
+                group,
+                workload,
+                demand,
+                technology,
+                refuted ? VerdictState.NOT_MET : state,
+                expected,
+                conditions,
+                questions,
+                why,
+                Optional.of(result));
     }
 }

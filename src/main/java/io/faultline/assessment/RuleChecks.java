@@ -1,48 +1,48 @@
 package io.faultline.assessment;
 
-import static io.faultline.advisor.ScenarioField.PROCESSORS;
-
-import io.faultline.advisor.Answer;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import static io.faultline.advisor.ScenarioField.DECISION;
-import io.faultline.advisor.Demand;
-import io.faultline.advisor.DesignReview;
-import io.faultline.design.DesignValues;
-import java.util.EnumMap;
-import io.faultline.advisor.Finding;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import static io.faultline.advisor.ScenarioField.GUEST_CLUSTERS;
-import io.faultline.design.GroupFigure;
+import static io.faultline.advisor.ScenarioField.PROCESSORS;
+import static io.faultline.advisor.ScenarioField.RESILIENCY;
+import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
+import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WITNESS_APART;
+import static io.faultline.advisor.ScenarioField.WRITES;
+
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.DesignReview;
+import io.faultline.advisor.Finding;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Line;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Option;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Prerequisite;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.advisor.Workload;
+import io.faultline.design.DesignValues;
+import io.faultline.design.GroupFigure;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.StorageLayout;
+import io.faultline.design.Topology;
+import io.faultline.design.VmGroup;
+import io.faultline.fabric.Witness;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.faultline.advisor.Need;
-import io.faultline.advisor.Option;
 import java.util.Optional;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.Prerequisite;
-import static io.faultline.advisor.ScenarioField.RESILIENCY;
-import io.faultline.design.ReplicaTarget;
-import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
 import java.util.Set;
-import io.faultline.design.StorageLayout;
-import io.faultline.advisor.Technology;
-import io.faultline.advisor.Told;
-import io.faultline.design.Topology;
-import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
-import static io.faultline.advisor.ScenarioField.VM_MEMORY;
-import io.faultline.design.VmGroup;
-import static io.faultline.advisor.ScenarioField.WITNESS;
-import static io.faultline.advisor.ScenarioField.WITNESS_APART;
-import static io.faultline.advisor.ScenarioField.WRITES;
-import io.faultline.fabric.Witness;
-import io.faultline.advisor.Workload;
+import java.util.stream.Collectors;
 
 /// Runs the rules on a finished design and turns what blocks it into checks.
 ///
@@ -60,7 +60,10 @@ final class RuleChecks {
     ///
     /// @param withinTargets keeps a workload whose targets cannot be met from blocking similar ones
     private record Slice(
-            Workload.Kind kind, boolean applicationReplicated, Map<Need, Technology> technologies, boolean withinTargets) {}
+            Workload.Kind kind,
+            boolean applicationReplicated,
+            Map<Need, Technology> technologies,
+            boolean withinTargets) {}
 
     private final CheckContext context;
     private final DesignValues values;
@@ -84,14 +87,18 @@ final class RuleChecks {
         for (RequirementResult result : results) {
             VmGroup group = result.requirement().group();
             Slice slice = new Slice(
-                    group.kind(), group.applicationReplicated(), group.technologies(), !missingTargets.contains(group.index()));
+                    group.kind(),
+                    group.applicationReplicated(),
+                    group.technologies(),
+                    !missingTargets.contains(group.index()));
             slices.computeIfAbsent(slice, _ -> new ArrayList<>()).add(result);
         }
         slices.forEach((slice, members) -> {
             DesignReview review = reviewer.review(scenario(slice, members), selections(slice));
             Map<Need, List<RemediableCheck>> byNeed = new EnumMap<>(Need.class);
             for (RequirementResult member : members) {
-                member.addReported(byNeed.computeIfAbsent(member.requirement().need(), _ -> checks(review, member.requirement())));
+                member.addReported(
+                        byNeed.computeIfAbsent(member.requirement().need(), _ -> checks(review, member.requirement())));
             }
         });
     }
@@ -142,18 +149,21 @@ final class RuleChecks {
         List<Workload> workloads = first.name().isEmpty()
                 ? List.of()
                 : List.of(new Workload(first.name(), slice.kind(), Map.of(), Answer.unknown(), Answer.unknown()));
-        return new Scenario("", demands, have, workloads, context.design.scenario().off());
+        return new Scenario(
+                "", demands, have, workloads, context.design.scenario().off());
     }
 
     private static List<DesignReview.Selection> selections(Slice slice) {
         return slice.technologies().entrySet().stream()
-                .map(entry -> new DesignReview.Selection(entry.getKey(), entry.getValue(), slice.kind(), slice.applicationReplicated()))
+                .map(entry -> new DesignReview.Selection(
+                        entry.getKey(), entry.getValue(), slice.kind(), slice.applicationReplicated()))
                 .toList();
     }
 
     private List<RemediableCheck> checks(DesignReview review, Requirement requirement) {
         List<RemediableCheck> checks = new ArrayList<>();
-        boolean onPool = context.topology.storage() == StorageLayout.Kind.POOL && requirement.usesCluster(context.topology);
+        boolean onPool =
+                context.topology.storage() == StorageLayout.Kind.POOL && requirement.usesCluster(context.topology);
         if (onPool && !requirement.uses(Technology.STORAGE_SPACES_DIRECT)) {
             addOption(checks, review, Technology.STORAGE_SPACES_DIRECT, Need.NO_EXTERNAL_SAN);
         }
@@ -173,42 +183,56 @@ final class RuleChecks {
         Option option = review.option(technology);
         for (Prerequisite missing : option.prerequisites(need, Told.NO)) {
             checks.add(new RemediableCheck(
-                    Check.reported(Check.Result.FAILED, missing.piece(), "Missing prerequisite: " + missing.line().text() + ".", missing.line()),
+                    Check.reported(
+                            Check.Result.FAILED,
+                            missing.piece(),
+                            "Missing prerequisite: " + missing.line().text() + ".",
+                            missing.line()),
                     () -> Remedies.supplying(missing.piece(), context)));
         }
         for (Prerequisite unknown : option.prerequisites(need, Told.UNKNOWN)) {
             // The calculated checks ask about memory and links, with figures.
             if (unknown.piece() != Piece.MEMORY && unknown.piece() != Piece.LINE) {
-                String question = "Is this prerequisite in place: " + unknown.line().text() + "?";
-                checks.add(new RemediableCheck(Check.reported(Check.Result.OPEN, unknown.piece(), question, unknown.line()), List::of));
+                String question =
+                        "Is this prerequisite in place: " + unknown.line().text() + "?";
+                checks.add(new RemediableCheck(
+                        Check.reported(Check.Result.OPEN, unknown.piece(), question, unknown.line()), List::of));
             }
         }
         for (Line line : option.blockedBy()) {
             if (line.need().orElse(need) == need) {
-                checks.add(new RemediableCheck(Check.reported(Check.Result.FAILED, Piece.OTHER, line.text(), line), List::of));
+                checks.add(new RemediableCheck(
+                        Check.reported(Check.Result.FAILED, Piece.OTHER, line.text(), line), List::of));
             }
         }
         for (DesignReview.Correction correction : review.corrections()) {
             Line line = correction.line();
             if (line.technology() == technology) {
                 checks.add(new RemediableCheck(
-                        Check.reported(Check.Result.FAILED, Piece.SETTING, line.text(), line), () -> List.of(change(correction))));
+                        Check.reported(Check.Result.FAILED, Piece.SETTING, line.text(), line),
+                        () -> List.of(change(correction))));
             }
         }
     }
 
     /// @throws io.faultline.source.ProblemException if the rule names a field or a value that does not exist
     private Change change(DesignReview.Correction correction) {
-        Holdings changed = context.design.scenario().withHoldings(Holdings.UNKNOWN).with(correction.key(), correction.value()).have();
+        Holdings changed = context.design
+                .scenario()
+                .withHoldings(Holdings.UNKNOWN)
+                .with(correction.key(), correction.value())
+                .have();
         ScenarioField<?> field = ScenarioField.findByKey(correction.key()).orElseThrow();
-        String text = "Set " + field.label().toLowerCase(Locale.ROOT) + " to " + changed.display(field).orElse(correction.value());
+        String text = "Set " + field.label().toLowerCase(Locale.ROOT) + " to "
+                + changed.display(field).orElse(correction.value());
         return new Change(Piece.SETTING, text, "", field.key(), changed, List.of());
     }
 
     private RemediableCheck check(Finding finding) {
         if (finding.about() == Finding.About.CONTRADICTION) {
             return new RemediableCheck(
-                    Check.reported(Check.Result.OPEN, Piece.OTHER, finding.text() + " Which is correct?", finding), List::of);
+                    Check.reported(Check.Result.OPEN, Piece.OTHER, finding.text() + " Which is correct?", finding),
+                    List::of);
         }
         Piece piece = finding.about() == Finding.About.QUORUM
                 ? Piece.WITNESS
@@ -227,10 +251,14 @@ final class RuleChecks {
         boolean onPool = topology.storage() == StorageLayout.Kind.POOL && requirement.usesCluster(topology);
         return switch (finding.about()) {
             case PROCESSORS -> aboutNeed && requirement.uses(Technology.LIVE_MIGRATION);
-            case QUORUM -> (aboutNeed && requirement.needsCluster()) || (onPool && finding.needs().contains(Need.NO_EXTERNAL_SAN));
+            case QUORUM ->
+                (aboutNeed && requirement.needsCluster())
+                        || (onPool && finding.needs().contains(Need.NO_EXTERNAL_SAN));
             case CAPACITY -> onPool;
             // A finding about a need compares the six main technologies; the others are calculated on the design.
-            case TIMES, CONTRADICTION, FABRIC -> finding.needs().isEmpty() || (aboutNeed && requirement.technology().isFounding());
+            case TIMES, CONTRADICTION, FABRIC ->
+                finding.needs().isEmpty()
+                        || (aboutNeed && requirement.technology().isFounding());
         };
     }
 }

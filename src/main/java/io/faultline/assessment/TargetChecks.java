@@ -1,25 +1,25 @@
 package io.faultline.assessment;
 
-import java.util.ArrayList;
-import java.math.BigDecimal;
 import static io.faultline.advisor.ScenarioField.DECISION;
-import io.faultline.design.DesignValues;
-import java.time.Duration;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
-import io.faultline.advisor.LinkSizing;
-import java.util.List;
-import java.math.MathContext;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.ProductLimit;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
-import java.math.RoundingMode;
+
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
-import io.faultline.fabric.WindowsVersion;
-
 import io.faultline.assessment.RecoveryEstimate.Part;
 import io.faultline.assessment.RecoveryEstimate.Phase;
+import io.faultline.design.DesignValues;
+import io.faultline.fabric.WindowsVersion;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Compares the calculated RPO and RTO of one requirement with its targets, and finds the setting that closes a gap.
 final class TargetChecks {
@@ -38,10 +38,16 @@ final class TargetChecks {
 
     List<RemediableCheck> run(Requirement requirement, RecoveryEstimate estimate) {
         List<RemediableCheck> checks = new ArrayList<>();
-        requirement.demand().rpo().optional()
+        requirement
+                .demand()
+                .rpo()
+                .optional()
                 .filter(target -> estimate.rpo().compareTo(target) > 0)
                 .ifPresent(target -> checks.add(missedRpo(requirement, estimate, target)));
-        requirement.demand().rto().optional()
+        requirement
+                .demand()
+                .rto()
+                .optional()
                 .filter(target -> estimate.rto().compareTo(target) > 0)
                 .ifPresent(target -> checks.add(missedRto(requirement, estimate, target)));
         if (estimator.dependsOnUnknownLatency(requirement)) {
@@ -54,12 +60,14 @@ final class TargetChecks {
     }
 
     private RemediableCheck missedRpo(Requirement requirement, RecoveryEstimate estimate, Duration target) {
-        String missed = " loses up to " + Times.words(estimate.rpo()) + " of data; the RPO is " + Times.words(target) + ".";
+        String missed =
+                " loses up to " + Times.words(estimate.rpo()) + " of data; the RPO is " + Times.words(target) + ".";
         if (requirement.uses(Technology.BACKUP)) {
             return RemediableCheck.failed(
                     Piece.SETTING,
-                    "Backup" + missed,
-                    ProtectionChecks.backupInterval(target, context).map(ProtectionChecks::backUpEvery).stream().toArray(Change[]::new));
+                    "A restore" + missed,
+                    ProtectionChecks.backupInterval(target, context).map(ProtectionChecks::backUpEvery).stream()
+                            .toArray(Change[]::new));
         }
         if (!requirement.replicatesVms()) {
             return RemediableCheck.failed(Piece.SETTING, "Asynchronous replication" + missed);
@@ -100,9 +108,12 @@ final class TargetChecks {
                 .longValue();
         if (!link.stated()) {
             return RemediableCheck.open(
-                    Piece.LINE, "Is the " + link.name() + " at least " + LinkSizing.format(speed) + "? To meet the target, " + limit + ".");
+                    Piece.LINE,
+                    "Is the " + link.name() + " at least " + LinkSizing.format(speed) + "? To meet the target, " + limit
+                            + ".");
         }
-        List<Change> upgrade = speed > link.bitsPerSecond() ? link.upgrade(speed, context) : Remedies.hostNetwork(speed);
+        List<Change> upgrade =
+                speed > link.bitsPerSecond() ? link.upgrade(speed, context) : Remedies.hostNetwork(speed);
         return RemediableCheck.failed(Piece.LINE, reason, upgrade.toArray(Change[]::new));
     }
 
@@ -132,9 +143,12 @@ final class TargetChecks {
             case RESILIENCY_WAIT -> Duration.ZERO;
             case FAILOVER_DECISION ->
                 values.given().has(DECISION) ? part.length() : context.limit(ProductLimit.FASTEST_FAILOVER_DECISION);
-            case VM_BOOT -> values.given().has(GUEST_BOOT) ? part.length() : context.limit(ProductLimit.FASTEST_GUEST_BOOT);
-            case FINAL_REPLICATION -> estimator.dataLoss(requirement, frequencies.getLast()).minus(frequencies.getLast());
-            case HEARTBEAT_TIMEOUT, GUEST_SHUTDOWN, AZURE_PROVISIONING, BACKUP_RESTORE, APPLICATION_FAILOVER -> part.length();
+            case VM_BOOT ->
+                values.given().has(GUEST_BOOT) ? part.length() : context.limit(ProductLimit.FASTEST_GUEST_BOOT);
+            case FINAL_REPLICATION ->
+                estimator.dataLoss(requirement, frequencies.getLast()).minus(frequencies.getLast());
+            case HEARTBEAT_TIMEOUT, GUEST_SHUTDOWN, AZURE_PROVISIONING, BACKUP_RESTORE, APPLICATION_FAILOVER ->
+                part.length();
         };
         return possible.compareTo(part.length()) < 0 ? possible : part.length();
     }
@@ -144,10 +158,18 @@ final class TargetChecks {
         long seconds = Math.floorDiv(part.length().minus(excess).toSeconds(), step) * step;
         Duration value = seconds < shortest.toSeconds() ? shortest : Duration.ofSeconds(seconds);
         if (part.phase() == Phase.RESILIENCY_WAIT) {
-            return Change.of(Piece.SETTING, "Set ResiliencyDefaultPeriod to " + value.toSeconds() + " s", RESILIENCY_PERIOD, value);
+            return Change.of(
+                    Piece.SETTING,
+                    "Set ResiliencyDefaultPeriod to " + value.toSeconds() + " s",
+                    RESILIENCY_PERIOD,
+                    value);
         }
         if (part.phase() == Phase.FAILOVER_DECISION) {
-            return Change.of(Piece.SETTING, "Detect the failure and start the failover within " + Times.words(value), DECISION, value);
+            return Change.of(
+                    Piece.SETTING,
+                    "Detect the failure and start the failover within " + Times.words(value),
+                    DECISION,
+                    value);
         }
         return part.phase() == Phase.VM_BOOT
                 ? Change.of(Piece.SETTING, "Verify that every VM boots within " + Times.words(value), GUEST_BOOT, value)

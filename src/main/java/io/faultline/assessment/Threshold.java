@@ -1,8 +1,8 @@
 package io.faultline.assessment;
 
-import java.util.List;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
+import java.util.List;
 
 /// The last value of one input at which a design still holds.
 ///
@@ -12,4 +12,5 @@ import io.faultline.advisor.Scenario;
 /// @param reason  the check that then fails
 /// @param within  the design's scenario at the boundary
 /// @param beyond  the same, one step beyond it
-public record Threshold(String key, String label, String limit, List<Need> lost, String reason, Scenario within, Scenario beyond) {}
+public record Threshold(
+        String key, String label, String limit, List<Need> lost, String reason, Scenario within, Scenario beyond) {}

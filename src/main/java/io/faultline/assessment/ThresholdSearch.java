@@ -1,47 +1,48 @@
 package io.faultline.assessment;
 
-import io.faultline.design.Architecture;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
-import java.math.BigDecimal;
 import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
 import static io.faultline.advisor.ScenarioField.DECISION;
 import static io.faultline.advisor.ScenarioField.DOMAIN;
-import io.faultline.advisor.Demand;
-import java.util.Deque;
-import java.time.Duration;
-import java.util.EnumMap;
-import java.util.function.Function;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import java.util.HashSet;
-import io.faultline.design.InfrastructureDesign;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
-import io.faultline.advisor.LinkSizing;
-import java.util.List;
-import java.util.function.LongFunction;
-import java.util.function.LongPredicate;
-import java.util.Map;
-import io.faultline.advisor.Need;
-import java.util.Optional;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
-import java.util.Set;
-import java.util.stream.Stream;
 import static io.faultline.advisor.ScenarioField.TO_AZURE;
-import io.faultline.advisor.Times;
 import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WRITES;
+
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Times;
+import io.faultline.design.Architecture;
+import io.faultline.design.InfrastructureDesign;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /// Finds, for each input of a design, the value at which the design stops meeting a requirement. The design and its
 /// settings stay as they are. One input is searched per step; not thread-safe.
@@ -55,7 +56,13 @@ public final class ThresholdSearch {
     ///
     /// @param start  the present value in steps, rounded towards the side that is safe
     /// @param end    the last step to try
-    private record Axis(String key, String label, long start, long end, LongFunction<Scenario> scenario, LongFunction<String> limit) {}
+    private record Axis(
+            String key,
+            String label,
+            long start,
+            long end,
+            LongFunction<Scenario> scenario,
+            LongFunction<String> limit) {}
 
     private final DesignEvaluator evaluator;
     private final InfrastructureDesign design;
@@ -73,7 +80,8 @@ public final class ThresholdSearch {
                 .forEach(result -> holding.add(result.requirement().key()));
         built.wanted().forEach(this::addTargets);
         addAmounts();
-        for (ScenarioField<Boolean> field : List.of(SHARED_STORAGE, WITNESS, COMPATIBILITY_MODE, DATACENTER_EDITION, DOMAIN)) {
+        for (ScenarioField<Boolean> field :
+                List.of(SHARED_STORAGE, WITNESS, COMPATIBILITY_MODE, DATACENTER_EDITION, DOMAIN)) {
             if (design.values().isYes(field)) {
                 axes.add(new Axis(field.key(), field.label(), 1, 0, yes -> with(field, yes == 1), _ -> "required"));
             }
@@ -92,24 +100,45 @@ public final class ThresholdSearch {
             demands.put(need, changed.apply(Duration.ofSeconds(seconds)));
             return built.withDemands(demands);
         };
-        axes.add(new Axis(need.key(), measure + " target", now.toSeconds(), 0, scenario, seconds -> "at least " + Times.words(seconds)));
+        axes.add(new Axis(
+                need.key(),
+                measure + " target",
+                now.toSeconds(),
+                0,
+                scenario,
+                seconds -> "at least " + Times.words(seconds)));
     }
 
     private void addAmounts() {
         // Hundredths of 1 MB/s, rounded down to whole bytes.
-        design.values().stated().get(WRITES).ifPresent(rate -> axes.add(new Axis(
-                WRITES.key(),
-                WRITES.label(),
-                (long) (rate * 100.0 / (1 << 20)),
-                MOST_STEPS,
-                hundredths -> with(WRITES, hundredths * (1 << 20) / 100),
-                hundredths -> "at most " + BigDecimal.valueOf(hundredths, 2).stripTrailingZeros().toPlainString() + " MB/s")));
-        Stream.of(BETWEEN_SITES, TO_AZURE, STORAGE_NETWORK).forEach(field -> addAmount(field, MBIT, false, LinkSizing::format));
+        design.values()
+                .stated()
+                .get(WRITES)
+                .ifPresent(rate -> axes.add(new Axis(
+                        WRITES.key(),
+                        WRITES.label(),
+                        (long) (rate * 100.0 / (1 << 20)),
+                        MOST_STEPS,
+                        hundredths -> with(WRITES, hundredths * (1 << 20) / 100),
+                        hundredths -> "at most "
+                                + BigDecimal.valueOf(hundredths, 2)
+                                        .stripTrailingZeros()
+                                        .toPlainString() + " MB/s")));
+        Stream.of(BETWEEN_SITES, TO_AZURE, STORAGE_NETWORK)
+                .forEach(field -> addAmount(field, MBIT, false, LinkSizing::format));
         Stream.of(VM_MEMORY, LARGEST_VM, USABLE_CAPACITY).forEach(field -> addAmount(field, GB, true, Phrases::size));
         Stream.of(HOST_MEMORY, SECOND_SITE_HOST_MEMORY).forEach(field -> addAmount(field, GB, false, Phrases::size));
         for (ScenarioField<Integer> field : List.of(HOSTS, SECOND_SITE_HOSTS)) {
-            design.values().stated().get(field).ifPresent(count -> axes.add(
-                    new Axis(field.key(), field.label(), count, 1, hosts -> with(field, (int) hosts), hosts -> "at least " + hosts)));
+            design.values()
+                    .stated()
+                    .get(field)
+                    .ifPresent(count -> axes.add(new Axis(
+                            field.key(),
+                            field.label(),
+                            count,
+                            1,
+                            hosts -> with(field, (int) hosts),
+                            hosts -> "at least " + hosts)));
         }
         addTime(DECISION, design.values().find(DECISION), Duration.ofSeconds(1), Duration.ofDays(7));
         addTime(GUEST_BOOT, design.values().find(GUEST_BOOT), Duration.ofSeconds(1), Duration.ofDays(7));
@@ -117,23 +146,27 @@ public final class ThresholdSearch {
     }
 
     private void addAmount(ScenarioField<Long> field, long step, boolean upwards, LongFunction<String> format) {
-        design.values().stated().get(field).ifPresent(now -> axes.add(new Axis(
-                field.key(),
-                field.label(),
-                upwards ? now / step : Math.ceilDiv(now, step),
-                upwards ? Math.max(now / step, 240L << 10) : 1,
-                steps -> with(field, steps * step),
-                steps -> (upwards ? "at most " : "at least ") + format.apply(steps * step))));
+        design.values()
+                .stated()
+                .get(field)
+                .ifPresent(now -> axes.add(new Axis(
+                        field.key(),
+                        field.label(),
+                        upwards ? now / step : Math.ceilDiv(now, step),
+                        upwards ? Math.max(now / step, 240L << 10) : 1,
+                        steps -> with(field, steps * step),
+                        steps -> (upwards ? "at most " : "at least ") + format.apply(steps * step))));
     }
 
     private void addTime(ScenarioField<Duration> field, Optional<Duration> now, Duration step, Duration most) {
-        now.filter(time -> time.compareTo(most) < 0).ifPresent(time -> axes.add(new Axis(
-                field.key(),
-                field.label(),
-                time.dividedBy(step),
-                most.dividedBy(step),
-                steps -> with(field, step.multipliedBy(steps)),
-                steps -> "at most " + Times.words(step.multipliedBy(steps)))));
+        now.filter(time -> time.compareTo(most) < 0)
+                .ifPresent(time -> axes.add(new Axis(
+                        field.key(),
+                        field.label(),
+                        time.dividedBy(step),
+                        most.dividedBy(step),
+                        steps -> with(field, step.multipliedBy(steps)),
+                        steps -> "at most " + Times.words(step.multipliedBy(steps)))));
     }
 
     private <T> Scenario with(ScenarioField<T> field, T value) {
@@ -166,7 +199,8 @@ public final class ThresholdSearch {
         long distance = Math.abs(axis.end() - axis.start());
         LongPredicate holds = steps -> {
             DesignEvaluation evaluation = evaluate(axis.scenario().apply(axis.start() + direction * steps));
-            return evaluation.design().conflicts().size() <= design.conflicts().size() && lost(evaluation).isEmpty();
+            return evaluation.design().conflicts().size() <= design.conflicts().size()
+                    && lost(evaluation).isEmpty();
         };
         long safe = 0;
         long unsafe = Math.min(distance, Math.max(1, axis.start() / 8));
@@ -193,7 +227,11 @@ public final class ThresholdSearch {
                     axis.key(),
                     axis.label(),
                     axis.limit().apply(boundary),
-                    lost.stream().map(result -> result.requirement().need()).distinct().sorted().toList(),
+                    lost.stream()
+                            .map(result -> result.requirement().need())
+                            .distinct()
+                            .sorted()
+                            .toList(),
                     lost.getFirst().checks(Check.Result.FAILED).getFirst().text(),
                     axis.scenario().apply(boundary),
                     beyond));
@@ -206,8 +244,8 @@ public final class ThresholdSearch {
 
     private List<RequirementResult> lost(DesignEvaluation evaluation) {
         return evaluation.results().stream()
-                .filter(result -> result.state() == VerdictState.NOT_MET && holding.contains(result.requirement().key()))
+                .filter(result -> result.state() == VerdictState.NOT_MET
+                        && holding.contains(result.requirement().key()))
                 .toList();
     }
-
 }

@@ -2,24 +2,25 @@ package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
 import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
-import java.util.stream.Collectors;
-import io.faultline.design.DesignValues;
 import static io.faultline.advisor.ScenarioField.HOSTS;
-import io.faultline.design.InfrastructureDesign;
-import java.util.List;
 import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
-import io.faultline.advisor.Need;
-import java.util.Optional;
 import static io.faultline.advisor.ScenarioField.PROCESSORS;
-import io.faultline.quorum.QuorumPlan;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
-import io.faultline.advisor.ScenarioField;
-import java.util.stream.Stream;
-import io.faultline.advisor.Technology;
-import io.faultline.design.Topology;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.design.DesignValues;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.Topology;
+import io.faultline.quorum.QuorumPlan;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The verdict on CPU compatibility or on quorum.
 ///
@@ -35,15 +36,17 @@ public record TopicVerdict(Optional<VerdictState> state, String text) {
         CpuAssessment now = CpuAssessment.of(values.given());
         CpuAssessment built = CpuAssessment.of(values.stated());
         boolean migrates = design.groups().stream()
-                .flatMap(group -> group.demands().stream())
-                .anyMatch(demand -> demand.need() == Need.PLANNED_HOST_MAINTENANCE)
+                        .flatMap(group -> group.demands().stream())
+                        .anyMatch(demand -> demand.need() == Need.PLANNED_HOST_MAINTENANCE)
                 || design.technologies().contains(Technology.LIVE_MIGRATION);
         String remark = migrates ? "" : " No requirement depends on it: a VM that restarts can use any processor.";
         return switch (built.outcome()) {
             case COMPATIBLE ->
                 now.outcome() == CpuAssessment.Outcome.COMPATIBLE
                         ? of(VerdictState.MET, built.text())
-                        : of(VerdictState.MET_IF, instructions(changes, COMPATIBILITY_MODE, PROCESSORS, NEW_HOSTS) + built.text());
+                        : of(
+                                VerdictState.MET_IF,
+                                instructions(changes, COMPATIBILITY_MODE, PROCESSORS, NEW_HOSTS) + built.text());
             case NEEDS_COMPATIBILITY_MODE ->
                 of(VerdictState.MET_IF, Remedies.compatibilityMode().text() + ". " + built.text() + remark);
             case MODELS_UNKNOWN, GENERATION_UNKNOWN -> of(VerdictState.UNKNOWN, built.text() + remark);
@@ -59,27 +62,40 @@ public record TopicVerdict(Optional<VerdictState> state, String text) {
         DesignValues values = design.values();
         Topology topology = design.topology();
         if (!values.isStated(HOSTS) || (topology.stretched() && !values.isStated(SECOND_SITE_HOSTS))) {
-            return of(VerdictState.UNKNOWN, "How many hosts are there" + (topology.stretched() ? " at each site?" : "?"));
+            return of(
+                    VerdictState.UNKNOWN, "How many hosts are there" + (topology.stretched() ? " at each site?" : "?"));
         }
         String count = votes.needed() + " of " + Phrases.count(votes.total(), "vote") + " required ("
                 + Phrases.count(votes.nodes(), "voting node")
-                + design.witness().map(kind -> " and a " + (values.isStated(WITNESS_KIND) ? QuorumChecks.name(kind) : "witness")).orElse(", no witness")
+                + design.witness()
+                        .map(kind -> " and a " + (values.isStated(WITNESS_KIND) ? QuorumChecks.name(kind) : "witness"))
+                        .orElse(", no witness")
+                + (votes.total() < votes.nodes() + (votes.witness() ? 1 : 0)
+                        ? "; dynamic quorum withdraws one vote"
+                        : "")
                 + "). ";
-        boolean splitEvenly = design.hostIndexes(host -> host.votes() && host.primarySite()).size() * 2 == votes.nodes();
+        boolean splitEvenly =
+                design.hostIndexes(host -> host.votes() && host.primarySite()).size() * 2 == votes.nodes();
         boolean survivesSite = splitEvenly && votes.witness() && !values.isNo(WITNESS_APART);
         if (votes.lostAtOnce() == 0) {
             return of(
                     values.isStated(WITNESS) ? VerdictState.NOT_MET : VerdictState.UNKNOWN,
-                    count + (values.isStated(WITNESS) ? "The failure of one node can stop the cluster." : "Is there a witness?"));
+                    count
+                            + (values.isStated(WITNESS)
+                                    ? "The failure of one node can stop the cluster."
+                                    : "Is there a witness?"));
         }
         boolean claimsSite = design.technologies().contains(Technology.STRETCHED_CLUSTER) || topology.campus();
-        String survives = "Quorum is kept if " + Phrases.count(votes.lostAtOnce(), "node") + (votes.lostAtOnce() == 1 ? " fails" : " fail at once")
+        String survives = "Quorum is kept if " + Phrases.count(votes.lostAtOnce(), "node")
+                + (votes.lostAtOnce() == 1 ? " fails" : " fail at once")
                 + (topology.stretched() && survivesSite ? ", or either site." : ".")
                 + (topology.stretched() && !survivesSite ? " It can be lost with a site." : "")
                 + (votes.witness() ? "" : " A witness is recommended.");
         String required = instructions(changes, WITNESS, BALANCED_VOTES);
         return of(
-                claimsSite && !survivesSite ? VerdictState.NOT_MET : required.isEmpty() ? VerdictState.MET : VerdictState.MET_IF,
+                claimsSite && !survivesSite
+                        ? VerdictState.NOT_MET
+                        : required.isEmpty() ? VerdictState.MET : VerdictState.MET_IF,
                 required + count + survives);
     }
 

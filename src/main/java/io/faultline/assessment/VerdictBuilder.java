@@ -1,28 +1,26 @@
 package io.faultline.assessment;
 
-
-import java.util.function.BinaryOperator;
-
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Finding;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Technology;
 import io.faultline.design.Architecture;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.VmGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
-import io.faultline.advisor.Demand;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import io.faultline.advisor.Finding;
 import java.util.HashMap;
-import io.faultline.design.InfrastructureDesign;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
-import io.faultline.advisor.Need;
 import java.util.Optional;
-import io.faultline.advisor.Piece;
 import java.util.Set;
-import io.faultline.advisor.Technology;
-import io.faultline.design.VmGroup;
+import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
 
 /// Turns a plan into verdicts, and finds out which of its changes each requirement depends on.
 final class VerdictBuilder {
@@ -39,8 +37,11 @@ final class VerdictBuilder {
         this.given = given;
         for (DesignPlan plan : alternatives) {
             for (RequirementResult result : plan.rejected()) {
-                List<RequirementResult> tried = rejections.computeIfAbsent(result.requirement().key(), _ -> new ArrayList<>());
-                if (tried.stream().noneMatch(other -> other.requirement().uses(result.requirement().technology()))) {
+                List<RequirementResult> tried =
+                        rejections.computeIfAbsent(result.requirement().key(), _ -> new ArrayList<>());
+                if (tried.stream()
+                        .noneMatch(other ->
+                                other.requirement().uses(result.requirement().technology()))) {
                     tried.add(result);
                 }
             }
@@ -58,7 +59,8 @@ final class VerdictBuilder {
                 Architecture.WorkloadNeed key = new Architecture.WorkloadNeed(group.index(), need);
                 group.demands().stream()
                         .filter(demand -> demand.need() == need)
-                        .forEach(demand -> verdicts.add(covered.containsKey(key) ? covered.get(key) : uncovered(key, group, demand)));
+                        .forEach(demand -> verdicts.add(
+                                covered.containsKey(key) ? covered.get(key) : uncovered(key, group, demand)));
             }
         }
         Advice advice = asGiven || plan.changes().isEmpty() ? given : advisor.review(design.scenario());
@@ -70,7 +72,10 @@ final class VerdictBuilder {
                 List.copyOf(verdicts),
                 TopicVerdict.cpuCompatibility(design, plan.changes()),
                 TopicVerdict.quorum(design, plan.changes()),
-                results.stream().flatMap(result -> result.checks(Check.Result.PASSED).stream()).distinct().toList(),
+                results.stream()
+                        .flatMap(result -> result.checks(Check.Result.PASSED).stream())
+                        .distinct()
+                        .toList(),
                 ranked.cost(),
                 about(advice.withFindings(relevantFindings(advice, verdicts)), verdicts));
     }
@@ -85,19 +90,23 @@ final class VerdictBuilder {
             Requirement requirement = result.requirement();
             VerdictState state = result.state();
             boolean independent = state == VerdictState.NOT_MET || isAsGood(unchanged.get(i), result);
-            List<Change> needed =
-                    independent ? List.of() : conditions.computeIfAbsent(requirement.need(), need -> changesFor(need, plan));
-            verdicts.put(requirement.key(), new RequirementVerdict(
-                    requirement.group().index(),
-                    requirement.group().name(),
-                    requirement.demand(),
-                    Optional.of(requirement.technology()),
-                    state == VerdictState.MET && !needed.isEmpty() ? VerdictState.MET_IF : state,
-                    Optional.of(result.estimate()).filter(_ -> state != VerdictState.NOT_MET || result.missesTarget()),
-                    needed,
-                    state == VerdictState.UNKNOWN ? result.checks(Check.Result.OPEN) : List.of(),
-                    result.checks(Check.Result.FAILED),
-                    Optional.empty()));
+            List<Change> needed = independent
+                    ? List.of()
+                    : conditions.computeIfAbsent(requirement.need(), need -> changesFor(need, plan));
+            verdicts.put(
+                    requirement.key(),
+                    new RequirementVerdict(
+                            requirement.group().index(),
+                            requirement.group().name(),
+                            requirement.demand(),
+                            Optional.of(requirement.technology()),
+                            state == VerdictState.MET && !needed.isEmpty() ? VerdictState.MET_IF : state,
+                            Optional.of(result.estimate())
+                                    .filter(_ -> state != VerdictState.NOT_MET || result.missesTarget()),
+                            needed,
+                            state == VerdictState.UNKNOWN ? result.checks(Check.Result.OPEN) : List.of(),
+                            result.checks(Check.Result.FAILED),
+                            Optional.empty()));
         }
         return verdicts;
     }
@@ -105,18 +114,23 @@ final class VerdictBuilder {
     private List<RequirementResult> resultsWith(DesignPlan plan, List<Change> changes) {
         return changes.size() == plan.changes().size()
                 ? plan.evaluation().results()
-                : evaluator.evaluate(given.scenario(), plan.design().architecture(), changes).results();
+                : evaluator
+                        .evaluate(given.scenario(), plan.design().architecture(), changes)
+                        .results();
     }
 
     private static boolean isAsGood(RequirementResult result, RequirementResult reference) {
         return result.state().compareTo(reference.state()) <= 0
-                && result.checks(Check.Result.OPEN).size() <= reference.checks(Check.Result.OPEN).size();
+                && result.checks(Check.Result.OPEN).size()
+                        <= reference.checks(Check.Result.OPEN).size();
     }
 
     /// Returns the changes that were made for a need if they suffice by themselves, and otherwise all changes.
     private List<Change> changesFor(Need need, DesignPlan plan) {
         List<Change> own = plan.changes().stream()
-                .filter(change -> plan.needsByTopic().getOrDefault(change.topic(), Set.of()).contains(need))
+                .filter(change -> plan.needsByTopic()
+                        .getOrDefault(change.topic(), Set.of())
+                        .contains(need))
                 .toList();
         List<RequirementResult> withAll = plan.evaluation().results();
         List<RequirementResult> withOwn = resultsWith(plan, own);
@@ -132,21 +146,35 @@ final class VerdictBuilder {
             tried.obstacle().ifPresent(reasons::add);
         }
         if (reasons.isEmpty()) {
-            reasons.add(Check.calculated(Check.Result.FAILED, Piece.OTHER, "No rule names a technology for this requirement."));
+            reasons.add(Check.calculated(
+                    Check.Result.FAILED, Piece.OTHER, "No rule names a technology for this requirement."));
         }
         return new RequirementVerdict(
-                group.index(), group.name(), demand, Optional.empty(), VerdictState.NOT_MET, Optional.empty(), List.of(), List.of(), reasons, Optional.empty());
+                group.index(),
+                group.name(),
+                demand,
+                Optional.empty(),
+                VerdictState.NOT_MET,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                reasons,
+                Optional.empty());
     }
 
     /// The rules found nothing against a requirement that the finished design meets, so a bad finding about it concerns
     /// a technology or a value that the design does not use.
     private static List<Finding> relevantFindings(Advice advice, List<RequirementVerdict> verdicts) {
         Set<Need> unresolved = EnumSet.noneOf(Need.class);
-        verdicts.stream().filter(verdict -> verdict.state().compareTo(VerdictState.UNKNOWN) >= 0).forEach(verdict -> unresolved.add(verdict.need()));
+        verdicts.stream()
+                .filter(verdict -> verdict.state().compareTo(VerdictState.UNKNOWN) >= 0)
+                .forEach(verdict -> unresolved.add(verdict.need()));
         return advice.findings().stream()
                 .filter(finding -> finding.weight() != Finding.Weight.BAD
                         || verdicts.isEmpty()
-                        || (finding.needs().isEmpty() ? !unresolved.isEmpty() : finding.needs().stream().anyMatch(unresolved::contains)))
+                        || (finding.needs().isEmpty()
+                                ? !unresolved.isEmpty()
+                                : finding.needs().stream().anyMatch(unresolved::contains)))
                 .toList();
     }
 
@@ -164,8 +192,11 @@ final class VerdictBuilder {
                         carriers.merge(verdict.need(), technology, BinaryOperator.minBy(Comparator.naturalOrder()));
                     });
         }
-        verdicts.stream().filter(verdict -> verdict.state() == VerdictState.NOT_MET).forEach(verdict -> carriers.remove(verdict.need()));
-        return advice.with(verdicts.stream().map(RequirementVerdict::need).distinct().toList(), carriers, all);
+        verdicts.stream()
+                .filter(verdict -> verdict.state() == VerdictState.NOT_MET)
+                .forEach(verdict -> carriers.remove(verdict.need()));
+        return advice.with(
+                verdicts.stream().map(RequirementVerdict::need).distinct().toList(), carriers, all);
     }
 
     static Technology asInRules(Technology technology) {

@@ -5,7 +5,17 @@
 /// Start at [io.faultline.assessment.Assessor].
 @NullMarked
 @ApplicationModule(
-        allowedDependencies = {"design", "advisor", "fabric", "quorum", "spaces", "pool", "processor", "copying", "source"})
+        allowedDependencies = {
+            "design",
+            "advisor",
+            "fabric",
+            "quorum",
+            "spaces",
+            "pool",
+            "processor",
+            "copying",
+            "source"
+        })
 package io.faultline.assessment;
 
 import org.jspecify.annotations.NullMarked;

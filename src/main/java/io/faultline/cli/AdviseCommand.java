@@ -1,17 +1,16 @@
 package io.faultline.cli;
 
-import io.faultline.assessment.Assessment;
-import io.faultline.assessment.AssessmentJson;
-import io.faultline.assessment.Assessor;
-import io.faultline.proof.DesignProof;
-import io.faultline.advisor.ProductLimits;
-import io.faultline.proof.Proof;
-
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.RuleLibrary;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioReader;
+import io.faultline.assessment.Assessment;
+import io.faultline.assessment.AssessmentJson;
+import io.faultline.assessment.Assessor;
+import io.faultline.proof.DesignProof;
+import io.faultline.proof.Proof;
 import io.faultline.proof.ProofJson;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -50,9 +49,7 @@ final class AdviseCommand implements Callable<Integer> {
             description = "rules that are to keep silent, besides those that the file switches off: FC-014,HR-011")
     private List<String> off = List.of();
 
-    @Option(
-            names = "--prove",
-            description = "simulate each design: up to 20 seeded failures for each requirement")
+    @Option(names = "--prove", description = "simulate each design: up to 20 seeded failures for each requirement")
     private boolean prove;
 
     @Option(names = "--seed", paramLabel = "N", description = "for these failures; default: ${DEFAULT-VALUE}")
@@ -79,11 +76,16 @@ final class AdviseCommand implements Callable<Integer> {
                 .map(design -> DesignProof.run(design, limits, seed))
                 .toList();
         ObjectNode answer = AssessmentJson.of(
-                assessment.withSimulated(proofs.stream().map(DesignProof::design).toList()), limits);
+                assessment.withSimulated(
+                        proofs.stream().map(DesignProof::design).toList()),
+                limits);
         ArrayNode array = answer.putArray("proofs");
         for (DesignProof proof : proofs) {
             array.add(ProofJson.of(proof)
-                    .set("thresholds", AssessmentJson.thresholds(assessor.thresholds(proof.design()).finish())));
+                    .set(
+                            "thresholds",
+                            AssessmentJson.thresholds(
+                                    assessor.thresholds(proof.design()).finish())));
         }
         return answer;
     }

@@ -1,16 +1,15 @@
 package io.faultline.design;
 
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
 import java.util.Collection;
-import java.util.LinkedHashSet;
-import java.util.Set;
-
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
-import io.faultline.advisor.Need;
 import java.util.Optional;
-import io.faultline.advisor.Technology;
+import java.util.Set;
 
 /// Which technology covers which requirement, before anything is sized.
 ///
@@ -19,7 +18,10 @@ import io.faultline.advisor.Technology;
 /// @param exceptions   workloads that another technology covers, such as backup or application-level replication
 /// @param uncovered    workloads for which the design has no technology, although it covers the need for others
 public record Architecture(
-        Map<Need, Technology> technologies, boolean pooled, Map<WorkloadNeed, Technology> exceptions, Set<WorkloadNeed> uncovered) {
+        Map<Need, Technology> technologies,
+        boolean pooled,
+        Map<WorkloadNeed, Technology> exceptions,
+        Set<WorkloadNeed> uncovered) {
 
     /// One need of one workload.
     ///

@@ -1,8 +1,8 @@
 package io.faultline.design;
 
 import io.faultline.advisor.Holdings;
-import java.util.Optional;
 import io.faultline.advisor.ScenarioField;
+import java.util.Optional;
 
 /// Collects the values that are assumed while a design is built.
 final class Assumptions {

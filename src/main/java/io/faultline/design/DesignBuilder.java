@@ -1,66 +1,66 @@
 package io.faultline.design;
 
-import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
-
-import java.util.ArrayList;
-import java.util.Arrays;
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
 import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.CLUSTER_NETWORKS;
-import io.faultline.fabric.ClusterSettings;
-import java.util.Collections;
-import java.util.Comparator;
-import io.faultline.fabric.CpuVendor;
 import static io.faultline.advisor.ScenarioField.DECISION;
-import io.faultline.advisor.Demand;
-import java.time.Duration;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import io.faultline.advisor.Holdings;
-import java.util.stream.IntStream;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
-import io.faultline.advisor.LinkSizing;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import io.faultline.advisor.Need;
 import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
-import java.util.Optional;
 import static io.faultline.advisor.ScenarioField.PROCESSORS;
-import io.faultline.advisor.Processor;
-import io.faultline.advisor.ProcessorName;
-import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
 import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
+import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
-import io.faultline.spaces.Resiliency;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
-import java.util.Set;
-import java.util.stream.Stream;
 import static io.faultline.advisor.ScenarioField.TO_AZURE;
-import io.faultline.advisor.Technology;
-import io.faultline.advisor.Told;
 import static io.faultline.advisor.ScenarioField.VM_COUNT;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 import static io.faultline.advisor.ScenarioField.WRITES;
+
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Processor;
+import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.fabric.ClusterSettings;
+import io.faultline.fabric.CpuVendor;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
+import io.faultline.spaces.Resiliency;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Turns a scenario and an architecture into an [InfrastructureDesign], assuming only what the design needs.
 final class DesignBuilder {
@@ -102,9 +102,12 @@ final class DesignBuilder {
         Topology topology = topology();
         WindowsVersion windows = values.resolve(
                 WINDOWS,
-                stated.get(SECOND_SITE_WINDOWS).filter(_ -> topology.secondaryHosts() > 0).orElse(WindowsVersion.WS2025));
+                stated.get(SECOND_SITE_WINDOWS)
+                        .filter(_ -> topology.secondaryHosts() > 0)
+                        .orElse(WindowsVersion.WS2025));
         VmPopulation population = new VmPopulation(outlines, stated, bounds(topology), conflicts);
-        List<VmGroup> groups = outlines.stream().map(outline -> group(outline, population)).toList();
+        List<VmGroup> groups =
+                outlines.stream().map(outline -> group(outline, population)).toList();
         List<SizedVm> sized = sizeVms(groups, population);
         long[] memory = sized.stream().mapToLong(SizedVm::memoryBytes).toArray();
         long[] writes = sized.stream().mapToLong(SizedVm::writeBytesPerSecond).toArray();
@@ -182,7 +185,9 @@ final class DesignBuilder {
                         .anyMatch(ofGroup -> VmGroup.needsSecondSite(ofGroup)
                                 || replicaTarget(ofGroup) == ReplicaTarget.SECONDARY_SITE);
         int secondary = twoSites
-                ? values.resolve(SECOND_SITE_HOSTS, stretched ? primary : enoughHosts(stated.get(SECOND_SITE_HOST_MEMORY), primary, 0))
+                ? values.resolve(
+                        SECOND_SITE_HOSTS,
+                        stretched ? primary : enoughHosts(stated.get(SECOND_SITE_HOST_MEMORY), primary, 0))
                 : 0;
         StorageLayout.Kind storage;
         if (clustered) {
@@ -198,8 +203,12 @@ final class DesignBuilder {
     private int enoughHosts(Optional<Long> hostMemory, int usual, int spare) {
         long vmMemory = Math.max(
                 stated.get(VM_MEMORY).orElse(0L),
-                scenario.workloads().stream().mapToLong(workload -> workload.memory().or(0L)).sum());
-        long usable = hostMemory.orElse(0L) - 2 * reserveBytes - stated.get(LARGEST_VM).orElse(0L);
+                scenario.workloads().stream()
+                        .mapToLong(workload -> workload.memory().or(0L))
+                        .sum());
+        long usable = hostMemory.orElse(0L)
+                - 2 * reserveBytes
+                - stated.get(LARGEST_VM).orElse(0L);
         long needed = usable <= 0 ? 0 : Math.ceilDiv(vmMemory, usable) + spare;
         return (int) Math.max(usual, Math.min(needed, limits.get(ProductLimit.CLUSTER_NODES)));
     }
@@ -318,7 +327,8 @@ final class DesignBuilder {
             values.resolve(WITNESS_KIND, Witness.Kind.FILE_SHARE);
         }
         if (windows.hasComputeResiliency()) {
-            values.resolve(RESILIENCY_PERIOD, ClusterSettings.defaultsOf(windows).resiliency(windows));
+            values.resolve(
+                    RESILIENCY_PERIOD, ClusterSettings.defaultsOf(windows).resiliency(windows));
         }
     }
 
@@ -327,7 +337,9 @@ final class DesignBuilder {
         values.resolve(STORAGE_NETWORK, Math.max(USUAL_HOST_NETWORK, required));
         values.resolve(CLUSTER_NETWORKS, 2);
         if (topology.secondaryHosts() > 0) {
-            boolean replicatesVolumes = topology.stretched() || used.contains(Technology.STORAGE_REPLICA);
+            boolean replicatesVolumes = topology.stretched()
+                    || Stream.of(Technology.STORAGE_REPLICA, Technology.STRETCHED_CLUSTER, Technology.CAMPUS_CLUSTER)
+                            .anyMatch(used::contains);
             long usual = replicatesVolumes ? USUAL_HOST_NETWORK : USUAL_WAN_LINK;
             values.resolve(BETWEEN_SITES, Math.max(usual, required));
             boolean nearby = replicatesVolumes || covers(Need.SITE_DISASTER, Technology.APPLICATION_AVAILABILITY);

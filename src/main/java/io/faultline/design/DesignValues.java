@@ -1,11 +1,10 @@
 package io.faultline.design;
 
-import java.util.NoSuchElementException;
-
 import io.faultline.advisor.Holdings;
-import java.util.Optional;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
+import java.util.NoSuchElementException;
+import java.util.Optional;
 
 /// The scalar values of a design with their [Origin].
 ///

@@ -1,7 +1,7 @@
 package io.faultline.design;
 
-import java.util.function.Function;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The memory or the write rate of one group of VMs, and how well it is known.
@@ -26,8 +26,9 @@ public record GroupFigure(long amount, Basis basis) {
 
     /// Adds up the selected groups. Shares of a total are certain only if all of them are selected.
     static Total total(List<VmGroup> groups, Predicate<VmGroup> selected, Function<VmGroup, GroupFigure> figure) {
-        boolean allShares =
-                groups.stream().filter(group -> figure.apply(group).basis == Basis.SHARE).allMatch(selected);
+        boolean allShares = groups.stream()
+                .filter(group -> figure.apply(group).basis == Basis.SHARE)
+                .allMatch(selected);
         long amount = 0;
         boolean complete = true;
         for (VmGroup group : groups) {

@@ -1,19 +1,20 @@
 package io.faultline.design;
 
-import io.faultline.advisor.Answer;
-import java.util.ArrayList;
-import io.faultline.advisor.Demand;
-import io.faultline.advisor.Holdings;
-import java.util.List;
-import java.util.Map;
-import io.faultline.advisor.Need;
-import java.util.Optional;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.Told;
 import static io.faultline.advisor.ScenarioField.VM_COUNT;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import static io.faultline.advisor.ScenarioField.WRITES;
+
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// A group of VMs with its requirements, before it is sized.
 public record GroupOutline(int index, Workload workload, List<Demand> demands) {
@@ -46,8 +47,10 @@ public record GroupOutline(int index, Workload workload, List<Demand> demands) {
         Holdings have = scenario.have();
         List<Workload> all = scenario.workloads();
         long vms = all.stream().mapToLong(workload -> workload.vms().or(1)).sum();
-        long memory = all.stream().mapToLong(workload -> workload.memory().or(0L)).sum();
-        long writes = all.stream().mapToLong(workload -> workload.writes().or(0L)).sum();
+        long memory =
+                all.stream().mapToLong(workload -> workload.memory().or(0L)).sum();
+        long writes =
+                all.stream().mapToLong(workload -> workload.writes().or(0L)).sum();
         if (have.has(VM_COUNT)) {
             return have.get(VM_COUNT).orElse(0) > vms && have.get(VM_MEMORY).orElse(Long.MAX_VALUE) > memory;
         }

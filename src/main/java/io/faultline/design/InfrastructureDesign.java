@@ -1,25 +1,26 @@
 package io.faultline.design;
 
-import java.time.Duration;
-import java.util.EnumSet;
-import io.faultline.advisor.Holdings;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Predicate;
-import io.faultline.advisor.ProductLimits;
-import io.faultline.quorum.QuorumPlan;
 import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
-import java.util.Set;
-import java.util.stream.Stream;
-import io.faultline.advisor.Technology;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
 import io.faultline.fabric.Witness;
+import io.faultline.quorum.QuorumPlan;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// One concrete design. Hosts and VMs are lists, and may all differ.
 ///
@@ -88,7 +89,15 @@ public record InfrastructureDesign(
     public InfrastructureDesign withSpareHost() {
         DesignHost first = hosts.getFirst();
         return with(
-                new DesignHost("SPARE01", true, first.processor(), first.cores(), first.memoryBytes(), first.windows(), first.clusterNode(), first.clusterNode()),
+                new DesignHost(
+                        "SPARE01",
+                        true,
+                        first.processor(),
+                        first.cores(),
+                        first.memoryBytes(),
+                        first.windows(),
+                        first.clusterNode(),
+                        first.clusterNode()),
                 groups);
     }
 
@@ -98,12 +107,15 @@ public record InfrastructureDesign(
         long memory = hosts.stream().mapToLong(DesignHost::memoryBytes).sum();
         return with(
                 new DesignHost("DR01", false, first.processor(), first.cores(), memory, first.windows(), false, false),
-                groups.stream().map(group -> group.withReplicaTarget(ReplicaTarget.SECONDARY_SITE)).toList());
+                groups.stream()
+                        .map(group -> group.withReplicaTarget(ReplicaTarget.SECONDARY_SITE))
+                        .toList());
     }
 
     private InfrastructureDesign with(DesignHost host, List<VmGroup> otherGroups) {
         List<DesignHost> more = Stream.concat(hosts.stream(), Stream.of(host)).toList();
-        return new InfrastructureDesign(scenario, architecture, values, topology, more, otherGroups, vms, storage, conflicts);
+        return new InfrastructureDesign(
+                scenario, architecture, values, topology, more, otherGroups, vms, storage, conflicts);
     }
 
     /// Returns the type of the cluster's witness; empty without a cluster or without a witness.
@@ -114,11 +126,15 @@ public record InfrastructureDesign(
     /// Returns the votes of the cluster; empty without one.
     public Optional<QuorumPlan> quorum() {
         int voters = hostIndexes(DesignHost::votes).size();
-        return voters == 0 ? Optional.empty() : Optional.of(QuorumPlan.of(voters, witness().isPresent(), get(WINDOWS)));
+        return voters == 0
+                ? Optional.empty()
+                : Optional.of(QuorumPlan.of(voters, witness().isPresent(), get(WINDOWS)));
     }
 
     /// Returns how long the cluster leaves the VMs of an isolated node alone; zero before Windows Server 2016.
     public Duration resiliencyPeriod() {
-        return get(WINDOWS).hasComputeResiliency() ? values.find(RESILIENCY_PERIOD).orElse(Duration.ZERO) : Duration.ZERO;
+        return get(WINDOWS).hasComputeResiliency()
+                ? values.find(RESILIENCY_PERIOD).orElse(Duration.ZERO)
+                : Duration.ZERO;
     }
 }

@@ -20,7 +20,9 @@ final class Shares {
         long assigned = 0;
         for (int i = 0; i < weights.length; i++) {
             cumulative += (double) weights[i];
-            long upTo = i == weights.length - 1 ? units : Math.min(units, (long) Math.ceil(units * cumulative / allWeights));
+            long upTo = i == weights.length - 1
+                    ? units
+                    : Math.min(units, (long) Math.ceil(units * cumulative / allWeights));
             parts[i] = base + (upTo - assigned) * step;
             assigned = upTo;
         }

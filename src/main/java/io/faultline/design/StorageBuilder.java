@@ -1,35 +1,36 @@
 package io.faultline.design;
 
-import java.util.Arrays;
 import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
 import static io.faultline.advisor.ScenarioField.CACHE_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
-import java.util.Comparator;
 import static io.faultline.advisor.ScenarioField.HOSTS;
-import io.faultline.advisor.Holdings;
-import java.util.stream.IntStream;
 import static io.faultline.advisor.ScenarioField.LARGEST_DISK;
-import java.util.List;
-import java.util.Map;
-import io.faultline.spaces.MediaType;
-import java.util.Optional;
-import io.faultline.advisor.PoolSize;
-import java.util.PriorityQueue;
-import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
 import static io.faultline.advisor.ScenarioField.RESILIENCY;
-import io.faultline.spaces.Resiliency;
 import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
 import static io.faultline.advisor.ScenarioField.STRETCHED;
-import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.Sizes;
 import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
-import io.faultline.pool.VolumeLimits;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.PoolSize;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Sizes;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.pool.VolumeLimits;
+import io.faultline.spaces.MediaType;
+import io.faultline.spaces.Resiliency;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.stream.IntStream;
 
 /// Sizes the virtual disks, the volumes and the pool of a design.
 final class StorageBuilder {
@@ -93,12 +94,15 @@ final class StorageBuilder {
             }
             // A VM may have several disks, so a total above count x largest is no contradiction.
             if (largest > total) {
-                conflicts.put(LARGEST_DISK, "The largest virtual disk (" + Sizes.words(largest)
-                        + ") exceeds the total size of VM disks (" + Sizes.words(total) + ").");
+                conflicts.put(
+                        LARGEST_DISK,
+                        "The largest virtual disk (" + Sizes.words(largest) + ") exceeds the total size of VM disks ("
+                                + Sizes.words(total) + ").");
             }
             return Shares.equal(total, count, VmPopulation.MB);
         }
-        long most = Math.max(VmPopulation.MB, (statedCapacity() - largest) / 2 / count / VmPopulation.MB * VmPopulation.MB);
+        long most =
+                Math.max(VmPopulation.MB, (statedCapacity() - largest) / 2 / count / VmPopulation.MB * VmPopulation.MB);
         long[] assumed = Arrays.stream(writes)
                 .map(rate -> Math.max(USUAL_DISK, Math.ceilDiv(Math.min(rate, GB) * SECONDS_OF_WRITES, GB) * GB))
                 .map(size -> Math.min(size, largest == 0 ? most : Math.min(most, largest)))
@@ -122,13 +126,16 @@ final class StorageBuilder {
         long used = Arrays.stream(disks).sum();
         long total = values.stated().get(USABLE_CAPACITY).orElse(used);
         if (total < used) {
-            conflicts.put(USABLE_CAPACITY, "The required usable capacity (" + Sizes.words(total)
-                    + ") is less than the VM disks (" + Sizes.words(used) + ").");
+            conflicts.put(
+                    USABLE_CAPACITY,
+                    "The required usable capacity (" + Sizes.words(total) + ") is less than the VM disks ("
+                            + Sizes.words(used) + ").");
             total = used;
         }
         VolumeLimits most = VolumeLimits.of(values.resolve(WINDOWS, WindowsVersion.WS2025));
         int usual = kind == StorageLayout.Kind.POOL ? poolServers : 2;
-        int enough = Math.clamp(Math.ceilDiv(total, most.sizeBytes() / 2), Math.min(usual, most.volumes()), most.volumes());
+        int enough =
+                Math.clamp(Math.ceilDiv(total, most.sizeBytes() / 2), Math.min(usual, most.volumes()), most.volumes());
         long[] sizes = new long[kind == StorageLayout.Kind.FILE_SHARE ? 1 : values.resolve(SHARED_VOLUMES, enough)];
         PriorityQueue<Integer> emptiest = new PriorityQueue<>(
                 Comparator.<Integer>comparingLong(volume -> sizes[volume]).thenComparingInt(volume -> volume));
@@ -176,7 +183,8 @@ final class StorageBuilder {
                 .orElse(requiredBytes);
         long factor = Math.max(1, Math.ceilDiv(requiredBytes, Math.max(1, usable)));
         boolean moreDrives = !stated.has(CAPACITY_DRIVES);
-        return poolOf(stated.with(CAPACITY_DRIVES, values.resolve(CAPACITY_DRIVES, (int) Math.min(400, drives * factor)))
+        return poolOf(stated.with(
+                        CAPACITY_DRIVES, values.resolve(CAPACITY_DRIVES, (int) Math.min(400, drives * factor)))
                 .with(CAPACITY_DRIVE_SIZE, values.resolve(CAPACITY_DRIVE_SIZE, moreDrives ? size : size * factor)));
     }
 
@@ -186,7 +194,8 @@ final class StorageBuilder {
     }
 
     private Optional<PoolSize> poolOf(Holdings drives) {
-        Holdings onePool = drives.with(HOSTS, poolServers).with(STRETCHED, false).with(RESILIENCY, resiliency(drives));
+        Holdings onePool =
+                drives.with(HOSTS, poolServers).with(STRETCHED, false).with(RESILIENCY, resiliency(drives));
         return PoolSize.of(onePool, limits).stream().filter(PoolSize::planned).findFirst();
     }
 }

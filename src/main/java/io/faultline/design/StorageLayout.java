@@ -1,8 +1,8 @@
 package io.faultline.design;
 
+import io.faultline.advisor.PoolSize;
 import java.util.List;
 import java.util.Optional;
-import io.faultline.advisor.PoolSize;
 
 /// What the virtual disks of a design are stored on.
 ///

@@ -1,11 +1,11 @@
 package io.faultline.design;
 
 import io.faultline.advisor.Demand;
-import java.util.List;
-import java.util.Map;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
+import java.util.List;
+import java.util.Map;
 
 /// The VMs of one workload, or all VMs that belong to no named workload.
 ///
@@ -32,7 +32,18 @@ public record VmGroup(
     }
 
     VmGroup withReplicaTarget(ReplicaTarget target) {
-        return new VmGroup(index, name, kind, applicationReplicated, demands, technologies, target, vmCount, countStated, memory, writes);
+        return new VmGroup(
+                index,
+                name,
+                kind,
+                applicationReplicated,
+                demands,
+                technologies,
+                target,
+                vmCount,
+                countStated,
+                memory,
+                writes);
     }
 
     static boolean needsSecondSite(Map<Need, Technology> technologies) {

@@ -2,13 +2,13 @@ package io.faultline.design;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.function.BiConsumer;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.PriorityQueue;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /// Places VMs on hosts, and calculates whether they still fit after hosts are lost.
 public final class VmPlacement {
@@ -46,7 +46,8 @@ public final class VmPlacement {
     public static boolean survivesHostLoss(InfrastructureDesign design, Predicate<DesignVm> moved, long reserveBytes) {
         Occupancy occupancy = new Occupancy(design);
         return design.hostIndexes(DesignHost::runsProduction).stream()
-                .sorted(Comparator.comparingLong(host -> occupancy.free[host] - design.hosts().get(host).memoryBytes()))
+                .sorted(Comparator.comparingLong(
+                        host -> occupancy.free[host] - design.hosts().get(host).memoryBytes()))
                 .limit(MOST_LOSSES)
                 .allMatch(host -> occupancy.survives(List.of(host), moved, reserveBytes));
     }
@@ -66,8 +67,9 @@ public final class VmPlacement {
 
     /// Returns the second-site host of each VM that is recovered there.
     public static Map<DesignVm, Integer> secondSiteHosts(InfrastructureDesign design) {
-        List<DesignVm> vms =
-                design.vms().stream().filter(vm -> design.group(vm).usesSecondSite()).toList();
+        List<DesignVm> vms = design.vms().stream()
+                .filter(vm -> design.group(vm).usesSecondSite())
+                .toList();
         int[] hosts = balance(
                 vms.stream().mapToLong(DesignVm::memoryBytes).toArray(),
                 design.hosts(),
@@ -121,12 +123,17 @@ public final class VmPlacement {
 
         /// The cluster itself does not keep the reserve, and so may place the VMs differently: both ways must work.
         boolean survives(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) {
-            return evacuate(lost, moved, reserveBytes, Map.of(), (_, _) -> {}) && evacuate(lost, moved, 0, Map.of(), (_, _) -> {});
+            return evacuate(lost, moved, reserveBytes, Map.of(), (_, _) -> {})
+                    && evacuate(lost, moved, 0, Map.of(), (_, _) -> {});
         }
 
         /// Places VMs as a failover cluster does: on the node with the fewest roles that has enough memory.
         boolean evacuate(
-                List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes, Map<DesignVm, Integer> excluded, BiConsumer<DesignVm, Integer> placed) {
+                List<Integer> lost,
+                Predicate<DesignVm> moved,
+                long reserveBytes,
+                Map<DesignVm, Integer> excluded,
+                BiConsumer<DesignVm, Integer> placed) {
             int[] survivors = production.stream()
                     .filter(host -> !lost.contains(host))
                     .mapToInt(Integer::intValue)

@@ -1,20 +1,21 @@
 package io.faultline.design;
 
-import io.faultline.advisor.Answer;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.function.Function;
-import io.faultline.advisor.Holdings;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
-import java.util.List;
-import java.util.Map;
-import io.faultline.advisor.ScenarioField;
 import static io.faultline.advisor.ScenarioField.VM_COUNT;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import static io.faultline.advisor.ScenarioField.WRITES;
+
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Workload;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /// Derives the number, memory and write rate of the VMs in each group from what the scenario states.
 ///
@@ -79,7 +80,11 @@ final class VmPopulation {
     /// Returns the memory of each VM in a group.
     long[] vmMemory(int group) {
         return group == groupOfLargestVm
-                ? Shares.withLargest(memory[group].amount(), count(group), have.get(LARGEST_VM).orElse(0L), MB)
+                ? Shares.withLargest(
+                        memory[group].amount(),
+                        count(group),
+                        have.get(LARGEST_VM).orElse(0L),
+                        MB)
                 : Shares.equal(memory[group].amount(), count(group), MB);
     }
 
@@ -120,7 +125,9 @@ final class VmPopulation {
         long[] weights = Arrays.stream(open).mapToLong(group -> counts[group]).toArray();
         long rest = have.get(total).orElse(0L) - stated;
         if (rest < least * Arrays.stream(weights).sum() || (open.length == 0 && rest > 0)) {
-            conflict(total, "the workloads, which add up to " + total.type().formatter().apply(stated));
+            conflict(
+                    total,
+                    "the workloads, which add up to " + total.type().formatter().apply(stated));
             return figures;
         }
         long[] shares = Shares.proportional(rest, weights, Math.max(1, least));
@@ -133,7 +140,8 @@ final class VmPopulation {
 
     private void refineCounts() {
         int[] open = groupsWhere(group -> !workload(group).vms().isKnown());
-        long stated = groups.stream().mapToLong(group -> group.workload().vms().or(0)).sum();
+        long stated =
+                groups.stream().mapToLong(group -> group.workload().vms().or(0)).sum();
         if (!have.has(VM_COUNT)) {
             countByMemory(open, stated);
             return;
@@ -154,7 +162,8 @@ final class VmPopulation {
 
     private void countByMemory(int[] open, long statedVms) {
         long largest = have.get(LARGEST_VM).orElse(0L);
-        long allMemory = Arrays.stream(open).mapToLong(group -> memory[group].amount()).sum();
+        long allMemory =
+                Arrays.stream(open).mapToLong(group -> memory[group].amount()).sum();
         long available = Math.max(1, bounds.mostVms() - statedVms - 2L * open.length);
         long size = Math.max(USUAL_VM_MEMORY, Math.ceilDiv(allMemory, available));
         size = largest == 0 ? size : Math.max(Math.min(size, largest), Math.ceilDiv(allMemory, 8L * bounds.mostVms()));
@@ -222,6 +231,7 @@ final class VmPopulation {
     }
 
     private void conflict(ScenarioField<?> field, String others) {
-        conflicts.put(field, field.label() + " (" + have.display(field).orElse("") + ") does not match " + others + ".");
+        conflicts.put(
+                field, field.label() + " (" + have.display(field).orElse("") + ") does not match " + others + ".");
     }
 }

@@ -1,8 +1,6 @@
 package io.faultline.proof;
 
 import io.faultline.design.InfrastructureDesign;
-import io.faultline.source.ProblemException;
-
 import io.faultline.fabric.Command;
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
@@ -11,6 +9,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Snapshot;
 import io.faultline.proof.Blow.Timing;
+import io.faultline.source.ProblemException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -153,7 +152,8 @@ public final class Breaker {
                 broken,
                 mended.stream()
                         .filter(one -> one.left() < broken.size())
-                        .sorted(Comparator.comparing((Mended one) -> !one.fixesWorst()).thenComparingInt(Mended::left))
+                        .sorted(Comparator.comparing((Mended one) -> !one.fixesWorst())
+                                .thenComparingInt(Mended::left))
                         .toList(),
                 done,
                 done + steps.size());
@@ -222,7 +222,8 @@ public final class Breaker {
         List<Blow> blows = broken().stream().map(Struck::blow).toList();
         if (!blows.isEmpty()) {
             faults.stream()
-                    .filter(fault -> !fault.redundancy().isEmpty() && blows.stream().anyMatch(blow -> blow.has(fault)))
+                    .filter(fault ->
+                            !fault.redundancy().isEmpty() && blows.stream().anyMatch(blow -> blow.has(fault)))
                     .forEach(fault -> mends.add(Mend.redundant(fault)));
             mends.forEach(mend -> steps.add(() -> {
                 List<Blow> left = left(mend, blows);
@@ -237,12 +238,17 @@ public final class Breaker {
         }
         if (mend.prevents().isPresent()) {
             // The other fault of a pair is one that the fabric withstands alone.
-            return blows.stream().filter(blow -> !blow.has(mend.prevents().get())).toList();
+            return blows.stream()
+                    .filter(blow -> !blow.has(mend.prevents().get()))
+                    .toList();
         }
         Snapshot<FabricState> changed = mend.fabric().orElse(fabric);
-        Snapshot<FabricState> better =
-                mend.lines().isEmpty() ? changed : Trial.from(changed).live(mend.lines(), decision).after();
-        return blows.stream().filter(blow -> !limits.of(blow).isKeptBy(outcome(better, blow, null))).toList();
+        Snapshot<FabricState> better = mend.lines().isEmpty()
+                ? changed
+                : Trial.from(changed).live(mend.lines(), decision).after();
+        return blows.stream()
+                .filter(blow -> !limits.of(blow).isKeptBy(outcome(better, blow, null)))
+                .toList();
     }
 
     /// @param lived through the first fault alone, where that has been tried

@@ -1,42 +1,43 @@
 package io.faultline.proof;
 
 import static io.faultline.advisor.ScenarioField.AUTHENTICATION;
-import java.util.ArrayList;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.CLUSTER_NETWORKS;
 import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
-import io.faultline.processor.CpuCompatibility;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
 import static io.faultline.advisor.ScenarioField.DECISION;
 import static io.faultline.advisor.ScenarioField.DOMAIN;
-import io.faultline.design.DesignValues;
-import io.faultline.design.DesignVm;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
-import io.faultline.design.InfrastructureDesign;
-import java.util.stream.IntStream;
-import java.util.List;
 import static io.faultline.advisor.ScenarioField.MEMORY_WRITES;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import static io.faultline.advisor.ScenarioField.OWN_MIGRATION_NETWORK;
-import java.util.Optional;
 import static io.faultline.advisor.ScenarioField.PERFORMANCE_OPTION;
-import io.faultline.source.Problem;
-import io.faultline.source.ProblemException;
-import io.faultline.advisor.Processor;
-import io.faultline.source.Quantity;
 import static io.faultline.advisor.ScenarioField.RDMA;
 import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
-import io.faultline.design.ReplicaTarget;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import static io.faultline.advisor.ScenarioField.TO_AZURE;
-import io.faultline.design.VmPlacement;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+
+import io.faultline.advisor.Processor;
+import io.faultline.design.DesignValues;
+import io.faultline.design.DesignVm;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.VmPlacement;
 import io.faultline.fabric.Witness;
+import io.faultline.processor.CpuCompatibility;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import io.faultline.source.Quantity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Writes the blueprint of a design, in the format that `simulate` reads. VM number n of the design is VM number n of
 /// the blueprint.
@@ -66,7 +67,8 @@ final class DesignBlueprint {
     /// @throws ProblemException if the design cannot be built or exceeds the simulator's limits
     static Fabric fabric(InfrastructureDesign design) {
         SimulationCoverage.whyTooLarge(design).ifPresent(reason -> {
-            throw ProblemException.of(Problem.at("the design", 0, "", reason).maybe("assess each cluster as its own scenario."));
+            throw ProblemException.of(
+                    Problem.at("the design", 0, "", reason).maybe("assess each cluster as its own scenario."));
         });
         return Fabric.of(new DesignBlueprint(design).write(), SimulationCoverage.assumed(design), design.get(DECISION));
     }
@@ -80,22 +82,35 @@ final class DesignBlueprint {
                 .list("networks", networks())
                 .open("defaults")
                 .put("  host", hostDefaults())
-                .put("  vm", Page.map(
-                        "boot", Quantity.print(design.get(GUEST_BOOT)),
-                        "dirtyRate", values.find(MEMORY_WRITES).map(busiest -> Quantity.print(Math.min(busiest, QUIET_DIRTY_RATE)) + "/s").orElse(""),
-                        "processorCompatibility", values.isYes(COMPATIBILITY_MODE) ? "MinimumFeatureSet" : ""));
+                .put(
+                        "  vm",
+                        Page.map(
+                                "boot", Quantity.print(design.get(GUEST_BOOT)),
+                                "dirtyRate",
+                                        values.find(MEMORY_WRITES)
+                                                .map(busiest ->
+                                                        Quantity.print(Math.min(busiest, QUIET_DIRTY_RATE)) + "/s")
+                                                .orElse(""),
+                                "processorCompatibility", values.isYes(COMPATIBILITY_MODE) ? "MinimumFeatureSet" : ""));
         if (design.topology().clustered()) {
             page.open("cluster")
                     .put("  name", "CLU1")
-                    .put("  settings", design.get(WINDOWS).hasComputeResiliency()
-                            ? Page.map("ResiliencyDefaultPeriod", design.resiliencyPeriod().toSeconds())
-                            : "")
+                    .put(
+                            "  settings",
+                            design.get(WINDOWS).hasComputeResiliency()
+                                    ? Page.map(
+                                            "ResiliencyDefaultPeriod",
+                                            design.resiliencyPeriod().toSeconds())
+                                    : "")
                     .put("  witness", witness())
                     .put("  replicaBroker", design.replicatesVms() ? "BROKER1" : "")
                     .put("  storageSpacesDirect", storage.pool())
                     .list("  nodes", hosts(true));
         }
-        return page.list("hosts", hosts(false)).list("storage", storage.arrays()).list("vms", vms()).toString();
+        return page.list("hosts", hosts(false))
+                .list("storage", storage.arrays())
+                .list("vms", vms())
+                .toString();
     }
 
     private List<String> lines() {
@@ -103,11 +118,19 @@ final class DesignBlueprint {
         if (twoSites) {
             lines.add(Page.map(
                     "between", "[" + PRIMARY_SITE + ", " + SECONDARY_SITE + "]",
-                    "speed", values.find(BETWEEN_SITES).map(DesignBlueprint::speed).orElse(""),
-                    "latency", values.find(ROUND_TRIP).filter(SimulationCoverage::isSimulatedLatency).map(Quantity::print).orElse("")));
+                    "speed",
+                            values.find(BETWEEN_SITES)
+                                    .map(DesignBlueprint::speed)
+                                    .orElse(""),
+                    "latency",
+                            values.find(ROUND_TRIP)
+                                    .filter(SimulationCoverage::isSimulatedLatency)
+                                    .map(Quantity::print)
+                                    .orElse("")));
         }
         if (azure) {
-            lines.add(Page.map("between", "[" + PRIMARY_SITE + ", " + AZURE_SITE + "]", "speed", speed(design.get(TO_AZURE))));
+            lines.add(Page.map(
+                    "between", "[" + PRIMARY_SITE + ", " + AZURE_SITE + "]", "speed", speed(design.get(TO_AZURE))));
         }
         return lines;
     }
@@ -121,15 +144,20 @@ final class DesignBlueprint {
         boolean dedicated = values.isYes(OWN_MIGRATION_NETWORK);
         return IntStream.rangeClosed(1, heartbeats + (dedicated ? 1 : 0))
                 .mapToObj(number -> Page.map(
-                        "name", "Network" + number,
-                        "role", number > heartbeats ? "migration" : dedicated ? "cluster" : "both",
-                        "speed", speed(design.get(STORAGE_NETWORK)),
-                        "rdma", values.isYes(RDMA) ? "yes" : ""))
+                        "name",
+                        "Network" + number,
+                        "role",
+                        number > heartbeats ? "migration" : dedicated ? "cluster" : "both",
+                        "speed",
+                        speed(design.get(STORAGE_NETWORK)),
+                        "rdma",
+                        values.isYes(RDMA) ? "yes" : ""))
                 .toList();
     }
 
     private String hostDefaults() {
-        String authentication = values.find(AUTHENTICATION).map(Object::toString).orElse("");
+        String authentication =
+                values.find(AUTHENTICATION).map(Object::toString).orElse("");
         String performance = values.find(PERFORMANCE_OPTION)
                 .filter(_ -> design.get(WINDOWS).hasMigrationPerformance())
                 .map(Object::toString)
@@ -138,9 +166,10 @@ final class DesignBlueprint {
                 "edition", values.isNo(DATACENTER_EDITION) ? "Standard" : "Datacenter",
                 "domain", values.isNo(DOMAIN) ? "workgroup" : "",
                 "replicaServer", design.replicatesVms() ? "yes" : "",
-                "liveMigration", (authentication + performance).isEmpty()
-                        ? ""
-                        : Page.map("authentication", authentication, "performanceOption", performance));
+                "liveMigration",
+                        (authentication + performance).isEmpty()
+                                ? ""
+                                : Page.map("authentication", authentication, "performanceOption", performance));
     }
 
     private String witness() {
@@ -157,14 +186,22 @@ final class DesignBlueprint {
         return design.hosts().stream()
                 .filter(host -> host.clusterNode() == clusterNodes)
                 .map(host -> Page.map(
-                        "name", host.name(),
-                        "site", host.primarySite() ? PRIMARY_SITE : SECONDARY_SITE,
-                        "memory", Quantity.print(host.memoryBytes()),
-                        "cpu", generation(host.processor()),
-                        "cores", host.cores(),
-                        "windows", host.windows() == design.get(WINDOWS) || host.clusterNode() ? "" : host.windows(),
-                        "nodeWeight", host.clusterNode() && !host.votes() ? "0" : "",
-                        "drives", host.clusterNode() ? storage.drives() : ""))
+                        "name",
+                        host.name(),
+                        "site",
+                        host.primarySite() ? PRIMARY_SITE : SECONDARY_SITE,
+                        "memory",
+                        Quantity.print(host.memoryBytes()),
+                        "cpu",
+                        generation(host.processor()),
+                        "cores",
+                        host.cores(),
+                        "windows",
+                        host.windows() == design.get(WINDOWS) || host.clusterNode() ? "" : host.windows(),
+                        "nodeWeight",
+                        host.clusterNode() && !host.votes() ? "0" : "",
+                        "drives",
+                        host.clusterNode() ? storage.drives() : ""))
                 .toList();
     }
 
@@ -192,8 +229,12 @@ final class DesignBlueprint {
                     "volume", storage.volumeOf(vm),
                     "disk", Quantity.print(vm.diskBytes()),
                     "changeRate", Quantity.print(vm.writeBytesPerSecond()) + "/s",
-                    "workingSet", dirtyRate.map(_ -> Quantity.print(Math.min(BUSY_WORKING_SET, vm.memoryBytes() / 2))).orElse(""),
-                    "dirtyRate", dirtyRate.map(rate -> Quantity.print(rate) + "/s").orElse(""),
+                    "workingSet",
+                            dirtyRate
+                                    .map(_ -> Quantity.print(Math.min(BUSY_WORKING_SET, vm.memoryBytes() / 2)))
+                                    .orElse(""),
+                    "dirtyRate",
+                            dirtyRate.map(rate -> Quantity.print(rate) + "/s").orElse(""),
                     "replication", target.isEmpty() ? "" : replication(target)));
         }
         return lines;
@@ -205,9 +246,16 @@ final class DesignBlueprint {
 
     private String replication(String target) {
         return Page.map(
-                "to", target,
-                "interval", values.find(REPLICATION_FREQUENCY).map(Quantity::print).orElse(""),
-                "recoveryPoints", values.find(RECOVERY_POINTS).filter(points -> points > 0).map(String::valueOf).orElse(""),
-                "authentication", values.isNo(DOMAIN) ? "Certificate" : "");
+                "to",
+                target,
+                "interval",
+                values.find(REPLICATION_FREQUENCY).map(Quantity::print).orElse(""),
+                "recoveryPoints",
+                values.find(RECOVERY_POINTS)
+                        .filter(points -> points > 0)
+                        .map(String::valueOf)
+                        .orElse(""),
+                "authentication",
+                values.isNo(DOMAIN) ? "Certificate" : "");
     }
 }

@@ -1,12 +1,12 @@
 package io.faultline.proof;
 
+import io.faultline.advisor.ProductLimits;
 import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.SimulatedResult;
+import io.faultline.source.ProblemException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import io.faultline.source.ProblemException;
-import io.faultline.advisor.ProductLimits;
-import io.faultline.assessment.SimulatedResult;
 
 /// A design after its simulation.
 ///
@@ -31,6 +31,9 @@ public record DesignProof(AssessedDesign design, Optional<Fabric> fabric, List<E
     public static DesignProof failed(AssessedDesign design, String problem) {
         SimulatedResult none = SimulatedResult.notSimulated(problem);
         return new DesignProof(
-                design.withSimulation(Collections.nCopies(design.requirements().size(), none)), Optional.empty(), List.of(), problem);
+                design.withSimulation(Collections.nCopies(design.requirements().size(), none)),
+                Optional.empty(),
+                List.of(),
+                problem);
     }
 }

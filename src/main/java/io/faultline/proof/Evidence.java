@@ -1,7 +1,7 @@
 package io.faultline.proof;
 
-import java.util.List;
 import io.faultline.advisor.Need;
+import java.util.List;
 
 /// The simulated runs for one need, in the order of their numbers.
 public record Evidence(Need need, List<Measured> runs) {

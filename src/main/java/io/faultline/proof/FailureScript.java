@@ -1,20 +1,20 @@
 package io.faultline.proof;
 
-import java.util.ArrayList;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignVm;
-import io.faultline.fabric.Drive;
-import java.time.Duration;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.StorageLayout;
+import io.faultline.design.VmPlacement;
+import io.faultline.fabric.Drive;
+import io.faultline.fabric.Replication;
+import io.faultline.fabric.VmId;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.faultline.fabric.Replication;
-import io.faultline.design.StorageLayout;
-import java.util.function.ToIntFunction;
 import java.util.TreeMap;
-import io.faultline.fabric.VmId;
-import io.faultline.design.VmPlacement;
+import java.util.function.ToIntFunction;
 
 /// Causes the failure, or carries out the planned work, that a need stands for.
 final class FailureScript {
@@ -39,7 +39,8 @@ final class FailureScript {
             case SITE_DISASTER -> trial.type("Invoke-Fault -Site " + site(accident));
             case NO_EXTERNAL_SAN -> {
                 List<Drive> drives = trial.state().storage().drives().stream().toList();
-                trial.type("Invoke-Fault -Drive " + drives.get(accident.among(drives.size())).id());
+                trial.type("Invoke-Fault -Drive "
+                        + drives.get(accident.among(drives.size())).id());
             }
             case STORAGE_MOVE_WITHOUT_DOWNTIME -> moveStorage(affected.get(accident.among(affected.size())));
             case PLANNED_SITE_MOVE -> {
@@ -89,17 +90,18 @@ final class FailureScript {
         boolean withStorage = design.storage().kind() == StorageLayout.Kind.LOCAL_DISKS;
         VmPlacement.maintenanceHosts(design).forEach((vm, target) -> {
             if (vm.host() == host) {
-                String disks = " -IncludeStorage -DestinationStoragePath " + StorageBlueprint.localVolume(design.hosts().get(target));
-                trial.type("Move-VM -Name " + vm.name() + " -ComputerName " + name(host) + " -DestinationHost " + name(target)
-                        + (withStorage ? disks : ""));
+                String disks = " -IncludeStorage -DestinationStoragePath "
+                        + StorageBlueprint.localVolume(design.hosts().get(target));
+                trial.type("Move-VM -Name " + vm.name() + " -ComputerName " + name(host) + " -DestinationHost "
+                        + name(target) + (withStorage ? disks : ""));
                 awaitMigrations();
             }
         });
     }
 
     private void moveStorage(DesignVm vm) {
-        trial.type("Move-VMStorage -VMName " + vm.name() + " -ComputerName " + name(vm.host()) + " -DestinationStoragePath "
-                + StorageBlueprint.destinationOf(vm, design));
+        trial.type("Move-VMStorage -VMName " + vm.name() + " -ComputerName " + name(vm.host())
+                + " -DestinationStoragePath " + StorageBlueprint.destinationOf(vm, design));
         VmId id = trial.state().vm(design.vms().indexOf(vm)).id();
         trial.await(state -> state.maintenance().move(id).isEmpty());
     }
@@ -114,7 +116,9 @@ final class FailureScript {
         }
         // A VM that could not leave shows as an outage when its host is restarted.
         nodes.stream()
-                .filter(node -> !trial.state().vmsOn(trial.state().hosts().get(node).id()).isEmpty())
+                .filter(node -> !trial.state()
+                        .vmsOn(trial.state().hosts().get(node).id())
+                        .isEmpty())
                 .forEach(node -> trial.type("Install-HostUpdate -Name " + name(node)));
     }
 
@@ -130,8 +134,10 @@ final class FailureScript {
 
     private void onEachHost(ToIntFunction<DesignVm> host, String cmdlet, String options) {
         Map<Integer, List<String>> names = new TreeMap<>();
-        affected.forEach(vm -> names.computeIfAbsent(host.applyAsInt(vm), _ -> new ArrayList<>()).add(vm.name()));
-        names.forEach((on, vms) -> OnCall.nameLists(vms).forEach(list -> trial.type(cmdlet + list + options + " -ComputerName " + name(on))));
+        affected.forEach(vm -> names.computeIfAbsent(host.applyAsInt(vm), _ -> new ArrayList<>())
+                .add(vm.name()));
+        names.forEach((on, vms) -> OnCall.nameLists(vms)
+                .forEach(list -> trial.type(cmdlet + list + options + " -ComputerName " + name(on))));
     }
 
     private void awaitMigrations() {

@@ -45,14 +45,18 @@ final class OnCall {
         return vm.isClustered()
                 && state.clusters().stream()
                         .anyMatch(one -> one.id().equals(vm.spec().cluster()) && one.up())
-                && (vm.isRunning() || vm.role() == RoleState.UNMONITORED || vm.role() == RoleState.PENDING || isUndetectedFailure(state, vm));
+                && (vm.isRunning()
+                        || vm.role() == RoleState.UNMONITORED
+                        || vm.role() == RoleState.PENDING
+                        || isUndetectedFailure(state, vm));
     }
 
     /// The VM's host is down, and the other nodes have not yet missed enough heartbeats.
     private static boolean isUndetectedFailure(FabricState state, Vm vm) {
         return !state.host(vm.owner()).isRunning()
                 && state.isMember(vm.owner())
-                && state.members(state.clusterOf(vm.owner())).stream().anyMatch(node -> state.host(node).isRunning());
+                && state.members(state.clusterOf(vm.owner())).stream()
+                        .anyMatch(node -> state.host(node).isRunning());
     }
 
     private static List<String> failedOver(FabricState state, List<VmId> away) {
@@ -82,7 +86,10 @@ final class OnCall {
 
     /// Returns comma-separated lists of VM names, each short enough for one command line.
     static List<String> nameLists(List<String> names) {
-        return names.stream().gather(Gatherers.windowFixed(NAMES_PER_LINE)).map(some -> String.join(",", some)).toList();
+        return names.stream()
+                .gather(Gatherers.windowFixed(NAMES_PER_LINE))
+                .map(some -> String.join(",", some))
+                .toList();
     }
 
     private static String names(List<HostId> hosts) {

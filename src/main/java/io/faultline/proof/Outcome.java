@@ -1,9 +1,8 @@
 package io.faultline.proof;
 
-import io.faultline.source.Quantity;
-
 import io.faultline.fabric.Event;
 import io.faultline.kernel.SimTime;
+import io.faultline.source.Quantity;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +51,10 @@ public record Outcome(String vm, Optional<Duration> rto, Duration rpo, List<Line
         return new Outcome(
                 worst.map(one -> one.vm().title()).orElse(""),
                 worst.map(Services.Service::outage).orElse(Optional.of(Duration.ZERO)),
-                services.stream().map(Services.Service::lost).max(Comparator.naturalOrder()).orElse(Duration.ZERO),
+                services.stream()
+                        .map(Services.Service::lost)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Duration.ZERO),
                 done,
                 moments);
     }

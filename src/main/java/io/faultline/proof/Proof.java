@@ -1,32 +1,32 @@
 package io.faultline.proof;
 
-import io.faultline.kernel.SimTime;
-
-import java.util.ArrayList;
-import io.faultline.assessment.AssessedDesign;
-import java.util.stream.Collectors;
-import io.faultline.fabric.Command;
-import java.util.Comparator;
-import io.faultline.design.DesignVm;
-import java.time.Duration;
-import java.util.EnumMap;
-import io.faultline.fabric.Event;
-import io.faultline.fabric.FabricState;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
-import io.faultline.design.InfrastructureDesign;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
+
 import io.faultline.advisor.Need;
-import java.util.Objects;
-import java.util.Optional;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.SimulatedResult;
-import io.faultline.kernel.Simulation;
+import io.faultline.design.DesignVm;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.fabric.Command;
+import io.faultline.fabric.Event;
+import io.faultline.fabric.FabricState;
 import io.faultline.fabric.Timer;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Simulates a design: for each need, a number of seeded runs in which its failure or planned work occurs. The design
 /// runs once, and each run forks from it at the moment of its failure. Not thread-safe.
@@ -64,7 +64,9 @@ public final class Proof {
         for (RequirementVerdict verdict : assessed.requirements()) {
             if (SimulationCoverage.whyNotSimulated(verdict, design).isEmpty()) {
                 tallies.computeIfAbsent(verdict.need(), _ -> new TreeMap<>())
-                        .put(verdict.group(), new RequirementTally(verdict, limits.get(ProductLimit.LIVE_MIGRATION_PAUSE)));
+                        .put(
+                                verdict.group(),
+                                new RequirementTally(verdict, limits.get(ProductLimit.LIVE_MIGRATION_PAUSE)));
             }
         }
         accidents = tallies.keySet().stream()
@@ -103,14 +105,23 @@ public final class Proof {
         Map<Integer, RequirementTally> ofNeed = Objects.requireNonNull(tallies.get(accident.need()));
         List<DesignVm> vms = design.vms();
         advanceTo(accident.at());
-        Trial trial = new Trial(life.at(life.snapshot()), vm -> ofNeed.containsKey(vms.get(vm.index()).group()));
-        new FailureScript(design, trial, vms.stream().filter(vm -> ofNeed.containsKey(vm.group())).toList()).run(accident);
+        Trial trial = new Trial(
+                life.at(life.snapshot()),
+                vm -> ofNeed.containsKey(vms.get(vm.index()).group()));
+        new FailureScript(
+                        design,
+                        trial,
+                        vms.stream()
+                                .filter(vm -> ofNeed.containsKey(vm.group()))
+                                .toList())
+                .run(accident);
         trial.recover(fabric.decision(), longestRecovery);
 
         boolean withinEstimate = true;
         boolean withinTargets = true;
-        Map<Integer, List<Services.Service>> byGroup =
-                trial.services().stream().collect(Collectors.groupingBy(service -> vms.get(service.vm().index()).group()));
+        Map<Integer, List<Services.Service>> byGroup = trial.services().stream()
+                .collect(Collectors.groupingBy(
+                        service -> vms.get(service.vm().index()).group()));
         for (Map.Entry<Integer, RequirementTally> entry : ofNeed.entrySet()) {
             Outcome outcome = Outcome.worstOf(byGroup.getOrDefault(entry.getKey(), List.of()), List.of(), List.of());
             RequirementTally tally = entry.getValue();
@@ -145,7 +156,8 @@ public final class Proof {
                         need,
                         done.stream()
                                 .filter(run -> run.accident().need() == need)
-                                .sorted(Comparator.comparingInt(run -> run.accident().run()))
+                                .sorted(Comparator.comparingInt(
+                                        run -> run.accident().run()))
                                 .toList()))
                 .toList();
     }
@@ -160,6 +172,7 @@ public final class Proof {
     }
 
     private RequirementTally tally(RequirementVerdict verdict) {
-        return Objects.requireNonNull(tallies.getOrDefault(verdict.need(), Map.of()).get(verdict.group()));
+        return Objects.requireNonNull(
+                tallies.getOrDefault(verdict.need(), Map.of()).get(verdict.group()));
     }
 }

@@ -1,11 +1,11 @@
 package io.faultline.proof;
 
-import tools.jackson.databind.node.ArrayNode;
-import java.time.Duration;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.source.Quantity;
+import java.time.Duration;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-import io.faultline.source.Quantity;
 
 /// The simulation of a design as JSON, for `advise FILE --prove`. Field names are public API.
 public final class ProofJson {
@@ -17,7 +17,11 @@ public final class ProofJson {
     public static ObjectNode of(DesignProof proof) {
         ObjectNode node = JSON.objectNode();
         ArrayNode technologies = node.putArray("technologies");
-        proof.design().advice().design().core().forEach(option -> technologies.add(option.technology().name()));
+        proof.design()
+                .advice()
+                .design()
+                .core()
+                .forEach(option -> technologies.add(option.technology().name()));
         if (proof.fabric().isEmpty()) {
             return node.put("problem", proof.problem());
         }
@@ -32,11 +36,12 @@ public final class ProofJson {
 
     private static ArrayNode notSimulated(InfrastructureDesign design) {
         ArrayNode omissions = JSON.arrayNode();
-        SimulationCoverage.omissions(design).forEach(omission -> omissions
-                .addObject()
-                .put("key", omission.key())
-                .put("value", omission.value())
-                .put("reason", omission.reason()));
+        SimulationCoverage.omissions(design)
+                .forEach(omission -> omissions
+                        .addObject()
+                        .put("key", omission.key())
+                        .put("value", omission.value())
+                        .put("reason", omission.reason()));
         return omissions;
     }
 
@@ -46,7 +51,10 @@ public final class ProofJson {
         for (Measured measured : evidence.runs()) {
             ObjectNode run = runs.addObject()
                     .put("run", measured.accident().run() + 1)
-                    .put("at", Quantity.print(Duration.ofNanos(measured.accident().at().micros() * 1_000)))
+                    .put(
+                            "at",
+                            Quantity.print(
+                                    Duration.ofNanos(measured.accident().at().micros() * 1_000)))
                     .put("vm", measured.vm())
                     .put("rpo", Quantity.print(measured.rpo()))
                     .put("rto", measured.rto().map(Quantity::print).orElse(null))

@@ -1,12 +1,12 @@
 package io.faultline.proof;
 
 import io.faultline.advisor.Demand;
-import java.time.Duration;
-import java.util.Optional;
+import io.faultline.advisor.Technology;
 import io.faultline.assessment.RecoveryEstimate;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.SimulatedResult;
-import io.faultline.advisor.Technology;
+import java.time.Duration;
+import java.util.Optional;
 
 /// Adds up the runs for one requirement.
 final class RequirementTally {
@@ -42,12 +42,17 @@ final class RequirementTally {
     }
 
     boolean meetsEstimate(Optional<Duration> outage, Duration lost) {
-        Optional<Duration> rto = promisesNoInterruption() ? Optional.of(unnoticedPause) : verdict.expected().map(RecoveryEstimate::rto);
-        return isWithin(outage, rto) && isWithin(Optional.of(lost), verdict.expected().map(RecoveryEstimate::rpo));
+        Optional<Duration> rto = promisesNoInterruption()
+                ? Optional.of(unnoticedPause)
+                : verdict.expected().map(RecoveryEstimate::rto);
+        return isWithin(outage, rto)
+                && isWithin(Optional.of(lost), verdict.expected().map(RecoveryEstimate::rpo));
     }
 
     private boolean promisesNoInterruption() {
-        return uses(Technology.LIVE_MIGRATION) || uses(Technology.STORAGE_LIVE_MIGRATION) || uses(Technology.STORAGE_SPACES_DIRECT);
+        return uses(Technology.LIVE_MIGRATION)
+                || uses(Technology.STORAGE_LIVE_MIGRATION)
+                || uses(Technology.STORAGE_SPACES_DIRECT);
     }
 
     private boolean uses(Technology technology) {
@@ -55,7 +60,8 @@ final class RequirementTally {
     }
 
     private static boolean isWithin(Optional<Duration> measured, Optional<Duration> limit) {
-        return measured.isPresent() && limit.filter(most -> measured.get().compareTo(most) > 0).isEmpty();
+        return measured.isPresent()
+                && limit.filter(most -> measured.get().compareTo(most) > 0).isEmpty();
     }
 
     private static Duration longer(Duration one, Duration other) {
@@ -69,6 +75,8 @@ final class RequirementTally {
                 missed,
                 worstRto,
                 Optional.of(worstRpo).filter(_ -> !replicatedStorage),
-                replicatedStorage ? "Quorum and restart are simulated. Storage replication and its data loss are calculated." : "");
+                replicatedStorage
+                        ? "Quorum and restart are simulated. Storage replication and its data loss are calculated."
+                        : "");
     }
 }

@@ -1,17 +1,14 @@
 package io.faultline.proof;
 
-import io.faultline.fabric.MigrationEvent;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
-import io.faultline.fabric.ReplicationEvent;
-import io.faultline.fabric.VmEvent;
-
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
+import io.faultline.fabric.MigrationEvent;
 import io.faultline.fabric.MigrationEvent.LiveMigrationCompleted;
 import io.faultline.fabric.Replication;
+import io.faultline.fabric.ReplicationEvent;
 import io.faultline.fabric.ReplicationEvent.ReplicaFailoverStarted;
 import io.faultline.fabric.Vm;
+import io.faultline.fabric.VmEvent;
 import io.faultline.fabric.VmId;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
@@ -21,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// What people see of VMs: whether one answers, be it as its replica, and what it has forgotten.
 final class Services implements Witness {

@@ -1,7 +1,6 @@
 package io.faultline.proof;
 
 import static io.faultline.advisor.ScenarioField.AZURE;
-import java.util.ArrayList;
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
 import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
@@ -13,24 +12,14 @@ import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
 import static io.faultline.advisor.ScenarioField.DECISION;
-import io.faultline.design.DesignValues;
-import io.faultline.design.DesignVm;
-import java.time.Duration;
 import static io.faultline.advisor.ScenarioField.GUEST_CLUSTERS;
-import java.util.HashMap;
-import io.faultline.design.InfrastructureDesign;
 import static io.faultline.advisor.ScenarioField.LARGEST_DISK;
 import static io.faultline.advisor.ScenarioField.LOCAL_DRIVES;
-import java.util.List;
 import static io.faultline.advisor.ScenarioField.MACHINES_APART;
-import java.util.Map;
 import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
 import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
-import java.util.Optional;
-import io.faultline.design.Origin;
 import static io.faultline.advisor.ScenarioField.PERFORMANCE_OPTION;
 import static io.faultline.advisor.ScenarioField.PROCESSORS;
-import io.faultline.advisor.Processor;
 import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
 import static io.faultline.advisor.ScenarioField.REFS;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
@@ -38,8 +27,6 @@ import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
 import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
-import io.faultline.design.ReplicaTarget;
-import io.faultline.assessment.RequirementVerdict;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
@@ -50,19 +37,33 @@ import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
 import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
 import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
 import static io.faultline.advisor.ScenarioField.STRETCHED;
-import io.faultline.advisor.ScenarioField;
-import io.faultline.design.StorageLayout;
-import java.util.stream.Stream;
 import static io.faultline.advisor.ScenarioField.TO_AZURE;
-import io.faultline.advisor.Technology;
-import io.faultline.design.Topology;
 import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+
+import io.faultline.advisor.Processor;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.design.DesignValues;
+import io.faultline.design.DesignVm;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.Origin;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.StorageLayout;
+import io.faultline.design.Topology;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Says which given values and which requirements of a design the simulation does not cover, and why. Every other
 /// given value is in the blueprint.
@@ -111,7 +112,13 @@ public final class SimulationCoverage {
     /// Returns the assumed values as sentences.
     static List<String> assumed(InfrastructureDesign design) {
         return ScenarioField.all().stream()
-                .flatMap(field -> design.values().assumed().display(field).map(value -> field.label() + ": " + value + ".").stream())
+                .flatMap(field ->
+                        design
+                                .values()
+                                .assumed()
+                                .display(field)
+                                .map(value -> field.label() + ": " + value + ".")
+                                .stream())
                 .toList();
     }
 
@@ -125,15 +132,24 @@ public final class SimulationCoverage {
             case BACKUP -> Optional.of("Backup is calculated, not simulated.");
             case APPLICATION_AVAILABILITY -> Optional.of("Application-level replication is calculated, not simulated.");
             case STORAGE_SPACES_DIRECT -> whyNoPool(design);
-            case LIVE_MIGRATION, FAILOVER_CLUSTERING, HYPER_V_REPLICA, AZURE_SITE_RECOVERY, STORAGE_LIVE_MIGRATION,
-                    SHARED_NOTHING_LIVE_MIGRATION, QUICK_MIGRATION, COLD_MOVE, STRETCHED_CLUSTER, CAMPUS_CLUSTER -> Optional.empty();
+            case LIVE_MIGRATION,
+                    FAILOVER_CLUSTERING,
+                    HYPER_V_REPLICA,
+                    AZURE_SITE_RECOVERY,
+                    STORAGE_LIVE_MIGRATION,
+                    SHARED_NOTHING_LIVE_MIGRATION,
+                    QUICK_MIGRATION,
+                    COLD_MOVE,
+                    STRETCHED_CLUSTER,
+                    CAMPUS_CLUSTER -> Optional.empty();
         };
     }
 
     static Optional<String> whyTooLarge(InfrastructureDesign design) {
         Topology topology = design.topology();
         int hosts = Math.max(topology.nodes(), Math.max(topology.primaryHosts(), topology.secondaryHosts()));
-        return Optional.of("The simulator runs up to " + MOST_NODES + " hosts per cluster or site and " + MOST_VMS + " VMs.")
+        return Optional.of("The simulator runs up to " + MOST_NODES + " hosts per cluster or site and " + MOST_VMS
+                        + " VMs.")
                 .filter(_ -> hosts > MOST_NODES || design.vms().size() > MOST_VMS);
     }
 
@@ -147,17 +163,21 @@ public final class SimulationCoverage {
             return Optional.of("Storage Spaces Direct across two sites" + instead);
         }
         if (!design.get(WINDOWS).isAtLeast(WindowsVersion.WS2016)) {
-            return Optional.of("Storage Spaces Direct needs Windows Server 2016 or later; shared storage stands in for the pool.");
+            return Optional.of(
+                    "Storage Spaces Direct needs Windows Server 2016 or later; shared storage stands in for the pool.");
         }
         if (!design.get(RESILIENCY).isPlaced()) {
             return Optional.of("A " + design.get(RESILIENCY) + " volume" + instead);
         }
-        return Optional.of("A pool with more than " + MOST_DRIVES + " capacity drives per host, or with more servers than one pool supports," + instead)
-                .filter(_ -> design.get(CAPACITY_DRIVES) > MOST_DRIVES || design.storage().pool().isEmpty());
+        return Optional.of("A pool with more than " + MOST_DRIVES
+                        + " capacity drives per host, or with more servers than one pool supports," + instead)
+                .filter(_ -> design.get(CAPACITY_DRIVES) > MOST_DRIVES
+                        || design.storage().pool().isEmpty());
     }
 
     static boolean isSimulatedLatency(Duration roundTrip) {
-        return roundTrip.toMillis() <= io.faultline.fabric.Line.MOST_LATENCY && roundTrip.equals(Duration.ofMillis(roundTrip.toMillis()));
+        return roundTrip.toMillis() <= io.faultline.fabric.Line.MOST_LATENCY
+                && roundTrip.equals(Duration.ofMillis(roundTrip.toMillis()));
     }
 
     static boolean isSimulatedWitness(Witness.Kind kind, InfrastructureDesign design) {
@@ -170,7 +190,9 @@ public final class SimulationCoverage {
 
     /// Returns whether one redundant array takes the place of replicated storage or of a pool.
     static boolean usesStandIn(InfrastructureDesign design) {
-        return design.topology().stretched() || (design.storage().kind() == StorageLayout.Kind.POOL && whyNoPool(design).isPresent());
+        return design.topology().stretched()
+                || (design.storage().kind() == StorageLayout.Kind.POOL
+                        && whyNoPool(design).isPresent());
     }
 
     private void collect() {
@@ -179,7 +201,8 @@ public final class SimulationCoverage {
         for (ScenarioField<?> field : all) {
             omit(
                     values.origin(field).equals(Optional.of(Origin.PROPOSED)),
-                    "A required change replaces it with " + values.stated().display(field).orElse("") + ".",
+                    "A required change replaces it with "
+                            + values.stated().display(field).orElse("") + ".",
                     field);
         }
         reasons.putAll(design.conflicts());
@@ -200,17 +223,30 @@ public final class SimulationCoverage {
     private void hostsAndVms() {
         omit(true, "It limits which designs are proposed.", BUY);
         omit(true, "Replacement hosts are checked for CPU compatibility by calculation.", NEW_HOSTS);
-        omit(true, "Memory is simulated from the memory figures, given or assumed.", SPARE_MEMORY_FOR_ONE_HOST, SECOND_SITE_CAPACITY);
+        omit(
+                true,
+                "Memory is simulated from the memory figures, given or assumed.",
+                SPARE_MEMORY_FOR_ONE_HOST,
+                SECOND_SITE_CAPACITY);
         omit(values.isYes(MACHINES_APART), "The scenario does not say which VMs must be kept apart.", MACHINES_APART);
-        omit(values.isYes(GUEST_CLUSTERS), "The scenario does not say which VMs form the guest cluster.", GUEST_CLUSTERS);
+        omit(
+                values.isYes(GUEST_CLUSTERS),
+                "The scenario does not say which VMs form the guest cluster.",
+                GUEST_CLUSTERS);
         List<Processor> processors = values.stated().processors().or(List.of());
         omit(processors.size() > design.hosts().size(), "There are more processor types than hosts.", PROCESSORS);
         omit(
-                processors.isEmpty() || processors.stream().anyMatch(processor -> processor.generation().isEmpty()),
+                processors.isEmpty()
+                        || processors.stream()
+                                .anyMatch(processor -> processor.generation().isEmpty()),
                 "A processor of unknown generation is simulated as a recent one of its vendor.",
                 PROCESSORS);
-        omit(!design.get(WINDOWS).hasMigrationPerformance(), "Windows Server 2012 has no performance options.", PERFORMANCE_OPTION);
-        long largestDisk = design.vms().stream().mapToLong(DesignVm::diskBytes).max().orElse(0);
+        omit(
+                !design.get(WINDOWS).hasMigrationPerformance(),
+                "Windows Server 2012 has no performance options.",
+                PERFORMANCE_OPTION);
+        long largestDisk =
+                design.vms().stream().mapToLong(DesignVm::diskBytes).max().orElse(0);
         omit(
                 values.stated().get(LARGEST_DISK).orElse(largestDisk) != largestDisk,
                 "Each VM is simulated with one disk, which is its share of the total size.",
@@ -220,17 +256,38 @@ public final class SimulationCoverage {
     private void cluster() {
         Topology topology = design.topology();
         String noCluster = "The design has no failover cluster.";
-        omit(!topology.clustered(), noCluster, WITNESS, WITNESS_KIND, WITNESS_APART, RESILIENCY_PERIOD, SHARED_VOLUMES, REFS);
+        omit(
+                !topology.clustered(),
+                noCluster,
+                WITNESS,
+                WITNESS_KIND,
+                WITNESS_APART,
+                RESILIENCY_PERIOD,
+                SHARED_VOLUMES,
+                REFS);
         omit(!topology.clustered() && values.isYes(ONE_CLUSTER), noCluster, ONE_CLUSTER);
-        omit(topology.clustered() && values.isNo(ONE_CLUSTER), "The scenario also says that the hosts are a stretch cluster.", ONE_CLUSTER);
+        omit(
+                topology.clustered() && values.isNo(ONE_CLUSTER),
+                "The scenario also says that the hosts are a stretch cluster.",
+                ONE_CLUSTER);
         omit(design.witness().isEmpty(), "The design has no witness.", WITNESS_KIND, WITNESS_APART);
         omit(
-                design.witness().filter(kind -> !isSimulatedWitness(kind, design)).isPresent(),
+                design.witness()
+                        .filter(kind -> !isSimulatedWitness(kind, design))
+                        .isPresent(),
                 "A cloud witness needs Windows Server 2016 or later.",
-                WITNESS, WITNESS_KIND, WITNESS_APART);
-        omit(!design.get(WINDOWS).hasComputeResiliency(), "The setting needs Windows Server 2016 or later.", RESILIENCY_PERIOD);
+                WITNESS,
+                WITNESS_KIND,
+                WITNESS_APART);
+        omit(
+                !design.get(WINDOWS).hasComputeResiliency(),
+                "The setting needs Windows Server 2016 or later.",
+                RESILIENCY_PERIOD);
         omit(design.resiliencyPeriod().toNanosPart() > 0, "The setting takes whole seconds.", RESILIENCY_PERIOD);
-        omit(usesStandIn(design), "One redundant array stands in for this storage; its file system is not simulated.", REFS);
+        omit(
+                usesStandIn(design),
+                "One redundant array stands in for this storage; its file system is not simulated.",
+                REFS);
         omit(!isSimulatedFileSystem(design), "Cluster Shared Volumes of Windows Server 2012 are always NTFS.", REFS);
         omit(!topology.stretched(), "The design has no stretch cluster.", BALANCED_VOTES);
         omit(!topology.stretched() && values.isYes(STRETCHED), "The design has no stretch cluster.", STRETCHED);
@@ -239,7 +296,15 @@ public final class SimulationCoverage {
     private void storage() {
         StorageLayout.Kind kind = design.storage().kind();
         Optional<String> noPool = whyNoPool(design);
-        noPool.ifPresent(reason -> omit(true, reason, CAPACITY_DRIVES, CAPACITY_DRIVE_SIZE, CAPACITY_MEDIA, CACHE_DRIVES, CACHE_DRIVE_SIZE, RESILIENCY));
+        noPool.ifPresent(reason -> omit(
+                true,
+                reason,
+                CAPACITY_DRIVES,
+                CAPACITY_DRIVE_SIZE,
+                CAPACITY_MEDIA,
+                CACHE_DRIVES,
+                CACHE_DRIVE_SIZE,
+                RESILIENCY));
         omit(values.find(CACHE_DRIVES).orElse(0) == 0, "The pool has no cache drives.", CACHE_DRIVE_SIZE);
         boolean onHostDrives = kind == StorageLayout.Kind.LOCAL_DISKS || noPool.isEmpty();
         String actual = kind == StorageLayout.Kind.POOL && noPool.isPresent()
@@ -248,8 +313,14 @@ public final class SimulationCoverage {
         omit(values.isYes(SHARED_STORAGE) == onHostDrives, actual, SHARED_STORAGE);
         omit(values.isYes(LOCAL_DRIVES) != onHostDrives, actual, LOCAL_DRIVES);
         omit(kind == StorageLayout.Kind.LOCAL_DISKS, "The design has no shared volumes.", USABLE_CAPACITY);
-        omit(!design.technologies().contains(Technology.STORAGE_LIVE_MIGRATION), "The design has no storage migration.", SECOND_VOLUME);
-        omit(values.isYes(COPIED_DISKS), "Storage Replica and SAN replication are calculated, not simulated.", COPIED_DISKS);
+        omit(
+                !design.technologies().contains(Technology.STORAGE_LIVE_MIGRATION),
+                "The design has no storage migration.",
+                SECOND_VOLUME);
+        omit(
+                values.isYes(COPIED_DISKS),
+                "Storage Replica and SAN replication are calculated, not simulated.",
+                COPIED_DISKS);
     }
 
     private void secondSite() {
@@ -257,13 +328,18 @@ public final class SimulationCoverage {
         boolean oneSite = design.topology().secondaryHosts() == 0;
         omit(oneSite, unused, SECOND_SITE_HOSTS, SECOND_SITE_HOST_MEMORY, SECOND_SITE_WINDOWS, ROUND_TRIP);
         omit(oneSite && values.isYes(SECOND_SITE), unused, SECOND_SITE);
-        omit(!oneSite && values.isNo(SECOND_SITE), "The scenario also says that the hosts are a stretch cluster.", SECOND_SITE);
+        omit(
+                !oneSite && values.isNo(SECOND_SITE),
+                "The scenario also says that the hosts are a stretch cluster.",
+                SECOND_SITE);
         boolean azure = design.replicatesTo(ReplicaTarget.AZURE_REGION);
         omit(oneSite && (!azure || values.isStated(TO_AZURE)), unused, BETWEEN_SITES);
         omit(!azure, "The design does not replicate to Azure.", TO_AZURE);
         omit(!azure && values.isYes(AZURE), "The design does not replicate to Azure.", AZURE);
         omit(
-                values.find(ROUND_TRIP).filter(roundTrip -> !isSimulatedLatency(roundTrip)).isPresent(),
+                values.find(ROUND_TRIP)
+                        .filter(roundTrip -> !isSimulatedLatency(roundTrip))
+                        .isPresent(),
                 "The simulator takes whole milliseconds, up to 2 s.",
                 ROUND_TRIP);
         omit(
@@ -273,7 +349,12 @@ public final class SimulationCoverage {
     }
 
     private void recovery() {
-        omit(!design.replicatesVms(), "The design uses neither Hyper-V Replica nor Azure Site Recovery.", REPLICATION_FREQUENCY, RECOVERY_POINTS, DECISION);
+        omit(
+                !design.replicatesVms(),
+                "The design uses neither Hyper-V Replica nor Azure Site Recovery.",
+                REPLICATION_FREQUENCY,
+                RECOVERY_POINTS,
+                DECISION);
         omit(true, "Backup is calculated, not simulated.", BACKUP_INTERVAL, RESTORE_TIME);
     }
 }

@@ -1,23 +1,24 @@
 package io.faultline.proof;
 
-import java.util.ArrayList;
 import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
 import static io.faultline.advisor.ScenarioField.CACHE_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
-import java.util.stream.Collectors;
+import static io.faultline.advisor.ScenarioField.REFS;
+import static io.faultline.advisor.ScenarioField.RESILIENCY;
+
+import io.faultline.advisor.Technology;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.faultline.spaces.MediaType;
-import io.faultline.source.Quantity;
-import static io.faultline.advisor.ScenarioField.REFS;
-import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import io.faultline.design.StorageLayout;
-import io.faultline.advisor.Technology;
+import io.faultline.source.Quantity;
+import io.faultline.spaces.MediaType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Writes the storage of a design for its blueprint.
 final class StorageBlueprint {
@@ -36,8 +37,10 @@ final class StorageBlueprint {
     StorageBlueprint(InfrastructureDesign design) {
         this.design = design;
         kind = design.storage().kind();
-        pooled = kind == StorageLayout.Kind.POOL && SimulationCoverage.whyNoPool(design).isEmpty();
-        sizeForAllDisks = Quantity.print(design.vms().stream().mapToLong(DesignVm::diskBytes).sum() + SPARE_BYTES);
+        pooled = kind == StorageLayout.Kind.POOL
+                && SimulationCoverage.whyNoPool(design).isEmpty();
+        sizeForAllDisks = Quantity.print(
+                design.vms().stream().mapToLong(DesignVm::diskBytes).sum() + SPARE_BYTES);
     }
 
     /// Returns the value of `drives:` for a node; empty without a pool.
@@ -47,13 +50,18 @@ final class StorageBlueprint {
         }
         int cache = design.get(CACHE_DRIVES);
         String capacity = Page.map(
-                "count", design.get(CAPACITY_DRIVES),
-                "media", design.get(CAPACITY_MEDIA) == MediaType.HDD ? "HDD" : "SSD",
-                "bus", cache > 0 ? "SATA" : "",
-                "size", Quantity.print(design.get(CAPACITY_DRIVE_SIZE)));
+                "count",
+                design.get(CAPACITY_DRIVES),
+                "media",
+                design.get(CAPACITY_MEDIA) == MediaType.HDD ? "HDD" : "SSD",
+                "bus",
+                cache > 0 ? "SATA" : "",
+                "size",
+                Quantity.print(design.get(CAPACITY_DRIVE_SIZE)));
         return cache == 0
                 ? "[" + capacity + "]"
-                : "[" + Page.map("count", cache, "size", Quantity.print(design.get(CACHE_DRIVE_SIZE))) + ", " + capacity + "]";
+                : "[" + Page.map("count", cache, "size", Quantity.print(design.get(CACHE_DRIVE_SIZE))) + ", " + capacity
+                        + "]";
     }
 
     /// Returns the value of `storageSpacesDirect:`; empty without a pool.
@@ -90,12 +98,16 @@ final class StorageBlueprint {
     }
 
     String volumeOf(DesignVm vm) {
-        return kind == StorageLayout.Kind.LOCAL_DISKS ? localVolume(design.hosts().get(vm.host())) : "Volume" + (vm.volume() + 1);
+        return kind == StorageLayout.Kind.LOCAL_DISKS
+                ? localVolume(design.hosts().get(vm.host()))
+                : "Volume" + (vm.volume() + 1);
     }
 
     /// Returns the volume to which a storage migration moves the disks of a VM.
     static String destinationOf(DesignVm vm, InfrastructureDesign design) {
-        return design.storage().kind() == StorageLayout.Kind.LOCAL_DISKS ? design.hosts().get(vm.host()).name() + "-2" : DESTINATION;
+        return design.storage().kind() == StorageLayout.Kind.LOCAL_DISKS
+                ? design.hosts().get(vm.host()).name() + "-2"
+                : DESTINATION;
     }
 
     static String localVolume(DesignHost host) {
@@ -115,10 +127,14 @@ final class StorageBlueprint {
         List<Long> sizes = design.storage().volumeBytes();
         return IntStream.range(0, sizes.size())
                 .mapToObj(index -> Page.map(
-                        "name", "Volume" + (index + 1),
-                        "size", Quantity.print(sizes.get(index)),
-                        "resiliency", resiliency,
-                        "fileSystem", fileSystem))
+                        "name",
+                        "Volume" + (index + 1),
+                        "size",
+                        Quantity.print(sizes.get(index)),
+                        "resiliency",
+                        resiliency,
+                        "fileSystem",
+                        fileSystem))
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 }

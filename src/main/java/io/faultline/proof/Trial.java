@@ -1,13 +1,11 @@
 package io.faultline.proof;
 
-import java.util.function.Predicate;
-import io.faultline.fabric.VmId;
-
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.fabric.Command;
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
 import io.faultline.fabric.Timer;
+import io.faultline.fabric.VmId;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Snapshot;
@@ -18,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Something happens to a fabric, and people do what they can.
 final class Trial {

@@ -1,7 +1,5 @@
 package io.faultline.advisor;
 
-import io.faultline.assessment.Assessor;
-
 import static io.faultline.advisor.Technology.BACKUP;
 import static io.faultline.advisor.Technology.CAMPUS_CLUSTER;
 import static io.faultline.advisor.Technology.COLD_MOVE;
@@ -11,6 +9,7 @@ import static io.faultline.advisor.Technology.STORAGE_REPLICA;
 import static io.faultline.advisor.Technology.STRETCHED_CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.assessment.Assessor;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -88,7 +87,10 @@ class FurtherAnswersTest {
                   - { name: Wiki, writes: 1MB/s, needs: { siteDisaster: { rpo: 1h } } }
                 """);
         assertThat(advice.design().unmet()).containsExactly(Need.SITE_DISASTER);
-        assertThat(new Assessor(Advisor.shipped()).assess(advice.scenario()).withoutPurchases().requirements())
+        assertThat(new Assessor(Advisor.shipped())
+                        .assess(advice.scenario())
+                        .withoutPurchases()
+                        .requirements())
                 .extracting(verdict -> verdict.technology().orElseThrow())
                 .hasSize(2)
                 .first()
@@ -117,7 +119,8 @@ class FurtherAnswersTest {
     }
 
     private static Told memory(String have) {
-        return MemoryPlan.hasSpareMemory(scenario("{ unplannedHostFailure: yes }", have, "").have(), ProductLimits.shipped());
+        return MemoryPlan.hasSpareMemory(
+                scenario("{ unplannedHostFailure: yes }", have, "").have(), ProductLimits.shipped());
     }
 
     private static Advice review(String needs, String have, String more) {

@@ -57,7 +57,9 @@ class PoolSizeTest {
     }
 
     private static List<PoolSize> sizes(String have) {
-        return PoolSize.of(Scenario.of("x.yaml", "format: faultline/scenario/1\nneeds: {}\nhave: { " + have + " }\n")
-                .have(), ProductLimits.shipped());
+        return PoolSize.of(
+                Scenario.of("x.yaml", "format: faultline/scenario/1\nneeds: {}\nhave: { " + have + " }\n")
+                        .have(),
+                ProductLimits.shipped());
     }
 }

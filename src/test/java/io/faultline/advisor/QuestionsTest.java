@@ -1,9 +1,8 @@
 package io.faultline.advisor;
 
-import io.faultline.assessment.Assessor;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.assessment.Assessor;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import java.io.IOException;
@@ -32,7 +31,11 @@ class QuestionsTest {
     }
 
     private static void answer(Question question) {
-        List<Technology> said = new Assessor(Advisor.shipped()).assess(question.scenario()).withoutPurchases().advice().suitable();
+        List<Technology> said = new Assessor(Advisor.shipped())
+                .assess(question.scenario())
+                .withoutPurchases()
+                .advice()
+                .suitable();
         assertThat(said).as(question.ask()).noneMatch(question.never()::contains);
         if (!question.first().isEmpty()) {
             assertThat(said).as(question.ask()).first().isIn(question.first());

@@ -1,13 +1,13 @@
 package io.faultline.advisor;
 
-import java.util.Arrays;
-import io.faultline.assessment.Assessor;
 import io.faultline.advisor.drools.BareReview;
-import java.nio.file.Files;
+import io.faultline.assessment.Assessor;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.function.IntSupplier;
 
 /// Reviews one scenario repeatedly, alternating with Drools alone on the same facts. Prints the medians in
@@ -32,7 +32,10 @@ public final class ReviewRun {
             rules[at] = micros(bare::evaluate);
         }
         double[] assessments = new double[ASSESSMENTS];
-        Arrays.setAll(assessments, _ -> micros(() -> new Assessor(advisor).assess(scenario).designs().size()));
+        Arrays.setAll(
+                assessments,
+                _ -> micros(
+                        () -> new Assessor(advisor).assess(scenario).designs().size()));
         System.out.println(median(reviews) + " " + median(rules) + " " + median(assessments));
     }
 

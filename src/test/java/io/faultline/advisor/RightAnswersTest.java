@@ -1,7 +1,5 @@
 package io.faultline.advisor;
 
-import io.faultline.assessment.Assessor;
-
 import static io.faultline.advisor.Technology.AZURE_SITE_RECOVERY;
 import static io.faultline.advisor.Technology.FAILOVER_CLUSTERING;
 import static io.faultline.advisor.Technology.HYPER_V_REPLICA;
@@ -9,6 +7,7 @@ import static io.faultline.advisor.Technology.LIVE_MIGRATION;
 import static io.faultline.advisor.Technology.STORAGE_SPACES_DIRECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.assessment.Assessor;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -257,13 +256,19 @@ class RightAnswersTest {
     @Test
     void aBackupIsEnoughForWhoeverSaidSo() {
         String nowhere = "{ windows: 2022, hosts: 2, secondSite: no, azure: no, buy: nothing }";
-        assertThat(suitable("{ siteDisaster: { rpo: 24h, rto: 48h } }", nowhere)).containsExactly(Technology.BACKUP);
+        assertThat(suitable("{ siteDisaster: { rpo: 24h, rto: 48h } }", nowhere))
+                .containsExactly(Technology.BACKUP);
         assertThat(suitable("{ siteDisaster: yes }", nowhere)).isEmpty();
-        assertThat(suitable("{ siteDisaster: { rpo: 24h, rto: 48h } }", "{ secondSite: yes }")).startsWith(Technology.HYPER_V_REPLICA);
+        assertThat(suitable("{ siteDisaster: { rpo: 24h, rto: 48h } }", "{ secondSite: yes }"))
+                .startsWith(Technology.HYPER_V_REPLICA);
     }
 
     private static List<Technology> suitable(String needs, String have) {
-        return new Assessor(Advisor.shipped()).assess(review(needs, have).scenario()).withoutPurchases().advice().suitable();
+        return new Assessor(Advisor.shipped())
+                .assess(review(needs, have).scenario())
+                .withoutPurchases()
+                .advice()
+                .suitable();
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.proof.DesignProof;
-import java.util.List;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.proof.Proof;
 import io.faultline.advisor.Scenario;
+import io.faultline.proof.DesignProof;
+import io.faultline.proof.Proof;
+import java.util.List;
 
 /// Assesses scenarios that tests write as two YAML maps.
 final class Assessments {
@@ -20,7 +20,10 @@ final class Assessments {
     }
 
     static AssessedDesign designFor(Assessment assessment, DesignAim aim) {
-        return assessment.designs().stream().filter(design -> design.aims().contains(aim)).findFirst().orElseThrow();
+        return assessment.designs().stream()
+                .filter(design -> design.aims().contains(aim))
+                .findFirst()
+                .orElseThrow();
     }
 
     static List<String> changes(AssessedDesign design) {
@@ -32,7 +35,10 @@ final class Assessments {
     }
 
     static List<String> reasons(AssessedDesign design) {
-        return design.requirements().stream().flatMap(verdict -> verdict.reasons().stream()).map(Check::text).toList();
+        return design.requirements().stream()
+                .flatMap(verdict -> verdict.reasons().stream())
+                .map(Check::text)
+                .toList();
     }
 
     static DesignProof simulate(AssessedDesign design) {

@@ -1,24 +1,25 @@
 package io.faultline.assessment;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import java.util.Optional;
-import io.faultline.design.Origin;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.Technology;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static io.faultline.assessment.Assessments.assess;
 import static io.faultline.assessment.Assessments.changes;
 import static io.faultline.assessment.Assessments.questions;
 import static io.faultline.assessment.Assessments.simulate;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.design.Origin;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Designs within one site.
 class ClusterDesignTest {
-    private static final String SOUND = "windows: 2022, hosts: 3, sharedStorage: yes, witness: yes, spareMemoryForOneHost: yes";
+    private static final String SOUND =
+            "windows: 2022, hosts: 3, sharedStorage: yes, witness: yes, spareMemoryForOneHost: yes";
 
     @ParameterizedTest
     @CsvSource({
@@ -38,14 +39,17 @@ class ClusterDesignTest {
 
     @Test
     void aSoundAndFullyDescribedDesignIsMet() {
-        AssessedDesign design = assess("plannedHostMaintenance: yes, unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 10m, rto: 2h }", """
+        AssessedDesign design = assess(
+                        "plannedHostMaintenance: yes, unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 10m, rto: 2h }",
+                        """
                         windows: 2022, hosts: 5, hostMemory: 512GB, processors: ['Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz'],
                           vmCount: 14, vmMemory: 1400GB, writes: 20MB/s, sharedStorage: yes, witness: yes,
                           secondSite: yes, secondSiteHosts: 2, secondSiteHostMemory: 1TB, betweenSites: 500Mbit/s""")
                 .recommended();
 
         assertThat(design.recommendation())
-                .isEqualTo("Use Failover Clustering, Live Migration and Hyper-V Replica to the second site, which meets all 3 requirements.");
+                .isEqualTo(
+                        "Use Failover Clustering, Live Migration and Hyper-V Replica to the second site, which meets all 3 requirements.");
         assertThat(design.cpuCompatibility().state()).contains(VerdictState.MET);
         assertThat(design.quorum().state()).contains(VerdictState.MET);
         assertThat(design.requirements()).noneMatch(RequirementVerdict::isSimulated);
@@ -55,10 +59,12 @@ class ClusterDesignTest {
 
     @Test
     void aShortRtoGetsAResiliencyPeriodThatTheRunsUse() {
-        AssessedDesign design = assess("unplannedHostFailure: { rto: 2m }", SOUND).recommended();
+        AssessedDesign design =
+                assess("unplannedHostFailure: { rto: 2m }", SOUND).recommended();
 
         assertThat(changes(design)).containsExactly("Set ResiliencyDefaultPeriod to 60 s");
-        assertThat(design.design().values().origin(ScenarioField.RESILIENCY_PERIOD)).contains(Origin.PROPOSED);
+        assertThat(design.design().values().origin(ScenarioField.RESILIENCY_PERIOD))
+                .contains(Origin.PROPOSED);
         assertThat(design.design().values().origin(ScenarioField.HOSTS)).contains(Origin.GIVEN);
         assertThat(design.design().values().origin(ScenarioField.GUEST_BOOT)).contains(Origin.ASSUMED);
         RequirementVerdict verdict = simulate(design).design().requirements().getFirst();
@@ -68,20 +74,26 @@ class ClusterDesignTest {
 
     @Test
     void oneRunThatMissesTheTargetOverturnsMet() {
-        RequirementVerdict calculated = assess("unplannedHostFailure: { rto: 5m }", SOUND).recommended().requirements().getFirst();
+        RequirementVerdict calculated = assess("unplannedHostFailure: { rto: 5m }", SOUND)
+                .recommended()
+                .requirements()
+                .getFirst();
 
         RequirementVerdict simulated = calculated.with(
                 new SimulatedResult(20, 1, Optional.of(Duration.ofMinutes(6)), Optional.of(Duration.ZERO), ""));
 
         assertThat(calculated.state()).isEqualTo(VerdictState.MET);
         assertThat(simulated.state()).isEqualTo(VerdictState.NOT_MET);
-        assertThat(simulated.reasons()).extracting(Check::text).containsExactly("The target was missed in 1 of 20 simulated runs.");
+        assertThat(simulated.reasons())
+                .extracting(Check::text)
+                .containsExactly("The target was missed in 1 of 20 simulated runs.");
     }
 
     @Test
     void manySmallVmsFitWhereAFewEqualOnesWouldNot() {
         AssessedDesign design = assess(
-                        "unplannedHostFailure: yes", "hosts: 4, sharedStorage: yes, hostMemory: 512GB, vmMemory: 1400GB, largestVm: 32GB")
+                        "unplannedHostFailure: yes",
+                        "hosts: 4, sharedStorage: yes, hostMemory: 512GB, vmMemory: 1400GB, largestVm: 32GB")
                 .recommended();
 
         assertThat(design.design().vms()).allMatch(vm -> vm.memoryBytes() <= 32L << 30);
@@ -90,8 +102,9 @@ class ClusterDesignTest {
 
     @Test
     void theLargestVmMustFitOnOneSurvivingHost() {
-        Assessment assessment =
-                assess("unplannedHostFailure: yes", "hosts: 3, sharedStorage: yes, hostMemory: 256GB, vmMemory: 480GB, largestVm: 200GB");
+        Assessment assessment = assess(
+                "unplannedHostFailure: yes",
+                "hosts: 3, sharedStorage: yes, hostMemory: 256GB, vmMemory: 480GB, largestVm: 200GB");
 
         assertThat(assessment.withoutPurchases().state()).isEqualTo(VerdictState.NOT_MET);
         assertThat(changes(assessment.recommended())).containsExactly("Upgrade each host to 384 GB of memory");
@@ -99,8 +112,10 @@ class ClusterDesignTest {
 
     @Test
     void aHostToAddHasANumberAndASize() {
-        AssessedDesign design =
-                assess("unplannedHostFailure: yes", "hosts: 4, sharedStorage: yes, hostMemory: 512GB, vmMemory: 1700GB, vmCount: 100").recommended();
+        AssessedDesign design = assess(
+                        "unplannedHostFailure: yes",
+                        "hosts: 4, sharedStorage: yes, hostMemory: 512GB, vmMemory: 1700GB, vmCount: 100")
+                .recommended();
 
         assertThat(changes(design)).containsExactly("Add 1 host of 512 GB (5 in total)");
     }
@@ -112,15 +127,20 @@ class ClusterDesignTest {
             hosts: 4, resiliency: dualParity              | sqlServer | Set volume resiliency to three-way mirror
             """)
     void aBlockingFindingChangesThePool(String have, String kind, String change) {
-        assertThat(changes(assess("noExternalSan: yes", have, "{ name: App, kind: " + kind + " }").recommended())).containsExactly(change);
+        assertThat(changes(assess("noExternalSan: yes", have, "{ name: App, kind: " + kind + " }")
+                        .recommended()))
+                .containsExactly(change);
     }
 
     @ParameterizedTest
     @CsvSource({"azure: yes, cloud", "azure: no, fileShare", "windows: 2012R2, fileShare"})
     void aProposedWitnessIsOneThatIsPermittedAndSupported(String have, String kind) {
-        AssessedDesign design = assess("unplannedHostFailure: { rpo: 0s }", "hosts: 2, sharedStorage: yes, witness: no, " + have).recommended();
+        AssessedDesign design = assess(
+                        "unplannedHostFailure: { rpo: 0s }", "hosts: 2, sharedStorage: yes, witness: no, " + have)
+                .recommended();
 
-        assertThat(design.design().values().stated().text(ScenarioField.WITNESS_KIND)).contains(kind);
+        assertThat(design.design().values().stated().text(ScenarioField.WITNESS_KIND))
+                .contains(kind);
         assertThat(design.quorum().state()).contains(VerdictState.MET_IF);
     }
 
@@ -136,13 +156,18 @@ class ClusterDesignTest {
 
     @Test
     void onePoolDoesNotSpanSeventeenHosts() {
-        assertThat(assess("noExternalSan: yes", "hosts: 17, oneCluster: yes").recommended().state()).isEqualTo(VerdictState.NOT_MET);
-        assertThat(questions(assess("noExternalSan: yes", "hosts: 17").recommended())).anyMatch(question -> question.contains("divided into clusters"));
+        assertThat(assess("noExternalSan: yes", "hosts: 17, oneCluster: yes")
+                        .recommended()
+                        .state())
+                .isEqualTo(VerdictState.NOT_MET);
+        assertThat(questions(assess("noExternalSan: yes", "hosts: 17").recommended()))
+                .anyMatch(question -> question.contains("divided into clusters"));
     }
 
     @Test
     void oneChangeCanRequireAnother() {
-        AssessedDesign design = assess("unplannedHostFailure: { rpo: 0s }", "hosts: 1, witness: no").recommended();
+        AssessedDesign design = assess("unplannedHostFailure: { rpo: 0s }", "hosts: 1, witness: no")
+                .recommended();
 
         assertThat(design.changes()).extracting(Change::piece).containsExactly(Piece.HOSTS, Piece.WITNESS);
         assertThat(design.design().quorum().orElseThrow().total()).isEqualTo(3);
@@ -150,8 +175,10 @@ class ClusterDesignTest {
 
     @Test
     void anEmptyEnvironmentIsUnknownAndNotFree() {
-        AssessedDesign design =
-                assess("plannedHostMaintenance: yes, unplannedHostFailure: yes, siteDisaster: yes, noExternalSan: yes", "").recommended();
+        AssessedDesign design = assess(
+                        "plannedHostMaintenance: yes, unplannedHostFailure: yes, siteDisaster: yes, noExternalSan: yes",
+                        "")
+                .recommended();
 
         assertThat(design.count(VerdictState.UNKNOWN)).isEqualTo(4);
         assertThat(questions(design)).contains("How many hosts are there at the primary site?");
@@ -159,7 +186,8 @@ class ClusterDesignTest {
 
     @Test
     void processorsOfTwoVendorsCannotLiveMigrate() {
-        Assessment assessment = assess("plannedHostMaintenance: yes", SOUND + ", processors: [Ice Lake, 'AMD EPYC 7543 32-Core Processor']");
+        Assessment assessment = assess(
+                "plannedHostMaintenance: yes", SOUND + ", processors: [Ice Lake, 'AMD EPYC 7543 32-Core Processor']");
 
         assertThat(assessment.withoutPurchases().cpuCompatibility().state()).contains(VerdictState.NOT_MET);
         assertThat(assessment.withoutPurchases().state()).isEqualTo(VerdictState.NOT_MET);

@@ -1,21 +1,21 @@
 package io.faultline.assessment;
 
-import io.faultline.proof.DesignProof;
-import java.time.Duration;
-import io.faultline.proof.Measured;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Set;
-import io.faultline.advisor.Technology;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static io.faultline.assessment.Assessments.assess;
 import static io.faultline.assessment.Assessments.changes;
 import static io.faultline.assessment.Assessments.designFor;
 import static io.faultline.assessment.Assessments.questions;
 import static io.faultline.assessment.Assessments.reasons;
 import static io.faultline.assessment.Assessments.simulate;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Technology;
+import io.faultline.proof.DesignProof;
+import io.faultline.proof.Measured;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Designs for the loss of a site.
 class SiteDesignTest {
@@ -30,7 +30,8 @@ class SiteDesignTest {
             assertThat(change.reason()).contains("3 of 7 votes");
         });
         DesignProof proof = simulate(stretched);
-        assertThat(proof.fabric().orElseThrow().blueprint().state().hosts().stream().map(host -> host.site().name()))
+        assertThat(proof.fabric().orElseThrow().blueprint().state().hosts().stream()
+                        .map(host -> host.site().name()))
                 .containsExactly("Site1", "Site1", "Site1", "Site1", "Site2", "Site2");
         assertThat(proof.evidence().getFirst().runs())
                 .isNotEmpty()
@@ -45,10 +46,21 @@ class SiteDesignTest {
                   witnessApart: yes, betweenSites: 10Mbit/s, writes: 50MB/s""");
 
         assertThat(assessment.withoutPurchases().state()).isEqualTo(VerdictState.NOT_MET);
-        assertThat(reasons(assessment.withoutPurchases())).anyMatch(reason -> reason.contains("(419.4 Mbit/s) exceed the WAN link (10 Mbit/s)"));
+        assertThat(reasons(assessment.withoutPurchases()))
+                .anyMatch(reason -> reason.contains("(419.4 Mbit/s) exceed the WAN link (10 Mbit/s)"));
         assertThat(changes(assessment.recommended())).containsExactly("Provide a WAN link of 1 Gbit/s");
         assertThat(assessment.recommended().state()).isEqualTo(VerdictState.UNKNOWN);
         assertThat(questions(assessment.recommended())).anyMatch(question -> question.contains("round-trip latency"));
+    }
+
+    @Test
+    void anRpoOfZeroCanBeMetByAStretchClusterThatDoesNotExistYet() {
+        Assessment assessment = assess(
+                "siteDisaster: { rpo: 0s, rto: 6m }",
+                "hosts: 4, sharedStorage: yes, secondSite: yes, secondSiteHosts: 4");
+
+        assertThat(designFor(assessment, DesignAim.BEST_RECOVERY).technologies())
+                .containsExactly(Technology.STRETCHED_CLUSTER);
     }
 
     @Test
@@ -59,8 +71,10 @@ class SiteDesignTest {
                 "{ name: ERP, kind: other, writes: 30MB/s }",
                 "{ name: Web, kind: web }");
 
-        assertThat(assessment.withoutPurchases().requirements().getFirst().state()).isEqualTo(VerdictState.NOT_MET);
-        assertThat(assessment.withoutPurchases().design().technologies()).doesNotContain(Technology.AZURE_SITE_RECOVERY);
+        assertThat(assessment.withoutPurchases().requirements().getFirst().state())
+                .isEqualTo(VerdictState.NOT_MET);
+        assertThat(assessment.withoutPurchases().design().technologies())
+                .doesNotContain(Technology.AZURE_SITE_RECOVERY);
         assertThat(assessment.recommended().changes()).singleElement().satisfies(change -> {
             assertThat(change.text()).isEqualTo("Provide a WAN link of 330 Mbit/s");
             assertThat(change.reason()).contains("at least 251.7 Mbit/s");
@@ -74,7 +88,8 @@ class SiteDesignTest {
                 "hosts: 2, sharedStorage: no, datacenterEdition: no, secondSite: no, azure: yes");
 
         assertThat(assessment.allDesigns())
-                .noneMatch(design -> design.technologies().containsAll(Set.of(Technology.HYPER_V_REPLICA, Technology.AZURE_SITE_RECOVERY)));
+                .noneMatch(design -> design.technologies()
+                        .containsAll(Set.of(Technology.HYPER_V_REPLICA, Technology.AZURE_SITE_RECOVERY)));
         assertThat(assessment.withoutPurchases().count(VerdictState.NOT_MET)).isEqualTo(1);
         assertThat(assessment.recommended().count(VerdictState.NOT_MET)).isZero();
     }
@@ -95,27 +110,34 @@ class SiteDesignTest {
         Assessment assessment = assess("siteDisaster: yes", "secondSite: yes", "{ name: App, kind: " + kind + " }");
 
         assertThat(assessment.recommended().technologies()).containsExactly(Technology.APPLICATION_AVAILABILITY);
-        assertThat(changes(assessment.recommended())).singleElement().asString().startsWith("Run a second instance at the second site");
+        assertThat(changes(assessment.recommended()))
+                .singleElement()
+                .asString()
+                .startsWith("Run a second instance at the second site");
     }
 
     @Test
     void siteRecoveryDoesNotProtectAGuestCluster() {
-        Assessment assessment = assess("siteDisaster: yes", "secondSite: no, azure: yes", "{ name: SQL, kind: guestCluster }");
+        Assessment assessment =
+                assess("siteDisaster: yes", "secondSite: no, azure: yes", "{ name: SQL, kind: guestCluster }");
 
         assertThat(assessment.withoutPurchases().state()).isEqualTo(VerdictState.NOT_MET);
-        assertThat(assessment.designs()).noneMatch(design -> design.technologies().contains(Technology.AZURE_SITE_RECOVERY));
+        assertThat(assessment.designs())
+                .noneMatch(design -> design.technologies().contains(Technology.AZURE_SITE_RECOVERY));
     }
 
     @Test
     void siteRecoveryKeepsAtMost24RecoveryPoints() {
-        AssessedDesign design = assess("siteDisaster: yes", "secondSite: no, azure: yes, recoveryPoints: 72").recommended();
+        AssessedDesign design = assess("siteDisaster: yes", "secondSite: no, azure: yes, recoveryPoints: 72")
+                .recommended();
 
         assertThat(changes(design)).containsExactly("Keep 24 recovery points, and use backup for older ones");
     }
 
     @Test
     void backupMeetsLooseTargetsAndIsOnlyCalculated() {
-        AssessedDesign design = assess("siteDisaster: { rpo: 24h, rto: 48h }", "hosts: 2, secondSite: no, azure: no").recommended();
+        AssessedDesign design = assess("siteDisaster: { rpo: 24h, rto: 48h }", "hosts: 2, secondSite: no, azure: no")
+                .recommended();
 
         assertThat(design.technologies()).containsExactly(Technology.BACKUP);
         assertThat(changes(design)).contains("Back up the VMs to another location every 24 h");
@@ -147,7 +169,8 @@ class SiteDesignTest {
                         "windows: 2016, datacenterEdition: yes, localDrives: yes, hosts: 4, secondSite: yes, secondSiteHosts: 4, roundTrip: 2ms")
                 .recommended();
 
-        assertThat(design.technologies()).containsExactlyInAnyOrder(Technology.STORAGE_SPACES_DIRECT, Technology.STORAGE_REPLICA);
+        assertThat(design.technologies())
+                .containsExactlyInAnyOrder(Technology.STORAGE_SPACES_DIRECT, Technology.STORAGE_REPLICA);
         assertThat(design.changes()).isEmpty();
     }
 
@@ -160,7 +183,8 @@ class SiteDesignTest {
         assertThat(assessment.designs()).singleElement().satisfies(design -> {
             assertThat(design.changes()).isEmpty();
             assertThat(design.state()).isEqualTo(VerdictState.NOT_MET);
-            assertThat(reasons(design)).anyMatch(reason -> reason.endsWith("This would require a purchase: second site."));
+            assertThat(reasons(design))
+                    .anyMatch(reason -> reason.endsWith("This would require a purchase: second site."));
         });
     }
 
@@ -169,15 +193,17 @@ class SiteDesignTest {
         String primary = "hosts: 4, hostMemory: 256GB, vmMemory: 700GB, secondSite: yes, secondSiteHosts: 1, azure: no";
 
         assertThat(questions(assess("siteDisaster: yes", primary).recommended()))
-                .anyMatch(question -> question.contains("how much memory does the second site have"));
+                .anyMatch(question -> question.contains("does the second site have, and how much memory each"));
         Assessment tooSmall = assess("siteDisaster: yes", primary + ", secondSiteHostMemory: 256GB");
         assertThat(tooSmall.withoutPurchases().state()).isEqualTo(VerdictState.NOT_MET);
-        assertThat(changes(tooSmall.recommended())).containsExactly("Upgrade each host at the second site to 768 GB of memory");
+        assertThat(changes(tooSmall.recommended()))
+                .containsExactly("Upgrade each host at the second site to 768 GB of memory");
     }
 
     @Test
     void vmsDoNotStartOnAnOlderSecondSite() {
-        Assessment assessment = assess("siteDisaster: yes", "windows: 2022, secondSite: yes, secondSiteWindows: 2016, azure: no");
+        Assessment assessment =
+                assess("siteDisaster: yes", "windows: 2022, secondSite: yes, secondSiteWindows: 2016, azure: no");
 
         assertThat(changes(assessment.recommended())).containsExactly("Upgrade the second site to Windows Server 2022");
     }
@@ -191,7 +217,8 @@ class SiteDesignTest {
 
         assertThat(changes(design)).containsExactly("Set the replication frequency to 30 s");
         // 30 s of 8 MB/s take 20.1 s on 100 Mbit/s.
-        assertThat(design.requirements().getFirst().expected().orElseThrow().rpo()).isEqualTo(Duration.ofSeconds(30 + 21));
+        assertThat(design.requirements().getFirst().expected().orElseThrow().rpo())
+                .isEqualTo(Duration.ofSeconds(30 + 21));
         DesignProof proof = simulate(design);
         assertThat(proof.fabric().orElseThrow().text()).contains("interval: 30s");
         assertThat(proof.design().state()).isEqualTo(VerdictState.MET_IF);
@@ -199,7 +226,8 @@ class SiteDesignTest {
 
     @Test
     void theLinkToBuyIsTheLinkThatIsSized() {
-        AssessedDesign design = assess("siteDisaster: yes", "secondSite: yes, betweenSites: 4Mbit/s, writes: 1MB/s").recommended();
+        AssessedDesign design = assess("siteDisaster: yes", "secondSite: yes, betweenSites: 4Mbit/s, writes: 1MB/s")
+                .recommended();
 
         assertThat(changes(design)).containsExactly("Provide a WAN link of 11 Mbit/s");
         assertThat(design.sizing()).extracting(Check::text).anyMatch(text -> text.endsWith("which require 11 Mbit/s."));

@@ -1,18 +1,18 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.Advisor;
-import java.util.stream.Collectors;
-import java.util.Map;
-import io.faultline.proof.RandomScenarios;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static io.faultline.assessment.Assessments.ASSESSOR;
 import static io.faultline.assessment.Assessments.assess;
 import static io.faultline.assessment.Assessments.designFor;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.proof.RandomScenarios;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class ThresholdSearchTest {
     private static final Assessment REPLICA = assess(
@@ -20,7 +20,8 @@ class ThresholdSearchTest {
             "hosts: 2, secondSite: yes, secondSiteCapacity: yes, azure: no, betweenSites: 100Mbit/s, writes: 8MB/s, decision: 10m");
 
     private static Map<String, String> limits(AssessedDesign design) {
-        return ASSESSOR.thresholds(design).finish().stream().collect(Collectors.toMap(Threshold::label, Threshold::limit));
+        return ASSESSOR.thresholds(design).finish().stream()
+                .collect(Collectors.toMap(Threshold::label, Threshold::limit));
     }
 
     @Test
@@ -45,10 +46,13 @@ class ThresholdSearchTest {
     void theDesignHoldsAtEachThresholdAndNeedsAChangeOneStepBeyond() {
         int checked = 0;
         for (long seed = 1; seed <= 12; seed++) {
-            AssessedDesign design = ASSESSOR.assess(Scenario.of("drawn.yaml", RandomScenarios.small(seed))).recommended();
+            AssessedDesign design = ASSESSOR.assess(Scenario.of("drawn.yaml", RandomScenarios.small(seed)))
+                    .recommended();
             for (Threshold threshold : ASSESSOR.thresholds(design).finish()) {
                 String what = "seed " + seed + ": " + threshold.label() + " " + threshold.limit();
-                assertThat(unmet(design, threshold.within())).as(what).isLessThanOrEqualTo(unmet(design, design.design().scenario()));
+                assertThat(unmet(design, threshold.within()))
+                        .as(what)
+                        .isLessThanOrEqualTo(unmet(design, design.design().scenario()));
                 assertThat(unmet(design, threshold.beyond())).as(what).isGreaterThan(unmet(design, threshold.within()));
                 checked++;
             }
@@ -58,7 +62,10 @@ class ThresholdSearchTest {
 
     private static long unmet(AssessedDesign design, Scenario scenario) {
         return new DesignEvaluator(Advisor.shipped())
-                .evaluate(design.design().values().given(), scenario, design.design().architecture())
+                .evaluate(
+                        design.design().values().given(),
+                        scenario,
+                        design.design().architecture())
                 .count(VerdictState.NOT_MET);
     }
 }

@@ -1,8 +1,8 @@
 package io.faultline.bench;
 
+import io.faultline.advisor.ReviewRun;
 import java.io.IOException;
 import java.util.List;
-import io.faultline.advisor.ReviewRun;
 import java.util.stream.Stream;
 
 /// A review beside the bare Drools evaluation, and how an assessment and its simulation grow with the scenario.
@@ -25,7 +25,8 @@ final class AdviseBench {
     private static void growth(String what, List<Integer> small, List<Integer> large)
             throws IOException, InterruptedException {
         List<String> figures = List.of("assessment, ms", "assessment, MB", "simulation, ms", "simulation, MB");
-        Table table = new Table(Stream.concat(Stream.of("hosts, VMs, workloads"), figures.stream()).toArray(String[]::new));
+        Table table = new Table(Stream.concat(Stream.of("hosts, VMs, workloads"), figures.stream())
+                .toArray(String[]::new));
         double[] before = FreshJvm.medians(1, AdviseScaleRun.class, small.toArray());
         double[] after = FreshJvm.medians(1, AdviseScaleRun.class, large.toArray());
         table.row(small, before[0], before[1], before[2], before[3]);

@@ -1,17 +1,16 @@
 package io.faultline.bench;
 
+import com.sun.management.ThreadMXBean;
 import io.faultline.advisor.Advisor;
-import java.util.Arrays;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
+import io.faultline.proof.Proof;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.lang.management.ManagementFactory;
-import io.faultline.advisor.ProductLimits;
-import io.faultline.proof.Proof;
-import io.faultline.advisor.Scenario;
-
-import com.sun.management.ThreadMXBean;
 
 /// Assesses and simulates a scenario of a given size. Prints the medians of CPU time in milliseconds and of allocated
 /// megabytes: `assessmentTime assessmentMemory simulationTime simulationMemory`.
@@ -22,7 +21,7 @@ final class AdviseScaleRun {
 
     private AdviseScaleRun() {}
 
-    /// @param args hosts per site, VMs and workloads
+    /// Takes the numbers of hosts per site, VMs and workloads.
     public static void main(String[] args) {
         Scenario scenario = scenario(Integer.parseInt(args[0]), Integer.parseInt(args[1]), Integer.parseInt(args[2]));
         Assessor assessor = new Assessor(Advisor.shipped().warm());
@@ -66,7 +65,10 @@ final class AdviseScaleRun {
             text.append(String.format(
                     Locale.ROOT,
                     "  - { name: Workload %d, kind: %s, vms: %d, needs: { siteDisaster: { rpo: %dm } } }\n",
-                    i + 1, KINDS.get(i % KINDS.size()), vms / workloads, 6 + i));
+                    i + 1,
+                    KINDS.get(i % KINDS.size()),
+                    vms / workloads,
+                    6 + i));
         }
         return Scenario.of("bench.yaml", text.toString());
     }

@@ -1,8 +1,8 @@
 package io.faultline.bench;
 
 import io.faultline.proof.DesignProperties;
-import java.util.function.LongFunction;
 import io.faultline.proof.RandomScenarios;
+import java.util.function.LongFunction;
 
 /// Checks the properties of the advisor's designs on more and larger scenarios than the test does.
 final class DesignsBench {
@@ -10,8 +10,14 @@ final class DesignsBench {
 
     static void run(Options options) {
         int first = options.number("--from", 1);
-        boolean small = check("scenarios of up to 8 hosts", first, options.number("--seeds", 3_000), 2, RandomScenarios::small);
-        boolean large = check("scenarios of 64 hosts and 8,000 VMs", first, options.number("--full-size", 10), 1, RandomScenarios::fullSize);
+        boolean small =
+                check("scenarios of up to 8 hosts", first, options.number("--seeds", 3_000), 2, RandomScenarios::small);
+        boolean large = check(
+                "scenarios of 64 hosts and 8,000 VMs",
+                first,
+                options.number("--full-size", 10),
+                1,
+                RandomScenarios::fullSize);
         if (!small || !large) {
             System.exit(1);
         }

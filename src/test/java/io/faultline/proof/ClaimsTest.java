@@ -1,17 +1,17 @@
 package io.faultline.proof;
 
-import org.junit.jupiter.api.Tag;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Assessor;
-import org.junit.jupiter.api.DynamicTest;
-import java.io.IOException;
-import java.util.List;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.Assessor;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /// The calculated RPO and RTO of a design contain what its simulation measures.
 @Tag("long")
@@ -22,11 +22,14 @@ class ClaimsTest {
     List<DynamicTest> claimsHold() throws IOException {
         List<Scenario> all = Scenarios.all();
         assertThat(all).hasSizeGreaterThanOrEqualTo(30);
-        return all.stream().map(one -> DynamicTest.dynamicTest(one.name(), () -> holds(one))).toList();
+        return all.stream()
+                .map(one -> DynamicTest.dynamicTest(one.name(), () -> holds(one)))
+                .toList();
     }
 
     private static void holds(Scenario scenario) {
-        List<AssessedDesign> designs = new Assessor(Advisor.shipped()).assess(scenario).designs();
+        List<AssessedDesign> designs =
+                new Assessor(Advisor.shipped()).assess(scenario).designs();
         assertThat(designs).isNotEmpty();
         for (AssessedDesign design : designs) {
             if (SimulationCoverage.whyTooLarge(design.design()).isPresent()) {

@@ -1,40 +1,39 @@
 package io.faultline.proof;
 
-import java.util.Optional;
-
 import io.faultline.advisor.Advisor;
-import java.util.ArrayList;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Assessor;
-import io.faultline.assessment.Change;
-import java.util.stream.Collectors;
-import io.faultline.design.DesignVm;
-import java.time.Duration;
-import java.util.EnumMap;
-import java.util.EnumSet;
-import io.faultline.fabric.FabricState;
 import io.faultline.advisor.Finding;
-import java.util.HashMap;
-import io.faultline.design.InfrastructureDesign;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import io.faultline.source.ProblemException;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.assessment.RecoveryEstimate;
-import io.faultline.assessment.RequirementVerdict;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.ScenarioText;
-import io.faultline.blueprint.Script;
-import java.util.Set;
-import java.util.function.Supplier;
 import io.faultline.advisor.Technology;
-import java.util.TreeSet;
-import io.faultline.assessment.VerdictState;
-import io.faultline.fabric.VmSpec;
 import io.faultline.advisor.Workload;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.Assessor;
+import io.faultline.assessment.Change;
+import io.faultline.assessment.RecoveryEstimate;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.VerdictState;
+import io.faultline.blueprint.Script;
+import io.faultline.design.DesignVm;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.fabric.FabricState;
+import io.faultline.fabric.VmSpec;
+import io.faultline.source.ProblemException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Checks what must hold for every design of every scenario, and counts what was checked.
 public final class DesignProperties {
@@ -85,7 +84,9 @@ public final class DesignProperties {
                 checkGivenValues(scenario, design.design(), proof.fabric());
                 checkRuns(design, proof);
             } catch (ProblemException cannotBeBuilt) {
-                require(design.requirements().stream().noneMatch(DesignProperties::isMet), () -> "not simulated: " + cannotBeBuilt.getMessage());
+                require(
+                        design.requirements().stream().noneMatch(DesignProperties::isMet),
+                        () -> "not simulated: " + cannotBeBuilt.getMessage());
             }
         }
     }
@@ -98,16 +99,22 @@ public final class DesignProperties {
         for (RequirementVerdict verdict : design.requirements()) {
             boolean supported = switch (verdict.state()) {
                 case MET -> verdict.conditions().isEmpty() && verdict.reasons().isEmpty();
-                case MET_IF -> !verdict.conditions().isEmpty() && verdict.reasons().isEmpty();
+                case MET_IF ->
+                    !verdict.conditions().isEmpty() && verdict.reasons().isEmpty();
                 case UNKNOWN -> !verdict.questions().isEmpty();
                 case NOT_MET -> !verdict.reasons().isEmpty();
             };
             require(supported, () -> "the evidence does not fit " + verdict);
         }
         if (design.state().compareTo(VerdictState.MET_IF) <= 0) {
-            design.advice().findings().forEach(finding ->
-                    require(finding.weight() != Finding.Weight.BAD, () -> "met beside " + finding.rule() + ": " + finding.text()));
-            require(!design.quorum().state().equals(Optional.of(VerdictState.NOT_MET)), () -> "met beside " + design.quorum());
+            design.advice()
+                    .findings()
+                    .forEach(finding -> require(
+                            finding.weight() != Finding.Weight.BAD,
+                            () -> "met beside " + finding.rule() + ": " + finding.text()));
+            require(
+                    !design.quorum().state().equals(Optional.of(VerdictState.NOT_MET)),
+                    () -> "met beside " + design.quorum());
         }
     }
 
@@ -117,28 +124,40 @@ public final class DesignProperties {
         for (int i = 0; i < design.requirements().size(); i++) {
             RequirementVerdict verdict = design.requirements().get(i);
             if (verdict.state() == VerdictState.MET_IF) {
-                RequirementVerdict after = applied.computeIfAbsent(verdict.conditions(), changes -> assessor.assess(
-                                Scenario.of("changed.yaml", ScenarioText.of(Change.applyAll(scenario, changes))),
-                                design.design().architecture()))
+                RequirementVerdict after = applied.computeIfAbsent(
+                                verdict.conditions(),
+                                changes -> assessor.assess(
+                                        Scenario.of(
+                                                "changed.yaml", ScenarioText.of(Change.applyAll(scenario, changes))),
+                                        design.design().architecture()))
                         .requirements()
                         .get(i);
-                require(after.state() == VerdictState.MET, () -> verdict.need() + " is " + after.state() + " after "
-                        + verdict.conditions().stream().map(Change::text).toList() + ": "
-                        + after.conditions().stream().map(Change::text).toList() + after.questions() + after.reasons());
+                require(
+                        after.state() == VerdictState.MET,
+                        () -> verdict.need() + " is " + after.state() + " after "
+                                + verdict.conditions().stream()
+                                        .map(Change::text)
+                                        .toList() + ": "
+                                + after.conditions().stream().map(Change::text).toList() + after.questions()
+                                + after.reasons());
             }
         }
     }
 
     private void checkGivenValues(Scenario scenario, InfrastructureDesign design, Fabric fabric) {
-        FabricState state = Script.read("export.yaml", fabric.text()).blueprint().state();
+        FabricState state =
+                Script.read("export.yaml", fabric.text()).blueprint().state();
         GivenValues values = new GivenValues(state, scenario.have(), fabric.decision());
-        Set<String> omitted = SimulationCoverage.omissions(design).stream().map(SimulationCoverage.Omission::key).collect(Collectors.toSet());
+        Set<String> omitted = SimulationCoverage.omissions(design).stream()
+                .map(SimulationCoverage.Omission::key)
+                .collect(Collectors.toSet());
         for (ScenarioField<?> field : ScenarioField.all()) {
             if (scenario.have().has(field)) {
                 coveredFields.add(field.key());
                 require(
                         omitted.contains(field.key()) || values.find(field).equals(List.of(values.expected(field))),
-                        () -> field + " is given as " + values.expected(field) + ", but the blueprint has " + values.find(field));
+                        () -> field + " is given as " + values.expected(field) + ", but the blueprint has "
+                                + values.find(field));
             }
         }
         if (design.conflicts().isEmpty()) {
@@ -157,10 +176,14 @@ public final class DesignProperties {
 
     private void checkWorkload(Workload workload, List<VmSpec> vms) {
         long memory = vms.stream().mapToLong(vm -> vm.memory().bytes()).sum();
-        long writes = vms.stream().mapToLong(vm -> Math.round(vm.disks().changes())).sum();
+        long writes =
+                vms.stream().mapToLong(vm -> Math.round(vm.disks().changes())).sum();
         require(
-                workload.vms().or(vms.size()) == vms.size() && workload.memory().or(memory) == memory && workload.writes().or(writes) == writes,
-                () -> workload + " has " + vms.size() + " VMs, " + memory + " bytes and " + writes + " B/s in the blueprint");
+                workload.vms().or(vms.size()) == vms.size()
+                        && workload.memory().or(memory) == memory
+                        && workload.writes().or(writes) == writes,
+                () -> workload + " has " + vms.size() + " VMs, " + memory + " bytes and " + writes
+                        + " B/s in the blueprint");
     }
 
     private void checkRuns(AssessedDesign design, Proof proof) {
@@ -179,7 +202,9 @@ public final class DesignProperties {
         }
         for (int i = 0; i < simulated.size(); i++) {
             RequirementVerdict after = simulated.get(i);
-            require(after.state() == design.requirements().get(i).state(), () -> "the runs contradict the calculation: " + after.need() + " " + after.simulated());
+            require(
+                    after.state() == design.requirements().get(i).state(),
+                    () -> "the runs contradict the calculation: " + after.need() + " " + after.simulated());
         }
     }
 
@@ -195,11 +220,17 @@ public final class DesignProperties {
         design.vms().stream()
                 .filter(vm -> vm.group() == verdict.group())
                 .map(DesignVm::name)
-                .filter(vm -> replay.outage(vm).filter(outage -> outage.compareTo(longest) <= 0).isEmpty()
+                .filter(vm -> replay.outage(vm)
+                                .filter(outage -> outage.compareTo(longest) <= 0)
+                                .isEmpty()
                         || replay.dataLoss(vm).compareTo(expected.rpo()) > 0)
                 .findFirst()
-                .ifPresent(vm -> require(false, () -> verdict.need() + " by " + verdict.technology().orElseThrow() + ": " + vm + " is out for " + replay.outage(vm) + " (expected "
-                        + longest + ") and loses " + replay.dataLoss(vm) + " (expected " + expected.rpo() + ") " + replay.refusals().stream().limit(1).toList()));
+                .ifPresent(vm -> require(
+                        false,
+                        () -> verdict.need() + " by " + verdict.technology().orElseThrow() + ": " + vm + " is out for "
+                                + replay.outage(vm) + " (expected " + longest + ") and loses " + replay.dataLoss(vm)
+                                + " (expected " + expected.rpo() + ") "
+                                + replay.refusals().stream().limit(1).toList()));
     }
 
     private void require(boolean holds, Supplier<String> violation) {

@@ -1,11 +1,12 @@
 package io.faultline.proof;
 
-import io.faultline.advisor.ScenarioField;
-import org.junit.jupiter.api.Tag;
-import io.faultline.advisor.Technology;
-import org.junit.jupiter.api.Test;
-import io.faultline.assessment.VerdictState;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.assessment.VerdictState;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// `bench designs` checks the same properties on 3,000 scenarios and on ten of full size.
 @Tag("long")
@@ -21,8 +22,11 @@ class DesignPropertiesTest {
 
         assertThat(properties.violations()).isEmpty();
         assertThat(properties.coveredFields())
-                .containsExactlyInAnyOrderElementsOf(ScenarioField.all().stream().map(ScenarioField::key).toList());
-        assertThat(properties.verdicts()).containsOnlyKeys(VerdictState.values()).allSatisfy((_, count) -> assertThat(count).isGreaterThan(30));
+                .containsExactlyInAnyOrderElementsOf(
+                        ScenarioField.all().stream().map(ScenarioField::key).toList());
+        assertThat(properties.verdicts())
+                .containsOnlyKeys(VerdictState.values())
+                .allSatisfy((_, count) -> assertThat(count).isGreaterThan(30));
         assertThat(properties.replayed())
                 .containsKeys(
                         Technology.LIVE_MIGRATION,

@@ -1,23 +1,23 @@
 package io.faultline.proof;
 
-import java.util.ArrayList;
-import java.util.function.BinaryOperator;
-import java.time.temporal.ChronoUnit;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.time.Duration;
+import io.faultline.blueprint.Script;
+import io.faultline.fabric.MigrationEvent;
+import io.faultline.fabric.ReplicationEvent;
+import io.faultline.fabric.VmEvent;
+import io.faultline.kernel.SimTime;
 import io.faultline.rehearsal.Entry;
+import io.faultline.rehearsal.Rehearsal;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.faultline.fabric.MigrationEvent;
 import java.util.Optional;
-import io.faultline.rehearsal.Rehearsal;
-import io.faultline.fabric.ReplicationEvent;
-import io.faultline.blueprint.Script;
 import java.util.Set;
-import io.faultline.kernel.SimTime;
-import io.faultline.fabric.VmEvent;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /// Replays an exported blueprint with the script of one run through the code of `simulate`, and measures outage and
 /// data loss from the events, independently of how the advisor measures them.
@@ -47,7 +47,10 @@ final class ExportReplay {
             switch (happened.recorded().event()) {
                 case VmEvent.VmHeartbeatOk booted -> lastBoot.put(booted.vm().title(), entry.at());
                 case MigrationEvent.LiveMigrationCompleted moved ->
-                    pauses.merge(moved.vm().title(), Duration.ofMillis(moved.blackoutMillis()), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                    pauses.merge(
+                            moved.vm().title(),
+                            Duration.ofMillis(moved.blackoutMillis()),
+                            BinaryOperator.maxBy(Comparator.naturalOrder()));
                 case ReplicationEvent.ReplicaFailoverStarted failover ->
                     losses.put(failover.vm().title(), Duration.ofMillis(failover.lostMillis()));
                 default -> {}

@@ -1,38 +1,39 @@
 package io.faultline.proof;
 
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Processor;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
 import io.faultline.fabric.Cluster;
-import java.util.stream.Collectors;
 import io.faultline.fabric.Drive;
 import io.faultline.fabric.DriveModel;
 import io.faultline.fabric.DriveUsage;
-import java.time.Duration;
 import io.faultline.fabric.Edition;
 import io.faultline.fabric.FabricState;
-import static io.faultline.advisor.ScenarioField.HOSTS;
-import io.faultline.advisor.Holdings;
 import io.faultline.fabric.Host;
 import io.faultline.fabric.HostMigration;
-import java.util.List;
-import java.util.LongSummaryStatistics;
 import io.faultline.fabric.Network;
 import io.faultline.fabric.Nic;
-import java.util.Optional;
-import io.faultline.advisor.Processor;
 import io.faultline.fabric.Replication;
 import io.faultline.fabric.ReplicationSettings;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE;
-import io.faultline.advisor.ScenarioField;
-import java.util.Set;
 import io.faultline.fabric.Site;
 import io.faultline.fabric.SiteLine;
-import java.util.stream.Stream;
-import java.util.function.ToLongFunction;
-import io.faultline.advisor.Told;
 import io.faultline.fabric.VirtualDisk;
 import io.faultline.fabric.Vm;
 import io.faultline.fabric.VmSpec;
 import io.faultline.fabric.Volume;
 import io.faultline.fabric.Witness;
+import java.time.Duration;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Looks up each given value of a scenario in the state that `simulate` reads from the exported blueprint. It uses
 /// nothing of the code that writes the blueprint.
@@ -56,14 +57,21 @@ final class GivenValues {
         primary = hostsAt("Site1");
         secondary = hostsAt("Site2");
         vms = state.vms().stream().filter(Vm::isRunning).toList();
-        shared = state.volumes().stream().filter(volume -> volume.id().name().startsWith("Volume")).toList();
-        drives = state.storage().drives().stream().filter(drive -> drive.host().equals(primary.getFirst().id())).toList();
-        replications = state.replicas().current().stream().map(Replication::settings).toList();
+        shared = state.volumes().stream()
+                .filter(volume -> volume.id().name().startsWith("Volume"))
+                .toList();
+        drives = state.storage().drives().stream()
+                .filter(drive -> drive.host().equals(primary.getFirst().id()))
+                .toList();
+        replications =
+                state.replicas().current().stream().map(Replication::settings).toList();
         cluster = state.clusters().stream().findFirst();
     }
 
     private List<Host> hostsAt(String site) {
-        return state.hosts().stream().filter(host -> host.site().name().equals(site)).toList();
+        return state.hosts().stream()
+                .filter(host -> host.site().name().equals(site))
+                .toList();
     }
 
     /// Returns the distinct values that the blueprint has for a field: just the given one, if it was not replaced.
@@ -84,20 +92,27 @@ final class GivenValues {
     /// Returns the given value in the form in which [#find] returns it.
     Object expected(ScenarioField<?> field) {
         return field.equals(ScenarioField.PROCESSORS)
-                ? given.processors().or(List.of()).stream().map(Processor::generation).collect(Collectors.toSet())
+                ? given.processors().or(List.of()).stream()
+                        .map(Processor::generation)
+                        .collect(Collectors.toSet())
                 : given.get(field).orElseThrow();
     }
 
     private Stream<?> host(String key) {
         return switch (key) {
             case "windows" -> primary.stream().map(host -> host.software().windows());
-            case "datacenterEdition" -> primary.stream().map(host -> host.software().edition() == Edition.DATACENTER);
+            case "datacenterEdition" ->
+                primary.stream().map(host -> host.software().edition() == Edition.DATACENTER);
             case "hosts" -> Stream.of(primary.size());
             case "hostMemory" -> primary.stream().map(Host::memoryBytes);
             case "hostCores" -> primary.stream().map(host -> host.cpu().cores());
             case "processors" ->
-                Stream.of(Stream.concat(primary.stream(), secondary.stream()).map(host -> host.cpu().name()).collect(Collectors.toSet()));
-            case "domain" -> primary.stream().map(host -> !state.replicas().ground().strangers().contains(host.id()));
+                Stream.of(Stream.concat(primary.stream(), secondary.stream())
+                        .map(host -> host.cpu().name())
+                        .collect(Collectors.toSet()));
+            case "domain" ->
+                primary.stream()
+                        .map(host -> !state.replicas().ground().strangers().contains(host.id()));
             default -> Stream.empty();
         };
     }
@@ -109,7 +124,8 @@ final class GivenValues {
             case "largestVm" -> Stream.of(perVm(spec -> spec.memory().bytes()).getMax());
             case "vmStorage" -> Stream.of(perVm(spec -> spec.disks().bytes()).getSum());
             case "largestDisk" -> Stream.of(perVm(spec -> spec.disks().bytes()).getMax());
-            case "writes" -> Stream.of(perVm(spec -> Math.round(spec.disks().changes())).getSum());
+            case "writes" ->
+                Stream.of(perVm(spec -> Math.round(spec.disks().changes())).getSum());
             case "guestBoot" -> vms.stream().map(vm -> vm.spec().guest().boot());
             // A blueprint has neither unless it declares them.
             case "machinesApart", "guestClusters" -> Stream.of(false);
@@ -126,10 +142,12 @@ final class GivenValues {
             case "secondSite" -> Stream.of(!secondary.isEmpty());
             case "secondSiteHosts" -> Stream.of(secondary.size());
             case "secondSiteHostMemory" -> secondary.stream().map(Host::memoryBytes);
-            case "secondSiteWindows" -> secondary.stream().map(host -> host.software().windows());
+            case "secondSiteWindows" ->
+                secondary.stream().map(host -> host.software().windows());
             case "betweenSites" -> link(secondary.isEmpty() ? "Azure" : "Site2").map(GivenValues::bitsPerSecond);
             case "toAzure" -> link("Azure").map(GivenValues::bitsPerSecond);
-            case "roundTrip" -> link("Site2").map(link -> Duration.ofMillis(link.line().latencyMillis()));
+            case "roundTrip" ->
+                link("Site2").map(link -> Duration.ofMillis(link.line().latencyMillis()));
             case "stretched" -> Stream.of(secondary.stream().anyMatch(host -> state.isNode(host.id())));
             case "azure" -> Stream.of(state.sites().stream().anyMatch(Site::azure));
             case "copiedDisks" -> Stream.of(false);
@@ -152,10 +170,16 @@ final class GivenValues {
             case "sharedStorage" -> Stream.of(!local);
             case "localDrives" -> Stream.of(local);
             case "sharedVolumes" -> Stream.of(shared.size());
-            case "usableCapacity" -> Stream.of(shared.stream().mapToLong(volume -> volume.space().sizeBytes()).sum());
-            case "refs" -> shared.stream().map(volume -> volume.space().fileSystem().toString().equalsIgnoreCase("ReFS"));
+            case "usableCapacity" ->
+                Stream.of(shared.stream()
+                        .mapToLong(volume -> volume.space().sizeBytes())
+                        .sum());
+            case "refs" ->
+                shared.stream()
+                        .map(volume -> volume.space().fileSystem().toString().equalsIgnoreCase("ReFS"));
             case "secondVolume" ->
-                Stream.of(state.volumes().stream().anyMatch(volume -> volume.id().name().matches("Destination|.*-2")));
+                Stream.of(state.volumes().stream()
+                        .anyMatch(volume -> volume.id().name().matches("Destination|.*-2")));
             case "capacityDrives" -> Stream.of((int) drives(false).count());
             case "capacityDriveSize" -> drives(false).map(DriveModel::sizeBytes);
             case "capacityMedia" -> drives(false).map(DriveModel::media);
@@ -167,7 +191,9 @@ final class GivenValues {
     }
 
     private Stream<DriveModel> drives(boolean cache) {
-        return drives.stream().filter(drive -> (drive.usage() == DriveUsage.JOURNAL) == cache).map(Drive::model);
+        return drives.stream()
+                .filter(drive -> (drive.usage() == DriveUsage.JOURNAL) == cache)
+                .map(Drive::model);
     }
 
     private Stream<?> cluster(String key) {
@@ -178,10 +204,15 @@ final class GivenValues {
             case "witnessKind" -> witness.stream().map(Witness::kind);
             case "witnessApart" -> witness.stream().map(one -> one.site() == null);
             // No means that no weight was changed, which may leave the votes equal.
-            case "balancedVotes" -> Stream.of(votes(primary) == votes(secondary)
-                    && (given.told(ScenarioField.BALANCED_VOTES) == Told.YES || votes(primary) + votes(secondary) < primary.size() + secondary.size()));
-            case "clusterNetworks" -> Stream.of((int) state.networks().stream().filter(Network::usedByCluster).count());
-            case "resiliencyPeriod" -> cluster.stream().map(one -> one.settings().resiliency(one.version()));
+            case "balancedVotes" ->
+                Stream.of(votes(primary) == votes(secondary)
+                        && (given.told(ScenarioField.BALANCED_VOTES) == Told.YES
+                                || votes(primary) + votes(secondary) < primary.size() + secondary.size()));
+            case "clusterNetworks" ->
+                Stream.of((int)
+                        state.networks().stream().filter(Network::usedByCluster).count());
+            case "resiliencyPeriod" ->
+                cluster.stream().map(one -> one.settings().resiliency(one.version()));
             default -> Stream.empty();
         };
     }
@@ -192,16 +223,21 @@ final class GivenValues {
 
     private Stream<?> migration(String key) {
         Stream<Nic> adapters = primary.stream().flatMap(host -> host.nics().stream());
-        Stream<HostMigration> settings = primary.stream().map(host -> host.software().hyperV().migration());
+        Stream<HostMigration> settings =
+                primary.stream().map(host -> host.software().hyperV().migration());
         return switch (key) {
             case "storageNetwork" -> adapters.map(nic -> Math.round(nic.bytesPerSecond() * Byte.SIZE));
             case "rdma" -> adapters.map(Nic::rdma);
-            case "compatibilityMode" -> vms.stream().map(vm -> vm.spec().hardware().compatible());
+            case "compatibilityMode" ->
+                vms.stream().map(vm -> vm.spec().hardware().compatible());
             case "authentication" -> settings.map(HostMigration::authentication);
             case "performanceOption" -> settings.map(HostMigration::performance);
             case "ownMigrationNetwork" ->
-                Stream.of(state.networks().stream().anyMatch(network -> network.usedForMigration() && !network.usedByCluster()));
-            case "memoryWrites" -> Stream.of(perVm(spec -> Math.round(spec.memory().atFirst().dirtyBytesPerSecond())).getMax());
+                Stream.of(state.networks().stream()
+                        .anyMatch(network -> network.usedForMigration() && !network.usedByCluster()));
+            case "memoryWrites" ->
+                Stream.of(perVm(spec -> Math.round(spec.memory().atFirst().dirtyBytesPerSecond()))
+                        .getMax());
             default -> Stream.empty();
         };
     }
@@ -209,7 +245,8 @@ final class GivenValues {
     private Stream<?> recovery(String key) {
         return switch (key) {
             case "decision" -> Stream.of(decision);
-            case "replicationFrequency" -> replications.stream().map(settings -> Duration.ofMillis(settings.intervalMillis()));
+            case "replicationFrequency" ->
+                replications.stream().map(settings -> Duration.ofMillis(settings.intervalMillis()));
             case "recoveryPoints" -> replications.stream().map(ReplicationSettings::recoveryHistory);
             default -> Stream.empty();
         };

@@ -1,10 +1,10 @@
 package io.faultline.proof;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 
@@ -26,11 +26,19 @@ public final class RandomScenarios {
 
     /// Fields for which no is the common answer.
     private static final Set<ScenarioField<?>> RARELY_TRUE = Set.of(
-            ScenarioField.STRETCHED, ScenarioField.COPIED_DISKS, ScenarioField.MACHINES_APART, ScenarioField.GUEST_CLUSTERS, ScenarioField.REFS);
+            ScenarioField.STRETCHED,
+            ScenarioField.COPIED_DISKS,
+            ScenarioField.MACHINES_APART,
+            ScenarioField.GUEST_CLUSTERS,
+            ScenarioField.REFS);
 
     /// Fields that mostly contradict others when they are drawn independently.
     private static final Set<ScenarioField<?>> RARELY_STATED = Set.of(
-            ScenarioField.BUY, ScenarioField.NEW_HOSTS, ScenarioField.USABLE_CAPACITY, ScenarioField.LARGEST_DISK, ScenarioField.RESILIENCY);
+            ScenarioField.BUY,
+            ScenarioField.NEW_HOSTS,
+            ScenarioField.USABLE_CAPACITY,
+            ScenarioField.LARGEST_DISK,
+            ScenarioField.RESILIENCY);
 
     private final SplittableRandom random;
     private final int hosts;
@@ -69,7 +77,11 @@ public final class RandomScenarios {
             boolean always = field.equals(ScenarioField.VM_COUNT) && random.nextBoolean();
             boolean absent = fullSize && hosts == 64 && field.equals(ScenarioField.STRETCHED);
             if (!absent && (always || random.nextDouble() < (RARELY_STATED.contains(field) ? 0.15 : statedShare))) {
-                text.append("  ").append(field.key()).append(": ").append(value(field)).append('\n');
+                text.append("  ")
+                        .append(field.key())
+                        .append(": ")
+                        .append(value(field))
+                        .append('\n');
             }
         }
         int workloads = vms >= 6 && random.nextInt(3) == 0 ? random.nextInt(1, 4) : 0;
@@ -83,7 +95,16 @@ public final class RandomScenarios {
     private String workload(int number) {
         return Page.map(
                 "name", "Workload " + number,
-                "kind", pick("sqlServer", "domainController", "fileServer", "guestCluster", "exchange", "web", "desktops", "other"),
+                "kind",
+                        pick(
+                                "sqlServer",
+                                "domainController",
+                                "fileServer",
+                                "guestCluster",
+                                "exchange",
+                                "web",
+                                "desktops",
+                                "other"),
                 "vms", sometimes(String.valueOf(vms / 4)),
                 "memory", sometimes(Math.max(1, vmMemory / GB / 4) + "GB"),
                 "writes", sometimes(writes / 4 + "B/s"),
@@ -135,7 +156,8 @@ public final class RandomScenarios {
             case "recoveryPoints" -> pick("0", "0", "4", "24", "72");
             case "writes" -> writes + "B/s";
             case "memoryWrites" -> pick(5, 50, 120, 400, 900, 2_000) + "MB/s";
-            case "betweenSites", "toAzure" -> Math.max(1, (long) (writes * 8 * pick(0.5, 1.1, 1.35, 2.0, 10.0, 200.0) / MBIT)) + "Mbit/s";
+            case "betweenSites", "toAzure" ->
+                Math.max(1, (long) (writes * 8 * pick(0.5, 1.1, 1.35, 2.0, 10.0, 200.0) / MBIT)) + "Mbit/s";
             case "storageNetwork" -> pick(1, 10, 10, 25, 100) + "Gbit/s";
             case "roundTrip" -> pick(1, 1, 2, 4, 5, 20, 150) + "ms";
             case "guestBoot" -> random.nextInt(10, 200) + "s";
@@ -156,12 +178,16 @@ public final class RandomScenarios {
             case DURATION -> random.nextInt(1, 25) + "h";
             case PROCESSOR -> processor();
             case PROCESSOR_LIST -> "[" + processor() + (random.nextInt(3) == 0 ? ", " + processor() : "") + "]";
-            case PURCHASE_LIST -> random.nextBoolean() ? "nothing" : "[" + pick(Piece.values()).key() + ", " + pick(Piece.values()).key() + "]";
+            case PURCHASE_LIST ->
+                random.nextBoolean()
+                        ? "nothing"
+                        : "[" + pick(Piece.values()).key() + ", "
+                                + pick(Piece.values()).key() + "]";
         };
     }
 
     private String memoryPerHost(int survivors) {
-        return (long) (vmMemory / GB * pick(0.6, 1.0, 1.1, 1.3, 2.0, 3.0) / survivors) + random.nextInt(8, 64) + "GB";
+        return (long) (vmMemory * pick(0.6, 1.0, 1.1, 1.3, 2.0, 3.0) / GB / survivors) + random.nextInt(8, 64) + "GB";
     }
 
     private String processor() {

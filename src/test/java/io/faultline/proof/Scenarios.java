@@ -1,12 +1,11 @@
 package io.faultline.proof;
 
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Assessor;
-import io.faultline.advisor.ProductLimits;
-
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioReader;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.Assessor;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import java.io.IOException;

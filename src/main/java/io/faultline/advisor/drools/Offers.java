@@ -1,7 +1,5 @@
 package io.faultline.advisor.drools;
 
-import io.faultline.advisor.ScenarioField;
-
 import io.faultline.advisor.Claim;
 import io.faultline.advisor.Claim.Part;
 import io.faultline.advisor.Elsewhere;
@@ -11,6 +9,7 @@ import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Range;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.fabric.ClusterSettings;
@@ -54,7 +53,9 @@ final class Offers {
         silence = defaults.detection(Route.SAME_SUBNET);
         silenceOfASite = defaults.detection(Route.CROSS_SUBNET);
         usualWait = defaults.resiliency(version);
-        wait = have.get(ScenarioField.RESILIENCY_PERIOD).filter(_ -> version.hasComputeResiliency()).orElse(usualWait);
+        wait = have.get(ScenarioField.RESILIENCY_PERIOD)
+                .filter(_ -> version.hasComputeResiliency())
+                .orElse(usualWait);
         boot = new Part(
                 BOOT,
                 have.guestBoot().or(limits.get(ProductLimit.GUEST_BOOT)),

@@ -111,7 +111,8 @@ public final class Report extends DefaultAgendaEventListener {
     ///
     /// @param value as a scenario file writes it
     public void requires(Technology technology, String key, String value, String text) {
-        add(new Conclusion.Corrects(new DesignReview.Correction(line(technology, null, Line.Kind.LACKS, text), key, value)));
+        add(new Conclusion.Corrects(
+                new DesignReview.Correction(line(technology, null, Line.Kind.LACKS, text), key, value)));
     }
 
     public void claims(Offer offer, String text) {

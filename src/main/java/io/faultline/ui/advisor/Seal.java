@@ -89,7 +89,8 @@ record Seal(String revision, Map<Technology, Fit> fits, List<String> rules) {
             var before = fits.getOrDefault(technology, Fit.NOT_ITS_JOB);
             var after = now.fits.getOrDefault(technology, Fit.NOT_ITS_JOB);
             if (fits.containsKey(technology) && before != after) {
-                changes.add(technology.title() + " was " + said(before) + ", and is now " + said(after) + ".");
+                changes.add("The rules rated " + technology.title() + " as " + said(before) + ", and now as "
+                        + said(after) + ".");
             }
         }
         if (!changes.isEmpty()) {

@@ -108,7 +108,7 @@ class AnswerPaneTest extends BrowserlessTest {
         var since = new Since(new Seal("0123456789ab", fits, now.rules()), advice);
         assertThat(Screens.text(since))
                 .contains("The rules have changed since this link was shared, and so has the result.")
-                .contains("Hyper-V Replica was “blocked”, and is now “recommended”.")
+                .contains("The rules rated Hyper-V Replica as “blocked”, and now as “recommended”.")
                 .contains("Shared with rules revision 0123456789ab");
     }
 

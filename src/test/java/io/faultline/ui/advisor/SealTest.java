@@ -91,7 +91,7 @@ class SealTest {
         var shared = new Seal("000000000000", fits, List.copyOf(rules));
         assertThat(shared.changes(now))
                 .containsExactly(
-                        "Hyper-V Replica was “blocked”, and is now “recommended”.",
+                        "The rules rated Hyper-V Replica as “blocked”, and now as “recommended”.",
                         "Rules that report now and did not: HR-001.",
                         "Rules that no longer report: HR-099.");
     }
