@@ -72,11 +72,13 @@ public record Option(
 
     /// The class of the dearest thing that is not there or not known.
     int dearest(Need need) {
-        return prerequisites.stream()
-                .filter(one -> one.met() != Told.YES && one.concerns(need))
-                .mapToInt(one -> one.piece().cost())
-                .max()
-                .orElse(0);
+        int dearest = 0;
+        for (Prerequisite one : prerequisites) {
+            if (one.met() != Told.YES && one.concerns(need)) {
+                dearest = Math.max(dearest, one.piece().cost());
+            }
+        }
+        return dearest;
     }
 
     /// What must be there first for this need, and is met, missing or not known.

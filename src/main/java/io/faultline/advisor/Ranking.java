@@ -45,9 +45,10 @@ final class Ranking {
         for (Technology technology : TECHNOLOGIES) {
             all[technology.ordinal()] = new Ranking(technology);
         }
+        Means means = scenario.have().means();
         for (Conclusion one : conclusions) {
             if (one.sentence() instanceof Line line) {
-                all[line.technology().ordinal()].take(one, line, scenario.have().means());
+                all[line.technology().ordinal()].take(one, line, means);
             }
         }
         for (Need need : scenario.wanted()) {
@@ -169,6 +170,10 @@ final class Ranking {
 
     /// A second site weighs more than a line.
     private static int dearest(Option option) {
-        return option.fits().keySet().stream().mapToInt(option::dearest).max().orElse(0);
+        int dearest = 0;
+        for (Need need : option.fits().keySet()) {
+            dearest = Math.max(dearest, option.dearest(need));
+        }
+        return dearest;
     }
 }

@@ -25,7 +25,15 @@ public record FeatureSet(CpuVendor maker, List<String> names) {
     }
 
     public boolean isWithin(FeatureSet other) {
-        return maker == other.maker && missingIn(other).isEmpty();
+        if (maker != other.maker) {
+            return false;
+        }
+        // Both lists are sorted, so one pass over the other suffices.
+        int found = 0;
+        for (int i = 0; i < other.names.size() && found < names.size(); i++) {
+            found += other.names.get(i).equals(names.get(found)) ? 1 : 0;
+        }
+        return found == names.size();
     }
 
     public FeatureSet with(Collection<String> more) {

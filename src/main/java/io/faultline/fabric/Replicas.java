@@ -1,8 +1,10 @@
 package io.faultline.fabric;
 
+import java.util.Arrays;
+import java.util.Collections;
+
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Table;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -23,10 +25,6 @@ public record Replicas(
         SendQueues queues) {
     public static final Replicas NONE =
             new Replicas(ReplicaGround.NONE, Table.empty(), List.of(), Table.empty(), Recovery.NONE, SendQueues.EMPTY);
-
-    public Replicas {
-        sending = List.copyOf(sending);
-    }
 
     /// Id of the next relationship.
     public int next() {
@@ -118,13 +116,16 @@ public record Replicas(
         if (sent == sends) {
             return sending;
         }
-        List<Integer> now = new ArrayList<>(sending);
+        // Thousands of VMs can be sending, so the list is copied only once.
+        int size = sending.size();
+        Integer[] now = sending.toArray(new Integer[sends ? size + 1 : size]);
         if (sends) {
-            now.add(next.id());
-        } else {
-            now.remove(Integer.valueOf(next.id()));
+            now[size] = next.id();
+            return Collections.unmodifiableList(Arrays.asList(now));
         }
-        return now;
+        int place = sending.indexOf(next.id());
+        System.arraycopy(now, place + 1, now, place, size - place - 1);
+        return Collections.unmodifiableList(Arrays.asList(now).subList(0, size - 1));
     }
 
     /// Whoever took one side out of it is free for another.

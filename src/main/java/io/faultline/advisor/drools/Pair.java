@@ -22,11 +22,11 @@ public record Pair(Processor from, Processor to, Step step) implements Fact {
         if (from.maker() != to.maker()) {
             return new Pair(from, to, Step.OTHER_MAKER);
         }
-        if (from.known().isEmpty() || to.known().isEmpty()) {
+        Cpu source = from.known().orElse(null);
+        Cpu destination = to.known().orElse(null);
+        if (source == null || destination == null) {
             return new Pair(from, to, Step.NOT_KNOWN);
         }
-        Cpu source = from.known().get();
-        Cpu destination = to.known().get();
         return new Pair(
                 from,
                 to,
