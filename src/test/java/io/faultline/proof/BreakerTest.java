@@ -84,6 +84,16 @@ class BreakerTest {
         assertThat(found.mended().getFirst().mend().title()).isEqualTo("Replicate every VM to a separate host");
     }
 
+    @Test
+    void theFirstMitigationAddressesTheSingleFailureThatWasFound() {
+        Found found = searched(Scenarios.of("""
+                needs: { unplannedHostFailure: { rto: 5m }, siteDisaster: { rpo: 15m, rto: 1h } }
+                have: { hosts: 2, sharedStorage: yes, witness: yes, secondSite: yes, secondSiteHosts: 1, azure: no }
+                """));
+        assertThat(names(found.broken()).getFirst()).isEqualTo("SAN1");
+        assertThat(found.mended().getFirst().mend().prevents()).map(Fault::name).contains("SAN1");
+    }
+
     private static Found searched(Scenario scenario) {
         return searched(Breaker.of(Scenarios.recommended(scenario).design()));
     }
