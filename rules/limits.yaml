@@ -6,6 +6,8 @@ limits:
   clusterVms: { value: 8000, source: 'https://learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits' }
   hostVms: { value: 1024, source: 'https://learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits' }
   liveMigrationMinimumNetwork: { value: 1Gbit/s, source: 'https://learn.microsoft.com/virtualization/community/team-blog/2013/20131001-hyper-v-replica-bpa-rules' }
+  vmMemory2012: { value: 1TB, chosen: The known maximum of Windows Server 2012 and 2012 R2; not checked against a Microsoft page. }
+  hostMemory2012: { value: 4TB, chosen: The same for a host. }
   hostMemoryReserve: { value: 8GB, chosen: Memory that each host keeps for the management operating system. }
 
   s2dMinimumNodes: { value: 2, source: 'https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-direct-hardware-requirements' }

@@ -17,6 +17,8 @@ public final class ProductLimit<T> {
     public static final ProductLimit<Integer> CLUSTER_NODES = count("clusterNodes", 2, 1_000);
     public static final ProductLimit<Integer> CLUSTER_VMS = count("clusterVms", 1, 1_000_000);
     public static final ProductLimit<Integer> HOST_VMS = count("hostVms", 1, 1_000_000);
+    public static final ProductLimit<Long> VM_MEMORY_2012 = size("vmMemory2012", 1L << 30, 1L << 50);
+    public static final ProductLimit<Long> HOST_MEMORY_2012 = size("hostMemory2012", 1L << 30, 1L << 50);
     public static final ProductLimit<Long> HOST_MEMORY_RESERVE = size("hostMemoryReserve", 0, 1L << 40);
 
     public static final ProductLimit<Integer> S2D_MINIMUM_NODES = count("s2dMinimumNodes", 2, 1_000);

@@ -266,6 +266,8 @@ public final class ScenarioField<T> {
             "Time to restore all VMs from backup",
             FieldType.DURATION,
             "2 h, 4 h, 8 h, 24 h, 48 h");
+    public static final ScenarioField<Boolean> RESTORE_HOSTS =
+            field("restoreHosts", Group.RECOVERY, "Hosts for a restore are arranged elsewhere", FieldType.YES_NO);
     public static final ScenarioField<List<Piece>> BUY =
             field("buy", Group.RECOVERY, "Permitted purchases", FieldType.PURCHASE_LIST);
 

@@ -2,12 +2,15 @@ package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.Rates;
+import io.faultline.advisor.Sizes;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
 import io.faultline.design.DesignValues;
@@ -32,7 +35,11 @@ final class LinkChecks {
     }
 
     void run() {
-        bandwidth(ReplicaTarget.SECONDARY_SITE, Requirement::usesSecondSite);
+        // A stretch cluster may restart the VMs of a failed node at the other site.
+        bandwidth(
+                ReplicaTarget.SECONDARY_SITE,
+                requirement -> requirement.usesSecondSite()
+                        || (context.topology.stretched() && requirement.uses(Technology.FAILOVER_CLUSTERING)));
         bandwidth(ReplicaTarget.AZURE_REGION, requirement -> requirement.replicatesTo(ReplicaTarget.AZURE_REGION));
         bandwidth(ReplicaTarget.LOCAL_HOST, requirement -> requirement.replicatesTo(ReplicaTarget.LOCAL_HOST));
         hostNetwork();
@@ -58,6 +65,7 @@ final class LinkChecks {
                     Piece.LINE,
                     "The " + link.name() + " (" + Rates.bits(link.bitsPerSecond()) + ") carries peak writes of "
                             + Rates.bytes(link.writes().amount()) + ", which require " + required + ".");
+            initialReplication(link, scope);
         } else if (link.stated()) {
             context.ask(
                     scope,
@@ -80,6 +88,21 @@ final class LinkChecks {
                     Piece.LINE,
                     "How fast is the " + link.name() + ", and what is the peak write rate of the replicated VMs?");
         }
+    }
+
+    private void initialReplication(ReplicationLink link, Predicate<Requirement> scope) {
+        boolean allVms = context.design.writes(_ -> true).equals(link.writes());
+        long spareBytesPerSecond =
+                Math.max(1, link.bitsPerSecond() / Byte.SIZE - link.writes().amount());
+        values.stated()
+                .get(VM_STORAGE)
+                .filter(_ -> allVms)
+                .ifPresent(bytes -> context.pass(
+                        scope,
+                        Piece.LINE,
+                        "The initial replication of " + Sizes.words(bytes) + " takes up to "
+                                + Times.words(Duration.ofHours(Math.ceilDiv(bytes / spareBytesPerSecond + 1, 3_600)))
+                                + " on the " + link.name() + "; a VM is protected only after its own has finished."));
     }
 
     private String shortfall(ReplicationLink link) {

@@ -3,6 +3,7 @@ package io.faultline.assessment;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
+import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
@@ -65,12 +66,29 @@ final class MemoryChecks {
         } else if (needsSpare && production() > 1) {
             spareHost(sized, memory, survives);
         }
+        if (topology.stretched()
+                && values.get(ROUND_TRIP).compareTo(context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP)) >= 0) {
+            spareHostAtEachSite(fits);
+        }
         if (design.replicatesTo(ReplicaTarget.LOCAL_HOST)
                 && design.technologies().contains(Technology.LIVE_MIGRATION)) {
             maintenanceBesideReplicas(survives);
         }
         if (context.any(Requirement::usesSecondSite)) {
             secondSite();
+        }
+    }
+
+    /// With asynchronous replication, a VM restarts without data loss only at its own site.
+    private void spareHostAtEachSite(Predicate<InfrastructureDesign> fits) {
+        Predicate<InfrastructureDesign> goal =
+                fits.and(other -> VmPlacement.survivesHostLossWithinSites(other, reserve));
+        if (!goal.test(design)) {
+            fail(
+                    Requirement::needsSpareHost,
+                    true,
+                    "The sites replicate asynchronously, so the VMs of a host must fit on the other hosts of its own site, and they do not.",
+                    goal);
         }
     }
 
@@ -185,7 +203,7 @@ final class MemoryChecks {
                     scope, Piece.SETTING, comparison + ", yet the scenario says it cannot run them. Which is correct?");
         } else if (values.isNo(SECOND_SITE_CAPACITY)) {
             context.fail(scope, Piece.MEMORY, "The second site cannot run all protected VMs.", equipSecondSite(memory));
-        } else if (!values.isYes(SECOND_SITE_CAPACITY)) {
+        } else if (!values.isYes(SECOND_SITE_CAPACITY) || needsLargerNodesAtSecondSite(fits)) {
             context.ask(
                     scope,
                     Piece.MEMORY,
@@ -194,6 +212,14 @@ final class MemoryChecks {
                                     + " would be enough for " + vmSizes(memory) + "."
                             : "How much memory do the protected VMs have, and can the second site run them all?");
         }
+    }
+
+    /// Nodes of one cluster usually match, so a new stretch cluster does not take larger ones for granted.
+    private boolean needsLargerNodesAtSecondSite(Predicate<InfrastructureDesign> fits) {
+        return topology.stretched()
+                && values.isStated(HOST_MEMORY)
+                && !isSecondSiteSized()
+                && !fits.test(context.rebuild(SECOND_SITE_HOST_MEMORY, values.get(HOST_MEMORY)));
     }
 
     private Change equipSecondSite(GroupFigure.Total memory) {

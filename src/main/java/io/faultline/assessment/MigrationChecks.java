@@ -18,6 +18,8 @@ import io.faultline.copying.MigrationPolicy;
 import io.faultline.design.DesignValues;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
+import io.faultline.fabric.ClusterProperty;
+import io.faultline.fabric.ClusterSettings;
 import io.faultline.fabric.MigrationAuthentication;
 import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.WindowsVersion;
@@ -27,8 +29,7 @@ import java.util.Optional;
 /// Checks the processors, the authentication and the network that live migration needs.
 final class MigrationChecks {
 
-    /// A host runs two live migrations at a time by default, and they share its network.
-    private static final int CONCURRENT_MIGRATIONS = 2;
+    private static final int STANDALONE_MIGRATIONS = 2;
 
     /// A network this many times faster than required suffices even when redirected I/O takes most of it.
     private static final int AMPLE_NETWORK_FACTOR = 10;
@@ -46,18 +47,40 @@ final class MigrationChecks {
             return;
         }
         processors();
-        if (values.isNo(ONE_CLUSTER) && !context.topology.clustered() && !values.isStated(AUTHENTICATION)) {
+        if (!context.topology.clustered()) {
+            authentication();
+        }
+        network();
+    }
+
+    private void authentication() {
+        Change kerberos = Change.of(
+                Piece.SETTING,
+                "Configure Kerberos constrained delegation for live migration",
+                AUTHENTICATION,
+                MigrationAuthentication.KERBEROS);
+        boolean credentialGuard = values.get(WINDOWS).isAtLeast(WindowsVersion.WS2025);
+        if (!values.isStated(AUTHENTICATION) && (credentialGuard || values.isNo(ONE_CLUSTER))) {
             context.ask(
                     MigrationChecks::migrates,
                     Piece.SETTING,
                     "How do the hosts authenticate live migrations?",
-                    Change.of(
-                            Piece.SETTING,
-                            "Configure Kerberos constrained delegation for live migration",
-                            AUTHENTICATION,
-                            MigrationAuthentication.KERBEROS));
+                    kerberos);
+        } else if (credentialGuard && values.get(AUTHENTICATION) == MigrationAuthentication.CREDSSP) {
+            context.fail(
+                    MigrationChecks::migrates,
+                    Piece.SETTING,
+                    "On Windows Server 2025, Credential Guard blocks live migration with CredSSP.",
+                    kerberos);
         }
-        network();
+    }
+
+    /// Returns how many live migrations of one host share its network by default.
+    private int concurrentMigrations() {
+        ClusterProperty limit = ClusterProperty.MAXIMUM_PARALLEL_MIGRATIONS;
+        return context.topology.clustered() && limit.existsOn(values.get(WINDOWS))
+                ? ClusterSettings.defaultsOf(values.get(WINDOWS)).get(limit)
+                : STANDALONE_MIGRATIONS;
     }
 
     private static boolean migrates(Requirement requirement) {
@@ -87,6 +110,7 @@ final class MigrationChecks {
         long minimum = context.limit(ProductLimit.LIVE_MIGRATION_MINIMUM_NETWORK);
         long dirtyRate = values.stated().get(MEMORY_WRITES).orElse(0L);
         long perMigration = LinkSizing.requiredBitsPerSecond(dirtyRate, context.limits);
+        long required = perMigration * concurrentMigrations();
         String tooBusy = "The busiest VM writes memory at " + Rates.bytes(dirtyRate) + ", so its live migration needs "
                 + LinkSizing.format(perMigration) + " to finish without a long pause; ";
         boolean smb = values.stated().get(PERFORMANCE_OPTION).equals(Optional.of(MigrationPerformance.SMB))
@@ -106,22 +130,21 @@ final class MigrationChecks {
                                             PERFORMANCE_OPTION,
                                             MigrationPerformance.SMB)
                                     : Remedies.upgrade(WindowsVersion.WS2025)));
-        } else if (dirtyRate > 0
-                && !values.isStated(STORAGE_NETWORK)
-                && perMigration * CONCURRENT_MIGRATIONS > minimum) {
+        } else if (dirtyRate > 0 && !values.isStated(STORAGE_NETWORK) && required > minimum) {
             context.ask(
                     MigrationChecks::migrates,
                     Piece.NETWORK,
-                    "How fast is the network between the hosts? The busiest VM needs "
-                            + LinkSizing.format(perMigration * CONCURRENT_MIGRATIONS) + " to live-migrate.");
-        } else if (perMigration > speed / CONCURRENT_MIGRATIONS) {
+                    "How fast is the network between the hosts? The busiest VM needs " + LinkSizing.format(required)
+                            + " to live-migrate.");
+        } else if (required > speed) {
             fail(
-                    tooBusy + "two migrations share " + Rates.bits(speed) + ".",
-                    Remedies.hostNetwork(perMigration * CONCURRENT_MIGRATIONS));
+                    tooBusy + (required > perMigration ? "two migrations share " : "the network has ")
+                            + Rates.bits(speed) + ".",
+                    Remedies.hostNetwork(required));
         }
         if (context.topology.stretched()) {
-            wanLink(Math.max(minimum, perMigration * CONCURRENT_MIGRATIONS));
-        } else if (speed < AMPLE_NETWORK_FACTOR * Math.max(minimum, perMigration * CONCURRENT_MIGRATIONS)) {
+            wanLink(Math.max(minimum, required));
+        } else if (speed < AMPLE_NETWORK_FACTOR * Math.max(minimum, required)) {
             redirectedIo();
         }
     }

@@ -2,10 +2,14 @@ package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
+import static io.faultline.advisor.ScenarioField.DOMAIN;
 import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.LARGEST_VM;
 import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
 import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
@@ -15,12 +19,12 @@ import static io.faultline.advisor.ScenarioField.VM_COUNT;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.design.DesignValues;
-import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.fabric.WindowsVersion;
@@ -52,6 +56,31 @@ final class PlatformChecks {
         sharedStorage();
         volumeReplication();
         versions();
+        memoryLimits();
+    }
+
+    private void memoryLimits() {
+        long perVm = context.limit(ProductLimit.VM_MEMORY_2012);
+        long perHost = context.limit(ProductLimit.HOST_MEMORY_2012);
+        boolean exceeded = values.stated().get(LARGEST_VM).orElse(0L) > perVm
+                || values.stated().get(HOST_MEMORY).orElse(0L) > perHost;
+        if (exceeded && values.isStated(WINDOWS) && !values.get(WINDOWS).isAtLeast(WindowsVersion.WS2016)) {
+            context.fail(
+                    _ -> true,
+                    Piece.WINDOWS,
+                    "Windows Server " + values.get(WINDOWS) + " supports " + Phrases.size(perVm)
+                            + " of memory per VM and " + Phrases.size(perHost) + " per host.",
+                    Remedies.upgrade(WindowsVersion.WS2025));
+        }
+    }
+
+    /// The memory per host of a stretch cluster is that of both sites, and stays known after the split.
+    private Change split() {
+        Change split =
+                Change.of(Piece.OTHER, "Split the stretch cluster and run each site separately", STRETCHED, false);
+        return values.given().has(HOST_MEMORY) && context.topology.secondaryHosts() > 0
+                ? split.and(SECOND_SITE_HOST_MEMORY, values.get(SECOND_SITE_HOST_MEMORY))
+                : split;
     }
 
     private void secondSite() {
@@ -76,7 +105,7 @@ final class PlatformChecks {
                             || requirement.uses(Technology.HYPER_V_REPLICA),
                     Piece.OTHER,
                     "The hosts of both sites are one cluster, and a cluster cannot replicate to itself.",
-                    Change.of(Piece.OTHER, "Split the stretch cluster and run each site separately", STRETCHED, false));
+                    split());
         }
     }
 
@@ -95,9 +124,10 @@ final class PlatformChecks {
         }
         if (topology.clustered()) {
             context.fail(
-                    requirement -> requirement.replicatesTo(ReplicaTarget.LOCAL_HOST),
+                    requirement -> requirement.uses(Technology.HYPER_V_REPLICA)
+                            && requirement.need() == Need.UNPLANNED_HOST_FAILURE,
                     Piece.OTHER,
-                    "The hosts are one cluster, and a cluster cannot replicate to itself.");
+                    "The hosts are one cluster, which restarts the VMs of a failed node itself.");
         }
         if (values.isNo(ONE_CLUSTER)) {
             context.fail(
@@ -173,6 +203,10 @@ final class PlatformChecks {
             return;
         }
         Predicate<Requirement> scope = stretchedVolumes.or(storageReplica);
+        if (values.isNo(DOMAIN)) {
+            context.fail(
+                    scope, Piece.OTHER, "Storage Replica needs an Active Directory domain.", Remedies.joinDomain());
+        }
         WindowsVersion windows = values.get(WINDOWS);
         if (!values.isStated(WINDOWS)) {
             context.ask(

@@ -25,7 +25,9 @@ import io.faultline.pool.VolumeLimits;
 import io.faultline.spaces.MediaType;
 import io.faultline.spaces.Resiliency;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Checks the servers, drives, resiliency and capacity of a Storage Spaces Direct pool.
 final class PoolChecks {
@@ -161,7 +163,8 @@ final class PoolChecks {
                     scope,
                     Piece.DRIVES,
                     holds + ", and " + needed + " is required.",
-                    moreCapacity(pool, storage.totalBytes()));
+                    Stream.concat(Stream.of(moreCapacity(pool, storage.totalBytes())), parity().stream())
+                            .toArray(Change[]::new));
         } else if (drivesStated) {
             context.pass(scope, Piece.DRIVES, holds + (required ? ", and " + needed + " is required." : "."));
         } else if (required) {
@@ -188,6 +191,22 @@ final class PoolChecks {
                             SHARED_VOLUMES,
                             count));
         }
+    }
+
+    /// Returns the change to mirror-accelerated parity, if the resiliency is open and the volumes then fit.
+    private Optional<Change> parity() {
+        Resiliency parity = Resiliency.MIRROR_ACCELERATED_PARITY;
+        if (values.isStated(RESILIENCY) || context.topology.poolServers() < parity.minimumServers()) {
+            return Optional.empty();
+        }
+        StorageLayout layout = context.rebuild(RESILIENCY, parity).storage();
+        return layout.pool()
+                .filter(pool -> pool.usableBytes() >= layout.totalBytes())
+                .map(_ -> Change.of(
+                        Piece.SETTING,
+                        "Create the volumes as " + parity + ", which writes more slowly than a mirror",
+                        RESILIENCY,
+                        parity));
     }
 
     /// Adds drives of the present size while they fit into a server, and otherwise takes larger ones.

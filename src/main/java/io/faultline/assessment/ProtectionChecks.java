@@ -2,21 +2,28 @@ package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
 import static io.faultline.advisor.ScenarioField.DECISION;
+import static io.faultline.advisor.ScenarioField.LARGEST_VM;
 import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import static io.faultline.advisor.ScenarioField.RESTORE_HOSTS;
 import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.Rates;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import io.faultline.design.DesignValues;
 import io.faultline.design.GroupFigure;
@@ -173,6 +180,20 @@ final class ProtectionChecks {
 
     private void backup() {
         Predicate<Requirement> scope = requirement -> requirement.uses(Technology.BACKUP);
+        if (!values.isYes(RESTORE_HOSTS) && !secondSiteTakesAllVms()) {
+            GroupFigure.Total memory =
+                    context.design.memory(group -> group.technologies().containsValue(Technology.BACKUP));
+            String vms = memory.complete() ? Phrases.size(memory.amount()) + " of VM memory" : "the restored VMs";
+            context.fail(
+                    scope,
+                    Piece.SETTING,
+                    "No hosts are known on which the backups could be restored.",
+                    Change.of(
+                            Piece.SETTING,
+                            "Arrange hosts at another location for " + vms + ", available within the restore time",
+                            RESTORE_HOSTS,
+                            true));
+        }
         if (!values.isStated(BACKUP_INTERVAL)) {
             Duration interval = shortestTarget(scope, Demand::rpo)
                     .flatMap(rpo -> backupInterval(rpo, context))
@@ -200,6 +221,19 @@ final class ProtectionChecks {
                             RESTORE_TIME,
                             available));
         }
+    }
+
+    private boolean secondSiteTakesAllVms() {
+        GroupFigure.Total memory =
+                context.design.memory(group -> group.technologies().containsKey(Need.SITE_DISASTER));
+        if (values.isNo(SECOND_SITE) || values.isNo(SECOND_SITE_CAPACITY)) {
+            return false;
+        }
+        if (!values.isStated(SECOND_SITE_HOSTS) || !values.isStated(SECOND_SITE_HOST_MEMORY) || !memory.complete()) {
+            return values.isYes(SECOND_SITE) && values.given().told(SECOND_SITE_CAPACITY) == Told.YES;
+        }
+        long perHost = values.get(SECOND_SITE_HOST_MEMORY) - context.limit(ProductLimit.HOST_MEMORY_RESERVE);
+        return values.get(LARGEST_VM) <= perHost && memory.amount() <= perHost * values.get(SECOND_SITE_HOSTS);
     }
 
     private Optional<Duration> shortestTarget(Predicate<Requirement> scope, Function<Demand, Answer<Duration>> target) {

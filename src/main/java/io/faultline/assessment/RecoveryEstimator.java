@@ -8,6 +8,7 @@ import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
+import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Need;
@@ -111,12 +112,15 @@ final class RecoveryEstimator {
         }
         Part failover = new Part(Phase.APPLICATION_FAILOVER, context.limit(ProductLimit.APPLICATION_FAILOVER), true);
         Workload.Kind kind = requirement.group().kind();
-        if (kind == Workload.Kind.WEB || kind == Workload.Kind.DOMAIN_CONTROLLER || kind == Workload.Kind.EXCHANGE) {
-            // These fail over automatically at any distance. Active Directory and Exchange always replicate
-            // asynchronously.
+        if (kind == Workload.Kind.WEB || kind == Workload.Kind.DOMAIN_CONTROLLER) {
+            // These need no quorum. Active Directory always replicates asynchronously.
             return of(kind == Workload.Kind.WEB ? Duration.ZERO : lag(), failover);
         }
-        return synchronous ? of(loss, failover) : of(loss, decision(), failover);
+        // The others keep quorum after the loss of a site only with a witness in a third location.
+        boolean keepsQuorum = !requirement.usesSecondSite() || values.isYes(WITNESS_APART);
+        boolean exchange = kind == Workload.Kind.EXCHANGE;
+        Duration lost = exchange ? lag() : loss;
+        return keepsQuorum && (synchronous || exchange) ? of(lost, failover) : of(lost, decision(), failover);
     }
 
     ReplicationLink link(Requirement requirement) {

@@ -63,6 +63,10 @@ final class Remedies {
         return Change.of(Piece.SHARED_STORAGE, "Add shared storage (SAN or SMB 3)" + where, SHARED_STORAGE, true);
     }
 
+    static Change joinDomain() {
+        return Change.of(Piece.OTHER, "Join the hosts to an Active Directory domain", DOMAIN, true);
+    }
+
     static Change datacenterEdition() {
         return Change.of(Piece.DATACENTER, "License Datacenter edition on every host", DATACENTER_EDITION, true);
     }
@@ -141,7 +145,7 @@ final class Remedies {
     private static List<Change> windowsOrDomain(CheckContext context) {
         List<Change> changes = new ArrayList<>();
         if (context.values.isNo(DOMAIN)) {
-            changes.add(Change.of(Piece.OTHER, "Join the hosts to an Active Directory domain", DOMAIN, true));
+            changes.add(joinDomain());
         }
         if (context.values.isStated(WINDOWS)) {
             changes.add(upgrade(WindowsVersion.WS2025));

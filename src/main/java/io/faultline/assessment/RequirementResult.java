@@ -73,23 +73,28 @@ final class RequirementResult {
                 .toList();
     }
 
-    /// Returns why the technology was rejected: a failed check, preferably one that no purchase could resolve.
+    /// Returns why the technology was rejected: a failed check, the one that is hardest to resolve.
     Optional<Check> obstacle() {
         return Stream.concat(calculated.stream(), reported.stream())
                 .filter(check -> check.is(Check.Result.FAILED))
-                .min(Comparator.comparing(check ->
-                        !check.check().rule().isEmpty() || !check.remedies().isEmpty()))
+                .max(Comparator.comparingInt(RequirementResult::hardness))
                 .map(failed -> {
                     Check check = failed.check();
                     String purchase = failed.remedies().stream()
                             .limit(1)
                             .filter(change -> !change.piece().isFree())
-                            .map(change -> " This would require a purchase: "
-                                    + change.piece().title() + ".")
+                            .map(change -> " It would require a purchase: " + change.text() + ".")
                             .collect(Collectors.joining());
                     String text = requirement.technology().title() + ": " + check.text() + purchase;
                     return new Check(check.result(), check.piece(), text, check.rule(), check.source());
                 });
+    }
+
+    private static int hardness(RemediableCheck failed) {
+        int withoutRemedy = failed.check().rule().isEmpty() ? Integer.MAX_VALUE : 0;
+        return failed.remedies().isEmpty()
+                ? withoutRemedy
+                : failed.remedies().getFirst().piece().cost();
     }
 
     /// Returns the state with the design's changes taken as made, so never `MET_IF`.

@@ -119,7 +119,8 @@ final class TargetChecks {
 
     private RemediableCheck missedRto(Requirement requirement, RecoveryEstimate estimate, Duration target) {
         List<String> phases = estimate.phases().stream()
-                .map(part -> part.phase().title() + " " + Times.words(part.length()))
+                .map(part ->
+                        part.phase().title() + " " + Times.words(part.length()) + (part.assumed() ? " assumed" : ""))
                 .toList();
         String reason = "Recovery takes " + Times.words(estimate.rto()) + " (" + String.join(", ", phases)
                 + "); the RTO is " + Times.words(target) + ".";

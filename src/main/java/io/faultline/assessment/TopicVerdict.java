@@ -11,10 +11,13 @@ import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.design.DesignValues;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.quorum.QuorumPlan;
 import java.util.List;
@@ -54,16 +57,19 @@ public record TopicVerdict(Optional<VerdictState> state, String text) {
         };
     }
 
-    static TopicVerdict quorum(InfrastructureDesign design, List<Change> changes) {
+    static TopicVerdict quorum(InfrastructureDesign design, List<Change> changes, ProductLimits limits) {
         QuorumPlan votes = design.quorum().orElse(null);
         if (votes == null) {
-            return new TopicVerdict(Optional.empty(), "The design has no failover cluster.");
+            return new TopicVerdict(Optional.empty(), "No requirement that the design meets uses a failover cluster.");
         }
         DesignValues values = design.values();
         Topology topology = design.topology();
         if (!values.isStated(HOSTS) || (topology.stretched() && !values.isStated(SECOND_SITE_HOSTS))) {
             return of(
                     VerdictState.UNKNOWN, "How many hosts are there" + (topology.stretched() ? " at each site?" : "?"));
+        }
+        if (topology.nodes() > limits.get(ProductLimit.CLUSTER_NODES)) {
+            return of(VerdictState.UNKNOWN, "How are the " + topology.nodes() + " hosts divided into clusters?");
         }
         String count = votes.needed() + " of " + Phrases.count(votes.total(), "vote") + " required ("
                 + Phrases.count(votes.nodes(), "voting node")
@@ -77,6 +83,14 @@ public record TopicVerdict(Optional<VerdictState> state, String text) {
         boolean splitEvenly =
                 design.hostIndexes(host -> host.votes() && host.primarySite()).size() * 2 == votes.nodes();
         boolean survivesSite = splitEvenly && votes.witness() && !values.isNo(WITNESS_APART);
+        boolean needed = design.technologies().contains(Technology.FAILOVER_CLUSTERING)
+                || topology.storage() == StorageLayout.Kind.POOL;
+        if (votes.lostAtOnce() == 0 && !needed && values.isNo(WITNESS)) {
+            return of(
+                    VerdictState.MET_IF,
+                    "Configure a witness. " + count
+                            + "The failure of one node can stop the cluster; no requirement depends on it.");
+        }
         if (votes.lostAtOnce() == 0) {
             return of(
                     values.isStated(WITNESS) ? VerdictState.NOT_MET : VerdictState.UNKNOWN,

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,7 @@ final class VerdictBuilder {
     private final Advisor advisor;
     private final DesignEvaluator evaluator;
     private final Advice given;
-    private final Map<Architecture.WorkloadNeed, List<RequirementResult>> rejections = new HashMap<>();
+    private final Map<Architecture.WorkloadNeed, Map<Technology, RequirementResult>> rejections = new HashMap<>();
 
     /// @param alternatives the plans that were tried; they explain why a requirement is left uncovered
     VerdictBuilder(Advisor advisor, DesignEvaluator evaluator, Advice given, List<DesignPlan> alternatives) {
@@ -37,13 +38,10 @@ final class VerdictBuilder {
         this.given = given;
         for (DesignPlan plan : alternatives) {
             for (RequirementResult result : plan.rejected()) {
-                List<RequirementResult> tried =
-                        rejections.computeIfAbsent(result.requirement().key(), _ -> new ArrayList<>());
-                if (tried.stream()
-                        .noneMatch(other ->
-                                other.requirement().uses(result.requirement().technology()))) {
-                    tried.add(result);
-                }
+                // Of two plans with one technology, the later one protects fewer workloads with it and needs less.
+                rejections
+                        .computeIfAbsent(result.requirement().key(), _ -> new LinkedHashMap<>())
+                        .put(result.requirement().technology(), result);
             }
         }
     }
@@ -71,7 +69,7 @@ final class VerdictBuilder {
                 plan.changes(),
                 List.copyOf(verdicts),
                 TopicVerdict.cpuCompatibility(design, plan.changes()),
-                TopicVerdict.quorum(design, plan.changes()),
+                TopicVerdict.quorum(design, plan.changes(), evaluator.limits()),
                 results.stream()
                         .flatMap(result -> result.checks(Check.Result.PASSED).stream())
                         .distinct()
@@ -83,13 +81,21 @@ final class VerdictBuilder {
     private Map<Architecture.WorkloadNeed, RequirementVerdict> coveredVerdicts(DesignPlan plan) {
         List<RequirementResult> results = plan.evaluation().results();
         List<RequirementResult> unchanged = resultsWith(plan, List.of());
+        // A need that is met without any change can still require one because of the changes for other needs.
+        Set<Need> changedByOtherNeeds = EnumSet.noneOf(Need.class);
+        plan.needsByTopic().values().forEach(changedByOtherNeeds::addAll);
+        IntStream.range(0, results.size())
+                .filter(i -> !isAsGood(unchanged.get(i), results.get(i)))
+                .forEach(i ->
+                        changedByOtherNeeds.remove(results.get(i).requirement().need()));
         Map<Need, List<Change>> conditions = new EnumMap<>(Need.class);
         Map<Architecture.WorkloadNeed, RequirementVerdict> verdicts = new HashMap<>();
         for (int i = 0; i < results.size(); i++) {
             RequirementResult result = results.get(i);
             Requirement requirement = result.requirement();
             VerdictState state = result.state();
-            boolean independent = state == VerdictState.NOT_MET || isAsGood(unchanged.get(i), result);
+            boolean independent = state == VerdictState.NOT_MET
+                    || (isAsGood(unchanged.get(i), result) && !changedByOtherNeeds.contains(requirement.need()));
             List<Change> needed = independent
                     ? List.of()
                     : conditions.computeIfAbsent(requirement.need(), need -> changesFor(need, plan));
@@ -142,7 +148,7 @@ final class VerdictBuilder {
 
     private RequirementVerdict uncovered(Architecture.WorkloadNeed key, VmGroup group, Demand demand) {
         List<Check> reasons = new ArrayList<>();
-        for (RequirementResult tried : rejections.getOrDefault(key, List.of())) {
+        for (RequirementResult tried : rejections.getOrDefault(key, Map.of()).values()) {
             tried.obstacle().ifPresent(reasons::add);
         }
         if (reasons.isEmpty()) {

@@ -5,10 +5,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Places VMs on hosts, and calculates whether they still fit after hosts are lost.
 public final class VmPlacement {
@@ -50,6 +52,21 @@ public final class VmPlacement {
                         host -> occupancy.free[host] - design.hosts().get(host).memoryBytes()))
                 .limit(MOST_LOSSES)
                 .allMatch(host -> occupancy.survives(List.of(host), moved, reserveBytes));
+    }
+
+    /// Returns whether each site has enough memory for its own VMs after the loss of its largest host.
+    public static boolean survivesHostLossWithinSites(InfrastructureDesign design, long reserveBytes) {
+        return Stream.of(true, false).allMatch(primary -> {
+            LongSummaryStatistics hosts = design.hosts().stream()
+                    .filter(host -> host.primarySite() == primary)
+                    .mapToLong(host -> host.memoryBytes() - reserveBytes)
+                    .summaryStatistics();
+            long used = design.vms().stream()
+                    .filter(vm -> design.hosts().get(vm.host()).primarySite() == primary)
+                    .mapToLong(DesignVm::memoryBytes)
+                    .sum();
+            return used <= hosts.getSum() - hosts.getMax();
+        });
     }
 
     /// Returns whether all VMs of a stretch cluster fit on the nodes of the site that remains.

@@ -1,10 +1,9 @@
 package io.faultline.fabric;
 
-import java.util.Arrays;
-import java.util.Collections;
-
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Table;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -40,6 +40,12 @@ final class OnCall {
         return lines.isEmpty() ? failedOver(state, away) : lines;
     }
 
+    /// Returns the commands after the loss of a site: the replicas are started first, without forcing quorum.
+    static List<String> afterSiteFailure(FabricState state, List<VmId> away) {
+        List<String> failovers = failedOver(state, away);
+        return failovers.isEmpty() ? lines(state, away) : failovers;
+    }
+
     /// Its cluster is at it, or waits for its host.
     private static boolean isBroughtBack(FabricState state, Vm vm) {
         return vm.isClustered()

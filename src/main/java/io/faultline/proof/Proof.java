@@ -115,7 +115,10 @@ public final class Proof {
                                 .filter(vm -> ofNeed.containsKey(vm.group()))
                                 .toList())
                 .run(accident);
-        trial.recover(fabric.decision(), longestRecovery);
+        trial.recover(
+                fabric.decision(),
+                longestRecovery,
+                accident.need() == Need.SITE_DISASTER ? OnCall::afterSiteFailure : OnCall::lines);
 
         boolean withinEstimate = true;
         boolean withinTargets = true;

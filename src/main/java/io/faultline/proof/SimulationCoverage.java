@@ -25,6 +25,7 @@ import static io.faultline.advisor.ScenarioField.REFS;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
+import static io.faultline.advisor.ScenarioField.RESTORE_HOSTS;
 import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
@@ -355,6 +356,6 @@ public final class SimulationCoverage {
                 REPLICATION_FREQUENCY,
                 RECOVERY_POINTS,
                 DECISION);
-        omit(true, "Backup is calculated, not simulated.", BACKUP_INTERVAL, RESTORE_TIME);
+        omit(true, "Backup is calculated, not simulated.", BACKUP_INTERVAL, RESTORE_TIME, RESTORE_HOSTS);
     }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /// Something happens to a fabric, and people do what they can.
@@ -61,14 +62,16 @@ final class Trial {
     /// @param decision time until people have noticed and decided
     Trial live(List<String> lines, Duration decision) {
         lines.forEach(this::type);
-        recover(decision, Duration.ZERO);
+        recover(decision, Duration.ZERO, OnCall::lines);
         return this;
     }
 
     /// Lets time pass until all watched VMs respond. Operators step in after the decision time, and then at intervals.
     ///
     /// @param longestRecovery how long a VM may take by the design's own settings
-    void recover(Duration decision, Duration longestRecovery) {
+    /// @param operators       returns the commands for the VMs that do not respond
+    void recover(
+            Duration decision, Duration longestRecovery, BiFunction<FabricState, List<VmId>, List<String>> operators) {
         SimTime watched = later(run.now(), begun.plus(WATCHED));
         SimTime look = later(run.now(), begun.plus(decision));
         SimTime end = look.plus(PATIENCE).plus(longestRecovery);
@@ -78,7 +81,7 @@ final class Trial {
             if (services.allAnswer() && !watched.isAfter(run.now())) {
                 return;
             }
-            OnCall.lines(run.state(), services.away()).forEach(this::type);
+            operators.apply(run.state(), services.away()).forEach(this::type);
         }
     }
 

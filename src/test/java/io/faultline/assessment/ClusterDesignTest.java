@@ -10,6 +10,7 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.design.Origin;
+import io.faultline.spaces.Resiliency;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -152,6 +153,48 @@ class ClusterDesignTest {
                 .recommended();
 
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
+    }
+
+    @Test
+    void parityIsProposedWhereAMirrorDoesNotFitAndNothingMayBeBought() {
+        AssessedDesign design = assess("noExternalSan: yes", """
+                        windows: 2022, hosts: 4, datacenterEdition: yes, localDrives: yes, storageNetwork: 25Gbit/s, capacityDrives: 6,
+                          capacityDriveSize: 4TB, usableCapacity: 34TB, buy: nothing""").recommended();
+
+        assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
+        assertThat(design.design().get(ScenarioField.RESILIENCY)).isEqualTo(Resiliency.MIRROR_ACCELERATED_PARITY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2022, 0", "2019, 1"})
+    void aClusterOf2022MigratesOneVmAtATime(String windows, int changes) {
+        AssessedDesign design = assess(
+                        "plannedHostMaintenance: yes",
+                        "windows: " + windows
+                                + ", hosts: 3, sharedStorage: yes, storageNetwork: 25Gbit/s, performanceOption: smb, memoryWrites: 2GB/s")
+                .recommended();
+
+        assertThat(design.changes()).hasSize(changes).allMatch(change -> change.piece() == Piece.NETWORK);
+    }
+
+    @Test
+    void standaloneHostsOf2025CannotMigrateWithCredSsp() {
+        AssessedDesign design = assess(
+                        "plannedHostMaintenance: yes",
+                        "windows: 2025, hosts: 2, sharedStorage: no, authentication: credssp")
+                .recommended();
+
+        assertThat(changes(design)).containsExactly("Configure Kerberos constrained delegation for live migration");
+    }
+
+    @Test
+    void aVmOfTwoTerabytesNeedsAVersionAfter2012R2() {
+        AssessedDesign design = assess(
+                        "unplannedHostFailure: yes",
+                        "windows: 2012R2, hosts: 3, sharedStorage: yes, hostMemory: 4TB, largestVm: 2TB")
+                .recommended();
+
+        assertThat(changes(design)).containsExactly("Upgrade the hosts to Windows Server 2025");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Designs for the loss of a site.
@@ -148,6 +149,65 @@ class SiteDesignTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            secondSite: no                                                                          | MET_IF
+            secondSite: no, restoreHosts: yes                                                       | MET
+            secondSite: yes, betweenSites: 1Mbit/s, secondSiteHosts: 1, secondSiteHostMemory: 128GB | MET_IF
+            secondSite: yes, betweenSites: 1Mbit/s, secondSiteHosts: 1, secondSiteHostMemory: 512GB | MET
+            """)
+    void aRestoreNeedsHosts(String have, VerdictState state) {
+        AssessedDesign design = assess(
+                        "siteDisaster: { rpo: 24h, rto: 24h }",
+                        "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, buy: nothing, "
+                                + have)
+                .recommended();
+
+        assertThat(design.technologies()).containsExactly(Technology.BACKUP);
+        assertThat(design.state()).isEqualTo(state);
+        assertThat(changes(design))
+                .allMatch(change -> change.startsWith("Arrange hosts at another location for 300 GB"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            betweenSites: 100Mbit/s, roundTrip: 2ms, vmMemory: 900GB  | exceed the WAN link
+            betweenSites: 10Gbit/s, roundTrip: 40ms, vmMemory: 1200GB | other hosts of its own site
+            """)
+    void aHostFailureInAStretchClusterDependsOnTheOtherSite(String have, String reason) {
+        Assessment assessment = assess("unplannedHostFailure: { rpo: 0s }", """
+                hosts: 2, secondSiteHosts: 2, hostMemory: 512GB, stretched: yes, secondSite: yes, sharedStorage: yes,
+                  copiedDisks: yes, witnessKind: cloud, writes: 100MB/s,\s""" + have);
+
+        assertThat(reasons(assessment.withoutPurchases())).anyMatch(text -> text.contains(reason));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, 40", "no, 940"})
+    void exchangeChangesSitesAutomaticallyOnlyWithAWitnessInAThirdLocation(String apart, long seconds) {
+        AssessedDesign design = assess(
+                        "siteDisaster: yes",
+                        "secondSite: yes, witnessApart: " + apart,
+                        "{ name: Mail, kind: exchange, applicationReplication: yes }")
+                .recommended();
+
+        assertThat(design.requirements().getFirst().expected().orElseThrow().rto())
+                .hasSeconds(seconds);
+    }
+
+    @Test
+    void theInitialReplicationIsSized() {
+        AssessedDesign design = assess(
+                        "siteDisaster: yes",
+                        "secondSite: no, azure: yes, toAzure: 100Mbit/s, writes: 2500000B/s, vmStorage: 10TB")
+                .recommended();
+
+        // 10 TB at the 10,000,000 B/s that the writes leave take 305.4 h.
+        assertThat(design.sizing())
+                .extracting(Check::text)
+                .anyMatch(text -> text.contains("10 TB takes up to 12 d 18 h"));
+    }
+
     @Test
     void eachWorkloadGetsTheTechnologyThatItsTargetsNeed() {
         AssessedDesign design = assess(
@@ -184,7 +244,8 @@ class SiteDesignTest {
             assertThat(design.changes()).isEmpty();
             assertThat(design.state()).isEqualTo(VerdictState.NOT_MET);
             assertThat(reasons(design))
-                    .anyMatch(reason -> reason.endsWith("This would require a purchase: second site."));
+                    .anyMatch(reason -> reason.endsWith(
+                            "It would require a purchase: Join the hosts of both sites into one cluster."));
         });
     }
 

@@ -53,6 +53,7 @@ final class ExportReplay {
                             BinaryOperator.maxBy(Comparator.naturalOrder()));
                 case ReplicationEvent.ReplicaFailoverStarted failover ->
                     losses.put(failover.vm().title(), Duration.ofMillis(failover.lostMillis()));
+                case VmEvent.VmRestored restored -> lastBoot.put(restored.vm().title(), entry.at());
                 default -> {}
             }
         }

@@ -3,6 +3,7 @@ package io.faultline.ui.advisor;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cell;
@@ -45,9 +46,13 @@ final class AnswerPane extends Div {
                 new VotesPane(design, explained),
                 new RoomPane(design, explained));
         findings.setVisible(findings.getChildren().anyMatch(Component::isVisible));
+        var scope = new Paragraph("Each technology is rated against the strictest targets of all workloads. "
+                + "The design can still use a blocked one for a workload with looser targets.");
+        scope.setVisible(!advice.scenario().workloads().isEmpty());
         left.add(
                 findings,
                 Pieces.div("h technologies", new H2("Technology comparison"), legend(advice)),
+                scope,
                 Pieces.div("scroll", new Matrix(advice, explained)),
                 new Others(advice, explained));
         add(rec, left);

@@ -28,7 +28,7 @@ public final class Wording {
     static String question(Need need) {
         return switch (need) {
             case PLANNED_HOST_MAINTENANCE -> "VMs keep running while hosts are patched and restarted";
-            case UNPLANNED_HOST_FAILURE -> "VMs restart automatically after a host fails";
+            case UNPLANNED_HOST_FAILURE -> "VMs run again after a host fails";
             case SITE_DISASTER -> "VMs recover at another site or in Azure after the primary site is lost";
             case NO_EXTERNAL_SAN -> "Highly available storage without a storage array";
             case STORAGE_MOVE_WITHOUT_DOWNTIME -> "Virtual disks move to other storage while the VMs keep running";
