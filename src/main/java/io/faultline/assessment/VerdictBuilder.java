@@ -6,6 +6,7 @@ import io.faultline.advisor.Demand;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
@@ -133,6 +134,10 @@ final class VerdictBuilder {
 
     /// Returns the changes that were made for a need if they suffice by themselves, and otherwise all changes.
     private List<Change> changesFor(Need need, DesignPlan plan) {
+        // Joining or splitting the sites changes what every other change is sized for.
+        if (plan.changes().stream().anyMatch(change -> change.values().has(ScenarioField.STRETCHED))) {
+            return plan.changes();
+        }
         List<Change> own = plan.changes().stream()
                 .filter(change -> plan.needsByTopic()
                         .getOrDefault(change.topic(), Set.of())
