@@ -44,6 +44,17 @@ class JavaLintTest {
         assertThat(project.run("check-java", "classes")).isEqualTo(new LintFixture.ScriptResult(0, ""));
     }
 
+    @Test
+    void aQuickRunChecksAFileThatChangedAfterItPassed() throws Exception {
+        project.writeBaseline("src/main/java/a/Deleted.java");
+        writeClass("main", "a", "Added", "");
+        assertThat(project.run("check-java", "classes", "--changed").exitCode()).isZero();
+
+        writeClass("main", "a", "Added", WARNING);
+
+        assertThat(project.run("check-java", "classes", "--changed").output()).contains("[OperatorPrecedence]");
+    }
+
     private void writeClass(String tree, String packageName, String name, String body) throws Exception {
         project.write(
                 "src/%s/java/%s/%s.java".formatted(tree, packageName, name),
