@@ -39,7 +39,8 @@
     <axe.version>4.11.3</axe.version>
     <archunit.version>1.5.0</archunit.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <jmh.version>1.37</jmh.version>
+    <jimfs.version>1.3.2</jimfs.version>
+    <exec.version>3.6.4</exec.version>
     <error-prone.version>2.52.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <license.version>2.7.1</license.version>
@@ -48,6 +49,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- JUnit tags that the tests leave out; the quick test run sets "long". -->
     <excludedGroups/>
+    <!-- The launcher passes the commit that it builds. -->
+    <faultline.commit>unknown</faultline.commit>
     <nullaway>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-.*</nullaway>
   </properties>
 
@@ -102,6 +105,15 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-flyway</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Actuator's health endpoint without the starter, whose metrics would slow down the start. -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator-autoconfigure</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-health</artifactId>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
@@ -233,15 +245,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-      <version>${jmh.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-generator-annprocess</artifactId>
-      <version>${jmh.version}</version>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <version>${jimfs.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -289,7 +295,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Writes the class paths for .lint/check-java. Inactive in the build for `./faultline run`. -->
+      <!-- NullAway, and the class paths for the launcher's JavaLint. Inactive in the build for `./faultline run`. -->
       <id>lint</id>
       <activation>
         <property>
@@ -298,6 +304,48 @@
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <!-- NullAway, as errors, in every package marked @NullMarked; .mvn/jvm.config opens the compiler to it.
+                 Error Prone's other checks run on new files only. -->
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>${nullaway}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <!-- What `./faultline bench` needs to start from the test classes. -->
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-class-path</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <includeScope>test</includeScope>
+                  <outputFile>${project.build.directory}/test-class-path.txt</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
             <dependencies>
@@ -373,52 +421,12 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- NullAway, as errors, in every package marked @NullMarked; .mvn/jvm.config opens the compiler to it.
-             Error Prone's other checks run on new files only, in .lint/check-java. -->
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>false</showWarnings>
-          <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>${nullaway}</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
+          <proc>none</proc>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <proc>none</proc>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <proc>full</proc>
-              <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                  <version>${jmh.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <!-- Puts src/main/bundles/prod.bundle into the jar; needs Node only when that is stale. -->
@@ -440,21 +448,37 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- What `./faultline bench` needs to start from the test classes. -->
-        <artifactId>maven-dependency-plugin</artifactId>
+        <!-- Compiles the shipped rules to Java classes. It does nothing while rules and facts are unchanged. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>${exec.version}</version>
         <executions>
           <execution>
-            <id>test-class-path</id>
-            <phase>process-test-classes</phase>
+            <id>compile-rules</id>
+            <phase>process-classes</phase>
             <goals>
-              <goal>build-classpath</goal>
+              <goal>java</goal>
             </goals>
             <configuration>
-              <includeScope>test</includeScope>
-              <outputFile>${project.build.directory}/test-class-path.txt</outputFile>
+              <mainClass>io.faultline.advisor.RulePrecompiler</mainClass>
+              <cleanupDaemonThreads>false</cleanupDaemonThreads>
+              <arguments>
+                <argument>${project.build.outputDirectory}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Implementation-Version>${project.version} (commit ${faultline.commit})</Implementation-Version>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
+          </archive>
+        </configuration>
       </plugin>
       <plugin>
         <!-- `./mvnw license:add-third-party` writes anew which Java libraries are in the jar, with their licences. -->

@@ -1,20 +1,8 @@
-# Where accounts and attempts are kept; `./faultline run --data DIR` sets it.
-faultline:
-  # H2 takes no path that is relative without saying so.
-  data: ${user.dir}/.data
-
 spring:
   application.name: faultline
   main:
     banner-mode: off
     log-startup-info: false
-  datasource:
-    # synced: (SyncedFile) keeps a commit against a power cut, and WRITE_DELAY=0 lets none return before it is written.
-    # RETENTION_TIME lets H2 use its own space again after 2 s, not 45: the file grows half as fast. That asks for writes
-    # that reach the disk in their order, and synced: gives them.
-    url: jdbc:h2:synced:${faultline.data}/faultline;WRITE_DELAY=0;RETENTION_TIME=2000;DB_CLOSE_ON_EXIT=FALSE
-    username: sa
-    password: ""
 
 server:
   address: localhost
@@ -32,6 +20,7 @@ server:
   servlet.session:
     # Never in an address, where it could be read, shared or planted.
     tracking-modes: cookie
+    timeout: 60m
     cookie:
       http-only: true
       same-site: lax
@@ -40,6 +29,18 @@ vaadin:
   # Scanning only these keeps the start short.
   allowed-packages: io.faultline,com.vaadin
   launch-browser: false
+  # Heartbeats of an open page do not count as activity. The live class page polls, which does.
+  closeIdleSessions: true
+
+management:
+  endpoints:
+    access.default: none
+  endpoint.health:
+    access: read-only
+    probes.enabled: true
+  health.defaults.enabled: false
+  health.livenessstate.enabled: true
+  health.readinessstate.enabled: true
 
 logging:
   level:
@@ -47,4 +48,6 @@ logging:
     io.faultline: info
     # It warns that H2 is newer than what it was tested with.
     org.flywaydb: error
-  pattern.console: "%d{HH:mm:ss} %-5level %msg%n%wEx"
+    # RecoveringDataSource reports an outage once; the pool would report it for each connection.
+    com.zaxxer.hikari: error
+  pattern.console: "%d{yyyy-MM-dd HH:mm:ss} %-5level %msg%n%wEx"

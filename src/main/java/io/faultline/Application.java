@@ -1,69 +1,68 @@
 package io.faultline;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.SpringApplication;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.lab.LabLibrary;
-import io.faultline.upkeep.Restart;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ApplicationContext;
+import java.util.concurrent.CompletableFuture;
+import io.faultline.database.DataFolder;
+import io.faultline.lab.LabLibrary;
+import io.faultline.database.RecoveringDataSource;
+import io.faultline.upkeep.Restart;
 
-/// The server: Spring finds the rooms that need it below this package. The command line starts it by [#start].
+import org.springframework.context.support.GenericApplicationContext;
+
+/// The server: Spring finds the modules below this package. The command line starts it by [#start].
 @SpringBootApplication
 public class Application {
 
-    /// Starts the server and returns its address once it answers. Port 0 takes any free one.
+    /// Starts the server and returns its address once it answers.
     ///
-    /// @param labs  a folder of labs that are being written; empty for those that come with the program
-    /// @param rules a folder of rules of one's own; empty for those that come with the program
-    /// @param proxy whom to believe on how visitors came; empty for nobody
-    public static String start(
-            Path data, String host, int port, Optional<Path> labs, Optional<Path> rules, Optional<String> proxy) {
-        Thread.ofPlatform().daemon().name("rules").start(Advisor.shipped()::warm);
-        if (labs.isEmpty()) {
-            LabLibrary shipped = LabLibrary.shipped();
-            Thread.ofPlatform()
-                    .daemon()
-                    .name("labs")
-                    .start(() -> shipped.offered().forEach(shipped::lab));
+    /// @throws RuntimeException with a [io.faultline.source.ProblemException] among its causes, if the data or the labs
+    ///     cannot be used
+    public static String start(ServerSettings settings) {
+        if (settings.labs().isEmpty()) {
+            Thread.ofPlatform().daemon().name("labs").start(() -> {
+                LabLibrary shipped = LabLibrary.shipped();
+                shipped.offered().forEach(shipped::lab);
+            });
         }
-        return serve(
-                host,
-                port,
-                List.of(
-                        "--faultline.data=" + data.toAbsolutePath(),
-                        "--faultline.labs=" + text(labs),
-                        "--faultline.rules=" + text(rules),
-                        "--faultline.proxy=" + proxy.orElse(""),
-                        "--faultline.upkeep=true"));
+        String host = settings.host().contains(":") && !settings.host().startsWith("[")
+                ? "[" + settings.host() + "]"
+                : settings.host();
+        return "http://" + host + ":" + serve(settings);
     }
 
-    private static String serve(String host, int port, List<String> settings) {
+    private static int serve(ServerSettings settings) {
+        // An appender ignores what is logged while it filters, so the count goes to the console directly.
+        var limiter = new LogLimiter((logger, count) -> System.out.println(count + " more messages of " + logger + " were dropped."));
         var application = new SpringApplication(Application.class);
-        application.addInitializers(context -> context.getBeanFactory().registerSingleton("restart", (Restart)
-                meanwhile -> {
-                    int samePort = port(context);
-                    context.close();
-                    try {
-                        meanwhile.run();
-                    } finally {
-                        serve(host, samePort, settings);
-                    }
-                }));
-        var all = new ArrayList<>(settings);
-        all.add("--server.port=" + port);
-        all.add("--server.address=" + host);
-        return "http://%s:%s".formatted(host, port(application.run(all.toArray(String[]::new))));
+        application.addInitializers((GenericApplicationContext context) -> {
+            if (!Boolean.getBoolean("faultline.debug")) {
+                limiter.install();
+            }
+            // These log, so they start only now that logging is configured.
+            var database = CompletableFuture.supplyAsync(
+                    () -> RecoveringDataSource.open(settings.data()).monitored(), Thread.ofPlatform().daemon().name("database")::start);
+            Thread.ofPlatform().daemon().name("rules").start(() -> Advisor.shipped().warm());
+            context.registerBean("dataSource", RecoveringDataSource.class, database::join);
+            context.registerBean(DataFolder.class, settings::data);
+            context.registerBean(Restart.class, () -> meanwhile -> {
+                int samePort = port(context);
+                context.close();
+                try {
+                    meanwhile.run();
+                } finally {
+                    serve(settings.withPort(samePort));
+                }
+            });
+        });
+        int port = port(application.run(settings.arguments()));
+        limiter.started();
+        return port;
     }
 
     private static int port(ApplicationContext context) {
         return context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
-    }
-
-    private static String text(Optional<Path> folder) {
-        return folder.map(Path::toAbsolutePath).map(Path::toString).orElse("");
     }
 }

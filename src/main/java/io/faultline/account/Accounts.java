@@ -152,7 +152,7 @@ public class Accounts {
     /// How many computers let the caller in without key or password.
     @ForSignedIn
     public int rememberedComputers() {
-        return computers.count(current.require().id());
+        return computers.count(current.require().id(), clock.instant().minus(Remembrance.MAXIMUM_AGE));
     }
 
     /// Ends all sessions of the caller but this one, and forgets their computers.

@@ -35,7 +35,7 @@ enum ComputerCookie {
     }
 
     void write(String value, HttpServletRequest request, HttpServletResponse response) {
-        send(value, KEPT, request, response);
+        send(value, this == TOKEN ? Remembrance.MAXIMUM_AGE : KEPT, request, response);
     }
 
     void clear(HttpServletRequest request, HttpServletResponse response) {

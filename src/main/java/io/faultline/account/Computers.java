@@ -1,5 +1,7 @@
 package io.faultline.account;
 
+import java.time.OffsetDateTime;
+
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -19,9 +21,10 @@ final class Computers {
         this.sql = sql;
     }
 
-    record Computer(String series, PersonId person, String tokenHash, String previousHash) {}
+    /// @param usedAt when the current token was issued
+    record Computer(String series, PersonId person, String tokenHash, String previousHash, Instant usedAt) {}
 
-    void add(Computer computer, Instant now) {
+    void add(Computer computer) {
         sql.sql("""
                         insert into remembered_computer (series, person_id, token_hash, previous_hash, used_at)
                         values (:series, :person, :token, :previous, :now)""")
@@ -29,7 +32,7 @@ final class Computers {
                 .param("person", computer.person().value())
                 .param("token", computer.tokenHash())
                 .param("previous", computer.previousHash())
-                .param("now", now.atOffset(ZoneOffset.UTC))
+                .param("now", computer.usedAt().atOffset(ZoneOffset.UTC))
                 .update();
         sql
                 .sql("select series from remembered_computer where person_id = :person order by used_at desc, series")
@@ -43,7 +46,7 @@ final class Computers {
 
     Optional<Computer> find(String series) {
         return sql.sql("""
-                        select series, person_id, token_hash, previous_hash
+                        select series, person_id, token_hash, previous_hash, used_at
                         from remembered_computer where series = :series""").param("series", series).query(Computers::computer).optional();
     }
 
@@ -60,8 +63,9 @@ final class Computers {
                 == 1;
     }
 
-    int count(PersonId person) {
-        return sql.sql("select count(*) from remembered_computer where person_id = :person")
+    int count(PersonId person, Instant usedSince) {
+        return sql.sql("select count(*) from remembered_computer where person_id = :person and used_at >= :since")
+                .param("since", usedSince.atOffset(ZoneOffset.UTC))
                 .param("person", person.value())
                 .query(Integer.class)
                 .single();
@@ -84,6 +88,7 @@ final class Computers {
                 row.getString("series"),
                 new PersonId(row.getLong("person_id")),
                 row.getString("token_hash"),
-                row.getString("previous_hash"));
+                row.getString("previous_hash"),
+ row.getObject("used_at", OffsetDateTime.class).toInstant());
     }
 }

@@ -1,5 +1,7 @@
 package io.faultline.account;
 
+import org.springframework.dao.DataAccessException;
+
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -25,7 +27,12 @@ final class RememberedVisitors extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain rest)
             throws ServletException, IOException {
         if (isPage(request) && contexts.getContext().getAuthentication() == null) {
-            door.open(request, response);
+            try {
+                door.open(request, response);
+            } catch (DataAccessException unavailable) {
+                // The cookie stays, so the visitor is recognized once the database is back.
+                logger.warn("A remembered visitor could not be signed in: " + unavailable.getMessage());
+            }
         }
         rest.doFilter(request, response);
     }

@@ -1,5 +1,7 @@
 package io.faultline.account;
 
+import java.time.Duration;
+
 import io.faultline.account.Computers.Computer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -13,10 +15,14 @@ import java.util.random.RandomGenerator;
 /// What a remembered computer holds: `SERIES.TOKEN`. The series names the computer; the token is changed by each
 /// return, and only its hash is kept.
 ///
-/// A browser that opens its tabs again shows one token many times at once, and an answer may be lost on its way: so
-/// the token before counts until the new one has been seen. Any other token for a known series is a copy: that
-/// computer is forgotten. No age is looked at, since a clock may be set; the browser forgets by itself.
+/// A browser that opens its tabs again shows one token many times at once, so the previous token counts for [#GRACE].
+/// Any other token for a known series is a copy: that computer is forgotten. So is one whose token has expired.
 final class Remembrance {
+
+    /// How long a token is valid. Each return issues a new one.
+    static final Duration MAXIMUM_AGE = Duration.ofDays(30);
+
+    static final Duration GRACE = Duration.ofMinutes(1);
 
     private final Computers computers;
     private final People people;
@@ -36,7 +42,7 @@ final class Remembrance {
     String begin(PersonId person) {
         var series = draw();
         var token = draw();
-        computers.add(new Computer(series, person, hash(token), ""), clock.instant());
+        computers.add(new Computer(series, person, hash(token), "", clock.instant()));
         return series + "." + token;
     }
 
@@ -52,10 +58,11 @@ final class Remembrance {
         }
         var shown = hash(held.substring(dot + 1));
         var admission = Admission.of(person.get());
-        if (same(shown, known.get().tokenHash())) {
+        var age = Duration.between(known.get().usedAt(), clock.instant());
+        if (same(shown, known.get().tokenHash()) && age.compareTo(MAXIMUM_AGE) <= 0) {
             return Optional.of(new Return(admission, rotated(known.get())));
         }
-        if (same(shown, known.get().previousHash())) {
+        if (same(shown, known.get().previousHash()) && age.compareTo(GRACE) <= 0) {
             return Optional.of(new Return(admission, Optional.empty()));
         }
         computers.forget(known.get().series());

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Judges scenarios and running fabrics by a library of rules. Compiling the rules takes about a second and happens
+/// Judges scenarios and running fabrics by a library of rules. The rules are loaded or compiled
 /// once: whoever has a thread to spare calls [#warm] before the first scenario comes. Safe for many threads.
 public final class Advisor {
 

@@ -19,7 +19,9 @@ final class RuleCompiler {
 
     /// @throws ProblemException with file and line of each rule that does not compile
     static RuleBase compile(RuleLibrary library) {
-        RuleBase base = RuleBase.of(library.texts(), library::source).withLimits(library.limits());
+        RuleBase base = RuleBase.precompiled(library.revision(), library::source)
+                .orElseGet(() -> RuleBase.of(library.texts(), library::source))
+                .withLimits(library.limits());
         Map<String, FactModel> models = new HashMap<>(library.declaredModels());
         models.putAll(infer(
                 library.rules().stream()

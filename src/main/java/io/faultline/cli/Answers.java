@@ -1,12 +1,13 @@
 package io.faultline.cli;
 
+import java.util.HexFormat;
+
 import io.faultline.source.ProblemException;
 import io.faultline.source.SavedText;
 import io.faultline.source.Yaml;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// How the quick verbs answer: JSON lines in UTF-8 on the standard output, whatever the machine's own encoding; what
-/// is wrong with a file on the standard error, without a stack trace, and code 2.
+/// How the quick verbs answer. JSON lines go to standard output in ASCII, with escapes, so that no console or
+/// pipe can garble them. What is wrong with a file goes to standard error in the console's encoding, with code 2.
 final class Answers {
     static final int UNKNOWN_INPUT = 2;
 
@@ -27,17 +28,13 @@ final class Answers {
         try {
             verb.run();
             return 0;
-        } catch (ProblemException refused) {
-            new PrintStream(System.err, true, StandardCharsets.UTF_8).println(refused.getMessage());
-            return UNKNOWN_INPUT;
-        } catch (UncheckedIOException unreadable) {
-            System.err.println(unreadable.getMessage() + ".\nMaybe it is not a text in UTF-8.");
-            return UNKNOWN_INPUT;
+        } catch (ProblemException | UncheckedIOException failure) {
+            return FailureReport.print(failure);
         }
     }
 
     static void warn(Object warning) {
-        new PrintStream(System.err, true, StandardCharsets.UTF_8).println("Warning: " + warning);
+        System.err.println("Warning: " + warning);
     }
 
     static String text(Path file) {
@@ -68,7 +65,16 @@ final class Answers {
 
     private static void write(Writer out, JsonNode line) {
         try {
-            out.write(line.toString());
+            String json = line.toString();
+            int written = 0;
+            for (int at = 0; at < json.length(); at++) {
+                if (json.charAt(at) > '~') {
+                    out.write(json, written, at - written);
+                    out.write("\\u" + HexFormat.of().toHexDigits(json.charAt(at)));
+                    written = at + 1;
+                }
+            }
+            out.write(json, written, json.length() - written);
             out.write('\n');
         } catch (IOException failure) {
             throw new UncheckedIOException("Cannot write the answer", failure);

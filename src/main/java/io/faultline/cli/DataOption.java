@@ -20,9 +20,8 @@ final class DataOption {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            defaultValue = ".data",
-            description = "where accounts and attempts are kept; default: ${DEFAULT-VALUE}")
-    private Path data = Path.of(".data");
+            description = "where accounts and attempts are kept; default: .data beside the start script")
+    private Path data = Path.of(System.getProperty("faultline.home", ""), ".data");
 
     /// Prints what was done, or why it was not.
     int ask(Function<Upkeep, String> errand) {
@@ -36,13 +35,18 @@ final class DataOption {
         }
     }
 
-    private Upkeep upkeep() {
+    /// @throws ProblemException if a file has that name
+    Path path() {
         if (Files.exists(data) && !Files.isDirectory(data)) {
             throw ProblemException.of(Problem.at("--data", 0, "", "(" + data + ") is a file.")
                     .maybe("the folder that it lies in is meant."));
         }
+        return data;
+    }
+
+    private Upkeep upkeep() {
         try {
-            return Upkeep.of(new DataFolder(data));
+            return Upkeep.of(new DataFolder(path()));
         } catch (IOException fault) {
             throw new UncheckedIOException("Cannot open the data in " + data, fault);
         }

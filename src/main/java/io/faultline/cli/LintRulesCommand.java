@@ -4,7 +4,6 @@ import io.faultline.advisor.RuleFinding;
 import io.faultline.advisor.RuleLibrary;
 import io.faultline.advisor.RuleLint;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +34,7 @@ final class LintRulesCommand implements Callable<Integer> {
     }
 
     private int lint() {
-        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        PrintStream out = System.out;
         RuleLibrary rules = library();
         List<RuleFinding> findings = RuleLint.check(rules);
         findings.forEach(out::println);

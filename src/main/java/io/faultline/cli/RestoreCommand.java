@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class RestoreCommand implements Callable<Integer> {
 
-    @Parameters(paramLabel = "FILE", description = "what ./faultline backup wrote, or a copy of a faultline.mv.db")
+    @Parameters(paramLabel = "FILE", description = "what the backup command wrote, or a copy of a faultline.mv.db")
     private Path file = Path.of("");
 
     @Mixin

@@ -1,5 +1,11 @@
 package io.faultline.cli;
 
+import io.faultline.database.DiskErrors;
+import java.time.Duration;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import io.faultline.ServerSettings;
+
 import io.faultline.Application;
 import io.faultline.database.DataFolder;
 import java.io.IOException;
@@ -12,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Serves the application. It binds to localhost unless told otherwise, because the first page that a stranger
@@ -29,12 +36,22 @@ final class Run implements Callable<Integer> {
             description = "the address to listen on; default: ${DEFAULT-VALUE}")
     private String host = "localhost";
 
+    @Mixin
+    private DataOption data = new DataOption();
+
     @Option(
-            names = "--data",
+            names = "--backups",
             paramLabel = "DIR",
-            defaultValue = ".data",
-            description = "where accounts and attempts are kept; default: ${DEFAULT-VALUE}")
-    private Path data = Path.of(".data");
+            description = "where the daily backups go, preferably another disk; default: backups in the data folder")
+    private @Nullable Path backups;
+
+    @Option(
+            names = "--idle-timeout",
+            paramLabel = "TIME",
+            converter = SimulateCommand.Length.class,
+            defaultValue = "60m",
+            description = "ends a sign-in after this time without any action; default: ${DEFAULT-VALUE}")
+    private Duration idleTimeout = Duration.ZERO;
 
     @Option(
             names = "--labs",
@@ -55,7 +72,7 @@ final class Run implements Callable<Integer> {
             names = "--proxy",
             paramLabel = "ADDRESS",
             description = "the https proxy that stands before this server: an address, a name or a network; what others"
-                    + " say in X-Forwarded headers is ignored; see src/docs/proxy.md")
+                    + " say in X-Forwarded headers is ignored; see proxy.md in the manual")
     private @Nullable String proxy;
 
     /// Starts, shows the first pages to nobody and ends: the launcher's way to fill the JVM's start-up cache.
@@ -80,20 +97,23 @@ final class Run implements Callable<Integer> {
             System.err.printf("There is no port %d.%nMaybe --port 8080.%n", port);
             return 2;
         }
-        if (taken()) {
-            System.err.printf(
-                    "Port %d on %s is in use.%nMaybe another Faultline runs there; or try --port %d.%n",
-                    port, host, port + 1);
+        if (idleTimeout.compareTo(Duration.ofMinutes(1)) < 0 || idleTimeout.toDays() > 365) {
+            System.err.printf("The idle timeout must be between 1 minute and 365 days.%nMaybe --idle-timeout 2h.%n");
             return 2;
         }
-        if (new DataFolder(data).isInUse()) {
-            System.err.printf(
-                    "The data in %s is in use.%nMaybe another Faultline serves it; or try another --data.%n",
-                    data.toAbsolutePath());
+        if (backups != null && Files.exists(backups) && !Files.isDirectory(backups)) {
+            System.err.printf("--backups: (%s) is a file.%nMaybe name a folder.%n", backups);
             return 2;
         }
-        var address = Application.start(
-                data, host, port, Optional.ofNullable(labs), Optional.ofNullable(rules), Optional.ofNullable(proxy));
+        requireFreePort();
+        var address = Application.start(new ServerSettings(
+                backups == null ? new DataFolder(data.path()) : new DataFolder(data.path(), backups),
+                host,
+                port,
+                Optional.ofNullable(labs),
+                Optional.ofNullable(rules),
+                Optional.ofNullable(proxy),
+                idleTimeout));
         System.out.printf("Faultline is ready: %s%n", address);
         if (once) {
             FirstVisit.to(address);
@@ -113,11 +133,20 @@ final class Run implements Callable<Integer> {
         }
     }
 
-    private boolean taken() {
-        try (var free = new ServerSocket(port, 1, InetAddress.getByName(host))) {
-            return false;
-        } catch (IOException busy) {
-            return true;
+    private void requireFreePort() {
+        try {
+            new ServerSocket(port, 1, InetAddress.getByName(host)).close();
+        } catch (UnknownHostException unknown) {
+            throw ProblemException.of(Problem.at("--host", 0, host, "The name (" + host + ") is not known.")
+                    .maybe("--host 0.0.0.0, which listens on every address of this computer."));
+        } catch (IOException refused) {
+            String reason = DiskErrors.describe(refused);
+            throw ProblemException.of(
+                    reason.contains("in use")
+                            ? Problem.at("--port", 0, "", "Port " + port + " on " + host + " is in use.")
+                                    .maybe("another Faultline runs there; or try --port " + (port + 1) + ".")
+                            : Problem.at("--port", 0, "", "Cannot listen on port " + port + " of " + host + ": " + reason + ".")
+                                    .maybe("the address is not one of this computer, or the port is reserved."));
         }
     }
 }

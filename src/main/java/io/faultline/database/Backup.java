@@ -1,5 +1,9 @@
 package io.faultline.database;
 
+import org.springframework.dao.DataAccessException;
+import java.nio.file.FileSystems;
+import org.springframework.jdbc.core.JdbcTemplate;
+
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.IOException;
@@ -12,9 +16,10 @@ import java.nio.file.StandardOpenOption;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
+import java.nio.file.ProviderNotFoundException;
+import org.h2.message.DbException;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import java.util.zip.ZipOutputStream;
-import org.h2.store.fs.FilePath;
 
 /// All data in one file: the database, in a zip. It is copied between two writes, so that the server goes on, and the
 /// copy has been opened once, so that a backup can be read.
@@ -41,28 +46,34 @@ public final class Backup {
             throw refused(
                     to, "There is no folder (" + folder + ").", "it is spelled otherwise, or is to be made first.");
         }
-        try (var place = Workplace.in(data)) {
-            Path copy = place.folder().database();
-            try (var out = FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                SyncedFile.copy(FilePath.get(data.database().toString()), out);
+        try (var scratch = ScratchFolder.in(folder)) {
+            DataFolder copy = scratch.folder();
+            SyncedFile.copy(data.databaseFile(), copy.databaseFile());
+            if (!isIntact(copy)) {
+                throw DatabaseCheck.refusal(data, "is damaged, so no backup was written");
             }
-            compact(copy);
-            Path part = Files.createTempFile(folder, to.getFileName() + ".", ".part");
-            try {
-                pack(copy, part);
-                Files.move(part, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            } finally {
-                Files.deleteIfExists(part);
-            }
-        } catch (IOException | SQLException fault) {
-            throw refused(to, "The backup cannot be written: " + fault + ".", "the disk is full.");
+            Path zip = copy.path().resolve("faultline.zip");
+            pack(copy.database(), zip);
+            OwnerOnly.tryRestrict(zip);
+            Files.move(zip, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DiskSync.parentOf(to);
+        } catch (IOException | SQLException | DataAccessException | DbException fault) {
+            throw refused(
+                    to,
+                    "The backup cannot be written in " + folder + ": " + DiskErrors.describe(fault) + ".",
+                    "choose another disk; a backup needs room for a copy of the database while it is written.");
         }
     }
 
+    /// Deletes what a killed backup left in a folder.
+    public static void deleteLeftovers(Path folder) throws IOException {
+        ScratchFolder.deleteLeftovers(folder);
+    }
+
     static boolean isBackup(Path file) {
-        try (var zip = new ZipFile(file.toFile())) {
-            return zip.getEntry(ENTRY) != null;
-        } catch (IOException otherwise) {
+        try (var zip = FileSystems.newFileSystem(file)) {
+            return Files.isRegularFile(zip.getPath(ENTRY));
+        } catch (IOException | ProviderNotFoundException otherwise) {
             return false;
         }
     }
@@ -72,17 +83,27 @@ public final class Backup {
                 Problem.at(String.valueOf(file.getFileName()), 0, "", why).maybe(maybe));
     }
 
-    /// Leaves out what H2 has given up, nine tenths of a busy file.
-    private static void compact(Path copy) throws SQLException {
-        String url = "jdbc:h2:file:" + copy.toString().replace(".mv.db", "");
-        try (var database = DriverManager.getConnection(url, "sa", "");
+    /// Reads every row of the copy, then compacts it: nine tenths of a busy file are space that H2 has given up.
+    private static boolean isIntact(DataFolder copy) throws IOException, SQLException {
+        SyncedFile.open(copy.databaseFile()).close();
+        if (!StoreHeader.isPlausible(copy.databaseFile())) {
+            return false;
+        }
+        try (var database = DriverManager.getConnection(copy.url().replaceFirst("synced:", ""), "sa", "");
                 var statement = database.createStatement()) {
+            Restore.readAll(new JdbcTemplate(new SingleConnectionDataSource(database, true)));
             statement.execute("shutdown compact");
+            return true;
+        } catch (SQLException | DataAccessException failure) {
+            if (DiskErrors.isCorruption(failure)) {
+                return false;
+            }
+            throw failure;
         }
     }
 
     private static void pack(Path copy, Path into) throws IOException {
-        try (var file = FileChannel.open(into, StandardOpenOption.WRITE);
+        try (var file = FileChannel.open(into, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
                 var zip = new ZipOutputStream(Channels.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry(ENTRY));
             Files.copy(copy, zip);

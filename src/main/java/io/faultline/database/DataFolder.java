@@ -1,50 +1,115 @@
 package io.faultline.database;
 
-import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
+import javax.sql.DataSource;
+import org.h2.store.fs.FilePath;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.Objects;
 import org.flywaydb.core.Flyway;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+
 import org.h2.jdbcx.JdbcConnectionPool;
-import org.springframework.beans.factory.config.YamlPropertiesFactoryBean;
-import org.springframework.core.io.ClassPathResource;
 
 /// Where the data lies: the database, its backups, and the socket of the server that has it open.
-public record DataFolder(Path path) {
+///
+/// @param backups the folder of the daily backups, which may be on another disk
+public record DataFolder(Path path, Path backups) {
 
-    private static final String PLACEHOLDER = "${faultline.data}";
+    /// The space below which the server assumes that it cannot save.
+    static final long MINIMUM_FREE_BYTES = 1 << 20;
+
+    /// `WRITE_DELAY=0` lets no commit return before it is written, and `synced:` ([SyncedFile]) keeps it through a power
+    /// cut. `RETENTION_TIME` lets H2 reuse its space after 2 s instead of 45, which is safe because `synced:` keeps
+    /// writes in order. H2's trace file is off: it has no useful limit, and every error reaches the log as an exception.
+    private static final String SETTINGS =
+            ";WRITE_DELAY=0;RETENTION_TIME=2000;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0;TRACE_LEVEL_SYSTEM_OUT=0";
+
+    private static final Pattern OWN_FILE = Pattern.compile(
+            "faultline\\.(mv\\.db|trace\\.db)(\\.\\w+)*|faultline(-[\\d-]+)?\\.zip|backups|replaced|upkeep|making-\\d+");
 
     public DataFolder {
         path = path.toAbsolutePath().normalize();
+        backups = backups.toAbsolutePath().normalize();
+    }
+
+    public DataFolder(Path path) {
+        this(path, path.resolve("backups"));
     }
 
     public Path database() {
         return path.resolve("faultline.mv.db");
     }
 
-    public Path backups() {
-        return path.resolve("backups");
+    /// Returns the backups in [#backups] whose names are `faultline-DATE.zip`, oldest first.
+    public List<Path> dailyBackups() throws IOException {
+        if (!Files.isDirectory(backups)) {
+            return List.of();
+        }
+        try (var files = Files.list(backups)) {
+            return files.filter(file -> String.valueOf(file.getFileName()).matches("faultline-\\d{4}-\\d{2}-\\d{2}\\.zip"))
+                    .sorted()
+                    .toList();
+        }
     }
 
     /// Asked for first, it gives one line instead of H2's page of them.
     public boolean isInUse() throws IOException {
-        if (!Files.exists(database())) {
-            return false;
+        return Files.exists(database()) && SyncedFile.isLocked(databaseFile());
+    }
+
+    /// Returns the bytes that this process may still write on the disk; `Long.MAX_VALUE` if the system does not say.
+    public long freeBytes() {
+        try {
+            var disk = Files.getFileStore(path);
+            return disk.getTotalSpace() == 0 ? Long.MAX_VALUE : disk.getUsableSpace();
+        } catch (IOException unknown) {
+            return Long.MAX_VALUE;
         }
-        try (var file = FileChannel.open(database(), StandardOpenOption.WRITE);
-                var lock = file.tryLock()) {
-            return lock == null;
-        } catch (OverlappingFileLockException byThisProcess) {
-            return true;
+    }
+
+    /// Creates the folder and restricts it to its owner. A folder that also has other files keeps its permissions, and
+    /// only Faultline's files in it are restricted.
+    void create() throws IOException {
+        if (!Files.isDirectory(path) || hasOnlyOwnFiles(path)) {
+            OwnerOnly.createFolder(path);
         }
+        try (var files = Files.list(path)) {
+            files.filter(DataFolder::isOwnFile).filter(Files::exists).forEach(OwnerOnly::tryRestrict);
+        }
+    }
+
+    static boolean hasOnlyOwnFiles(Path folder) throws IOException {
+        try (var files = Files.list(folder)) {
+            return files.allMatch(DataFolder::isOwnFile);
+        }
+    }
+
+    private static boolean isOwnFile(Path file) {
+        return OWN_FILE.matcher(String.valueOf(file.getFileName())).matches();
     }
 
     /// As the server opens it.
     public String url() {
-        return url(path.toString());
+        if (path.toString().contains(";")) {
+            throw ProblemException.of(Problem.at(path.toString(), 0, "", "The database cannot be in a path with a semicolon.")
+                    .maybe("use a folder with another name."));
+        }
+        return url(h2Name(path));
+    }
+
+    FilePath databaseFile() {
+        return FilePath.get(h2Name(database()));
+    }
+
+    /// H2 names a file of another file system by a prefix, as a URI does.
+    private static String h2Name(Path file) {
+        return file.getFileSystem().equals(FileSystems.getDefault())
+                ? file.toString()
+                : file.toUri().toString().replaceFirst("/$", "");
     }
 
     /// The database without the server, brought up to date.
@@ -55,7 +120,7 @@ public record DataFolder(Path path) {
     static JdbcConnectionPool open(String url) {
         var pool = JdbcConnectionPool.create(url, "sa", "");
         try {
-            Flyway.configure().dataSource(pool).load().migrate();
+            migrate(pool);
             return pool;
         } catch (RuntimeException fault) {
             pool.dispose();
@@ -63,13 +128,13 @@ public record DataFolder(Path path) {
         }
     }
 
+    static void migrate(DataSource database) {
+        Flyway.configure().dataSource(database).load().migrate();
+    }
+
     /// @param folder as H2 names it, perhaps with a file system before it
     static String url(String folder) {
         SyncedPath.register();
-        var settings = new YamlPropertiesFactoryBean();
-        settings.setResources(new ClassPathResource("application.yaml"));
-        return Objects.requireNonNull(settings.getObject())
-                .getProperty("spring.datasource.url")
-                .replace(PLACEHOLDER, folder);
+        return "jdbc:h2:synced:" + folder + "/faultline" + SETTINGS;
     }
 }

@@ -1,5 +1,9 @@
 package io.faultline.database;
 
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
+import java.nio.file.StandardOpenOption;
+
 import io.faultline.source.ProblemException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,11 +17,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
-import java.util.zip.ZipFile;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.h2.jdbcx.JdbcConnectionPool;
-import org.h2.store.fs.FilePath;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -28,9 +30,9 @@ public final class Restore implements AutoCloseable {
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
 
     private final DataFolder data;
-    private final Workplace place;
+    private final ScratchFolder place;
 
-    private Restore(DataFolder data, Workplace place) {
+    private Restore(DataFolder data, ScratchFolder place) {
         this.data = data;
         this.place = place;
     }
@@ -41,7 +43,8 @@ public final class Restore implements AutoCloseable {
             throw Backup.refused(file, "There is no file (" + file + ").", "the path is relative to another folder.");
         }
         try {
-            var restore = new Restore(data, Workplace.in(data));
+            data.create();
+            var restore = new Restore(data, ScratchFolder.in(data.path()));
             try {
                 restore.unpack(file);
                 restore.check(file);
@@ -51,7 +54,12 @@ public final class Restore implements AutoCloseable {
                 throw fault;
             }
         } catch (IOException | SQLException | FlywayException | DataAccessException fault) {
-            throw damaged(file);
+            throw DiskErrors.isSystemFailure(fault)
+                    ? Backup.refused(
+                            file,
+                            "The backup cannot be unpacked in " + data.path() + ": " + DiskErrors.describe(fault) + ".",
+                            "the disk is full, or this account may not read the backup or write the data.")
+                    : damaged(file);
         }
     }
 
@@ -66,10 +74,11 @@ public final class Restore implements AutoCloseable {
                     data.database(),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
+            DiskSync.parentOf(data.database());
             return aside;
         } catch (IOException fault) {
             throw Backup.refused(
-                    data.path(), "The data cannot be replaced: " + fault.getMessage() + ".", "somebody has them open.");
+                    data.path(), "The data cannot be replaced: " + DiskErrors.describe(fault) + ".", "another program has the database open.");
         }
     }
 
@@ -80,29 +89,32 @@ public final class Restore implements AutoCloseable {
 
     /// A second name for the same file, so that there is no moment without data.
     private Path aside() throws IOException {
-        SyncedFile.open(FilePath.get(data.database().toString())).close();
+        SyncedFile.open(data.databaseFile()).close();
         String name = NAME.format(LocalDateTime.now());
-        Path folder = data.path().resolve("replaced").resolve(name);
+        Path folder = OwnerOnly.createFolder(data.path().resolve("replaced")).resolve(name);
         for (int number = 2; Files.exists(folder); number++) {
             folder = folder.resolveSibling(name + "-" + number);
         }
-        Path aside = Files.createDirectories(folder).resolve(Backup.ENTRY);
+        Path aside = OwnerOnly.createFolder(folder).resolve(Backup.ENTRY);
         try {
             Files.createLink(aside, data.database());
         } catch (IOException | UnsupportedOperationException noLinksHere) {
             Files.copy(data.database(), aside);
+            try (var copy = FileChannel.open(aside, StandardOpenOption.WRITE)) {
+                copy.force(true);
+            }
         }
+        DiskSync.parentOf(aside);
         return aside;
     }
 
     private void unpack(Path file) throws IOException {
         Path to = place.folder().database();
         if (Backup.isBackup(file)) {
-            try (var zip = new ZipFile(file.toFile())) {
-                var entry = zip.getEntry(Backup.ENTRY);
-                var in = new CheckedInputStream(zip.getInputStream(entry), new CRC32());
+            try (var zip = FileSystems.newFileSystem(file);
+                    var in = new CheckedInputStream(Files.newInputStream(zip.getPath(Backup.ENTRY)), new CRC32())) {
                 Files.copy(in, to);
-                if (in.getChecksum().getValue() != entry.getCrc()) {
+                if (!Files.getAttribute(zip.getPath(Backup.ENTRY), "zip:crc").equals(in.getChecksum().getValue())) {
                     throw damaged(file);
                 }
             }
@@ -111,8 +123,10 @@ public final class Restore implements AutoCloseable {
         if (isZip(file)) {
             throw damaged(file);
         }
-        if (!StoreHeader.of(file).orElseThrow(() -> foreign(file)).isTrueOf(file)) {
-            throw damaged(file);
+        try (var bare = FileChannel.open(file)) {
+            if (!StoreHeader.of(bare).orElseThrow(() -> foreign(file)).isTrueOf(bare)) {
+                throw damaged(file);
+            }
         }
         try (InputStream in = Files.newInputStream(file)) {
             Files.copy(in, to); // and not its rights: a copy may be read-only
@@ -148,7 +162,7 @@ public final class Restore implements AutoCloseable {
         }
     }
 
-    private static void readAll(JdbcTemplate sql) {
+    static void readAll(JdbcTemplate sql) {
         for (String table : sql.queryForList(
                 "select table_name from information_schema.tables where table_schema = 'PUBLIC'", String.class)) {
             sql.query("select * from \"" + table + "\"", row -> {});
@@ -159,7 +173,7 @@ public final class Restore implements AutoCloseable {
         return Backup.refused(
                 file,
                 "(" + file + ") is no backup of Faultline.",
-                "another file is meant; ./faultline backup writes them.");
+                "another file is meant; the backup command writes them.");
     }
 
     private static ProblemException damaged(Path file) {

@@ -1,5 +1,8 @@
 package io.faultline.database;
 
+import java.util.Optional;
+import java.nio.file.Path;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
+import org.h2.store.fs.disk.FilePathDisk;
 import org.jspecify.annotations.Nullable;
 
 /// A database file whose writes are all or nothing, in their order, and on the disk when they return.
@@ -18,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// synced [WriteLog] first, and to the file after that. Whoever opens the file after a cut writes the log's again,
 /// and H2 finds a file as it left it between two writes. With `WRITE_DELAY=0` a commit returns after its write: what
 /// was acknowledged is there, of every table, and commits that wait for the same sync share the next one.
+///
+/// After a failed write it accepts no other, and keeps its log when it is closed: the next opening completes the write.
 final class SyncedFile extends FileBaseDefault {
 
     private static final Map<String, SyncedFile> OPEN = new ConcurrentHashMap<>();
@@ -26,6 +32,12 @@ final class SyncedFile extends FileBaseDefault {
     private final FileChannel file;
     private final FileLock lock;
     private final WriteLog log;
+    private volatile @Nullable IOException failure;
+
+    /// A change of the file and its log.
+    private interface Change {
+        void apply() throws IOException;
+    }
 
     private SyncedFile(String name, FileChannel file, FileLock lock, WriteLog log) {
         this.name = name;
@@ -35,14 +47,19 @@ final class SyncedFile extends FileBaseDefault {
     }
 
     /// Somebody else's file is given as it is: H2 asks for the lock next, and says whose it is.
-    static FileChannel open(FilePath path) throws IOException {
+    static synchronized FileChannel open(FilePath path) throws IOException {
         FileChannel file = path.open("rw");
         FileLock lock = lock(file);
         if (lock == null) {
             return file;
         }
         try {
-            WriteLog log = WriteLog.open(FilePath.get(path + ".wal"), file);
+            WriteLog log = WriteLog.open(logOf(path), file);
+            if (path instanceof FilePathDisk) {
+                OwnerOnly.tryRestrict(Path.of(path.toString()));
+                OwnerOnly.tryRestrict(Path.of(logOf(path).toString()));
+                DiskSync.parentOf(Path.of(path.toString()));
+            }
             SyncedFile synced = new SyncedFile(path.toString(), file, lock, log);
             OPEN.put(synced.name, synced);
             return synced;
@@ -60,25 +77,79 @@ final class SyncedFile extends FileBaseDefault {
         }
     }
 
-    /// Copies a database as it is between two writes, whether or not this process has it open.
-    static void copy(FilePath path, FileChannel to) throws IOException {
-        SyncedFile open = OPEN.get(path.toString());
-        if (open != null) {
-            open.copy(to);
-            return;
+    private static FilePath logOf(FilePath database) {
+        return FilePath.get(database + ".wal");
+    }
+
+    /// Returns the file if this process has it open.
+    static Optional<SyncedFile> current(FilePath path) {
+        return Optional.ofNullable(OPEN.get(path.toString()));
+    }
+
+    /// Returns whether any process has the file open. It does not touch a file of this process, because on POSIX
+    /// closing any channel to a file releases the lock.
+    static synchronized boolean isLocked(FilePath path) throws IOException {
+        if (current(path).isPresent()) {
+            return true;
         }
-        try (FileChannel opened = open(path)) {
-            if (!(opened instanceof SyncedFile closed)) {
-                throw new IOException(path + " is open elsewhere");
-            }
-            closed.copy(to);
+        try (FileChannel file = path.open("r")) {
+            return file.tryLock(0, Long.MAX_VALUE, true) == null;
+        } catch (OverlappingFileLockException byThisProcess) {
+            return true;
         }
     }
 
-    private synchronized void copy(FileChannel to) throws IOException {
-        for (long at = 0; at < file.size(); ) {
-            at += file.transferTo(at, file.size() - at, to);
+    /// Deletes a closed database and its log.
+    static void delete(FilePath path) {
+        path.delete();
+        logOf(path).delete();
+    }
+
+    /// Copies a database and its log as they are between two writes, whether or not this process has it open. It writes
+    /// nothing beside the original, so it also works on a full or read-only disk.
+    static synchronized void copy(FilePath path, FilePath to) throws IOException {
+        SyncedFile open = OPEN.get(path.toString());
+        if (open != null) {
+            synchronized (open) {
+                if (open.file.isOpen()) {
+                    copy(open.file, path, to);
+                    return;
+                }
+            }
         }
+        try (FileChannel file = path.open("r")) {
+            if (file.tryLock(0, Long.MAX_VALUE, true) == null) {
+                throw new IOException(path + " is open in another process");
+            }
+            copy(file, path, to);
+        }
+    }
+
+    private static void copy(FileChannel file, FilePath path, FilePath to) throws IOException {
+        transfer(file, to);
+        if (logOf(path).exists()) {
+            try (FileChannel log = logOf(path).open("r")) {
+                transfer(log, logOf(to));
+            }
+        }
+    }
+
+    private static void transfer(FileChannel from, FilePath to) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(1 << 20);
+        try (FileChannel out = to.open("rw")) {
+            for (long at = 0; from.read(buffer.clear(), at) > 0; at += buffer.limit()) {
+                WriteLog.writeFully(out, buffer.flip(), at);
+            }
+        }
+    }
+
+    /// Returns why this file can no longer be written; empty while it can.
+    Optional<String> failure() {
+        IOException failed = failure;
+        if (failed != null) {
+            return Optional.of(DiskErrors.describe(failed));
+        }
+        return file.isOpen() ? Optional.empty() : Optional.of("the database was closed after an error");
     }
 
     @Override
@@ -94,18 +165,34 @@ final class SyncedFile extends FileBaseDefault {
     @Override
     public synchronized int write(ByteBuffer from, long at) throws IOException {
         int length = from.remaining();
-        log.append(at, from.duplicate());
-        WriteLog.writeFully(file, from, at);
-        if (log.isFull()) {
-            log.begin(file);
-        }
+        change(() -> {
+            log.append(at, from.duplicate());
+            WriteLog.writeFully(file, from, at);
+            if (log.isFull()) {
+                log.begin(file);
+            }
+        });
         return length;
     }
 
     @Override
     protected synchronized void implTruncate(long size) throws IOException {
-        log.append(size, ByteBuffer.allocate(0));
-        file.truncate(size);
+        change(() -> {
+            log.append(size, ByteBuffer.allocate(0));
+            file.truncate(size);
+        });
+    }
+
+    private void change(Change change) throws IOException {
+        if (failure != null) {
+            throw new IOException("An earlier write failed", failure);
+        }
+        try {
+            change.apply();
+        } catch (IOException failed) {
+            failure = failed;
+            throw failed;
+        }
     }
 
     /// Each write is on the disk when it returns.
@@ -128,10 +215,14 @@ final class SyncedFile extends FileBaseDefault {
 
     @Override
     protected synchronized void implCloseChannel() throws IOException {
-        OPEN.remove(name);
-        try (file;
-                lock) {
-            log.close(file);
+        try (file) {
+            if (failure == null && file.isOpen()) {
+                log.close(file);
+            } else {
+                log.abandon();
+            }
+        } finally {
+            OPEN.remove(name, this);
         }
     }
 }

@@ -108,6 +108,11 @@ final class WriteLog {
         path.delete();
     }
 
+    /// Closes the log and keeps it, so that the next opening replays it.
+    void abandon() throws IOException {
+        log.close();
+    }
+
     private void replay(FileChannel file) throws IOException {
         ByteBuffer head = read(log, 0, HEAD + 4);
         if (head.remaining() < HEAD + 4

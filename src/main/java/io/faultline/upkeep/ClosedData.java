@@ -1,5 +1,7 @@
 package io.faultline.upkeep;
 
+import io.faultline.database.DatabaseCheck;
+
 import io.faultline.account.LostPassword;
 import io.faultline.database.DataFolder;
 import io.faultline.database.Restore;
@@ -32,6 +34,11 @@ record ClosedData(DataFolder data) implements Upkeep {
         if (!Files.exists(data.database())) {
             throw ProblemException.of(Problem.at(data.path().toString(), 0, "", "There is no data in this folder.")
                     .maybe("it lies elsewhere: try --data DIR."));
+        }
+        try {
+            DatabaseCheck.verify(data);
+        } catch (IOException fault) {
+            throw new UncheckedIOException("Cannot open the data in " + data.path(), fault);
         }
         var pool = data.open();
         try {

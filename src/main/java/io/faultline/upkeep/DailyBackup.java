@@ -1,5 +1,10 @@
 package io.faultline.upkeep;
 
+import io.faultline.database.DiskErrors;
+import java.util.Optional;
+import io.faultline.database.OwnerOnly;
+import io.faultline.source.ProblemException;
+
 import io.faultline.database.Backup;
 import io.faultline.database.DataFolder;
 import java.io.IOException;
@@ -7,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDate;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,7 +25,6 @@ final class DailyBackup implements SmartLifecycle {
 
     static final int KEPT = 14;
     private static final Logger LOG = LoggerFactory.getLogger(DailyBackup.class);
-    private static final String NAME = "faultline-\\d{4}-\\d{2}-\\d{2}\\.zip";
 
     private final DataFolder data;
     private final Clock clock;
@@ -31,6 +34,7 @@ final class DailyBackup implements SmartLifecycle {
             .priority(Thread.MIN_PRIORITY)
             .factory());
     private volatile boolean running;
+    private volatile Optional<String> failure = Optional.empty();
 
     DailyBackup(DataFolder data, Clock clock) {
         this.data = data;
@@ -61,23 +65,27 @@ final class DailyBackup implements SmartLifecycle {
             return;
         }
         try {
-            Files.createDirectories(data.backups());
+            if (!Files.isDirectory(data.backups())) {
+                OwnerOnly.createFolder(data.backups());
+            }
+            Backup.deleteLeftovers(data.backups());
             Backup.write(data, today);
-            List<Path> all = all();
+            failure = Optional.empty();
+            List<Path> all = data.dailyBackups();
             for (Path old : all.subList(0, Math.max(0, all.size() - KEPT))) {
                 Files.delete(old);
             }
-        } catch (IOException | RuntimeException fault) {
-            LOG.error("There is no backup of today; it is tried again in half an hour", fault);
+        } catch (IOException | RuntimeException | VirtualMachineError fault) {
+            failure = Optional.of(
+                    fault instanceof ProblemException refused
+                            ? refused.problems().getFirst().message()
+                            : DiskErrors.describe(fault) + ".");
+            LOG.error("The daily backup failed and is tried again in 30 minutes. {}", failure.get());
         }
     }
 
-    /// By their day. Other files in the folder are somebody else's.
-    private List<Path> all() throws IOException {
-        try (var files = Files.list(data.backups())) {
-            return files.filter(file -> file.getFileName().toString().matches(NAME))
-                    .sorted(Comparator.comparing(file -> file.getFileName().toString()))
-                    .toList();
-        }
+    /// Returns why the last attempt failed, as a sentence; empty if it succeeded.
+    Optional<String> failure() {
+        return failure;
     }
 }

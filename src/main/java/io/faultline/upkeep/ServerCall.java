@@ -6,7 +6,6 @@ import io.faultline.source.ProblemException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -21,12 +20,9 @@ record ServerCall(SocketPlace place) implements Upkeep {
 
     static Optional<Upkeep> to(DataFolder data) {
         var place = SocketPlace.in(data);
-        if (!place.isThere()) {
-            return Optional.empty();
-        }
         try (var open = SocketChannel.open(place.address())) {
             return Optional.of(new ServerCall(place));
-        } catch (IOException leftByAServerThatWasKilled) {
+        } catch (IOException | UnsupportedOperationException noServer) {
             return Optional.empty();
         }
     }
@@ -60,7 +56,8 @@ record ServerCall(SocketPlace place) implements Upkeep {
             }
             return said;
         } catch (IOException gone) {
-            throw new UncheckedIOException("The server ended before it answered", gone);
+            throw ProblemException.of(Problem.at(verb, 0, "", "The server stopped before it answered.")
+                    .maybe("its log says why. Run the command again."));
         }
     }
 }

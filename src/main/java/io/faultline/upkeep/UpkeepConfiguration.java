@@ -1,11 +1,13 @@
 package io.faultline.upkeep;
 
+import io.faultline.database.RecoveringDataSource;
+
 import io.faultline.account.LostPassword;
 import io.faultline.database.DataFolder;
-import java.nio.file.Path;
 import java.time.Clock;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -15,8 +17,17 @@ import org.springframework.context.annotation.Configuration;
 class UpkeepConfiguration {
 
     @Bean
-    DataFolder dataFolder(@Value("${faultline.data}") Path path) {
-        return new DataFolder(path);
+    ServerWarnings serverWarnings(DataFolder data, DailyBackup backup) {
+        return new ServerWarnings(data, backup);
+    }
+
+    /// Part of readiness under the name `storage`. It does not query the database, so it answers during an outage.
+    @Bean
+    HealthIndicator storageHealthIndicator(RecoveringDataSource database) {
+        return () -> database.problem()
+                .map(problem -> Health.down().withDetail("problem", problem))
+                .orElseGet(Health::up)
+                .build();
     }
 
     @Bean

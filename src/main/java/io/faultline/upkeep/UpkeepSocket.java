@@ -1,5 +1,7 @@
 package io.faultline.upkeep;
 
+import io.faultline.database.DiskErrors;
+
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.DataInputStream;
@@ -34,9 +36,10 @@ final class UpkeepSocket implements SmartLifecycle {
     @Override
     public synchronized void start() {
         try {
+            var address = place.prepare();
             var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-            server.bind(place.prepare());
             open = server;
+            server.bind(address);
             Thread.ofPlatform().daemon().name("upkeep").start(() -> listen(server));
         } catch (IOException | UnsupportedOperationException fault) {
             LOG.warn("Backups on demand and lost passwords need the server stopped: {}", fault.getMessage());
@@ -51,7 +54,7 @@ final class UpkeepSocket implements SmartLifecycle {
                 place.clear();
             }
         } catch (IOException fault) {
-            LOG.warn("The socket {} stays behind", place.socket(), fault);
+            LOG.warn("The socket in {} was not deleted: {}", place.folder(), DiskErrors.describe(fault));
         }
         open = null;
     }
@@ -66,7 +69,7 @@ final class UpkeepSocket implements SmartLifecycle {
         try {
             while (true) {
                 var caller = server.accept();
-                Thread.ofPlatform().name("upkeep-answer").start(() -> answer(caller));
+                Thread.ofPlatform().daemon(false).name("upkeep-answer").start(() -> answer(caller));
             }
         } catch (ClosedChannelException stopped) {
             return;
@@ -94,7 +97,7 @@ final class UpkeepSocket implements SmartLifecycle {
                 refuse(out, refused.problems());
             } catch (RuntimeException fault) {
                 LOG.error("{} failed", verb, fault);
-                refuse(out, List.of(Problem.at(verb, 0, "", "The server could not do it, and its log says why.")));
+                refuse(out, List.of(Problem.at(verb, 0, "", "The command failed: " + DiskErrors.describe(fault) + ".")));
             }
         } catch (IOException fault) {
             LOG.warn("Somebody asked for upkeep and did not wait: {}", fault.getMessage());
@@ -106,7 +109,18 @@ final class UpkeepSocket implements SmartLifecycle {
         out.writeUTF(ServerCall.JSON.writeValueAsString(problems));
     }
 
+    /// One request at a time, also across the restart of a restore.
     private String obey(String verb, String argument) {
+        synchronized (UpkeepSocket.class) {
+            if (!isRunning()) {
+                throw ProblemException.of(Problem.at(verb, 0, "", "The server restarted while this command waited.")
+                        .maybe("run it again."));
+            }
+            return execute(verb, argument);
+        }
+    }
+
+    private String execute(String verb, String argument) {
         return switch (verb) {
             case "backup" -> upkeep.backup(Path.of(argument));
             case "restore" -> upkeep.restore(Path.of(argument));

@@ -1,5 +1,7 @@
 package io.faultline.advisor.drools;
 
+import java.util.Optional;
+
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Line;
@@ -38,10 +40,9 @@ import org.kie.internal.builder.KnowledgeBuilderFactory;
 import org.kie.internal.builder.conf.DefaultDialectOption;
 import org.kie.internal.io.ResourceFactory;
 
-/// Rules, compiled once. Built from resources, because a `kmodule.xml` would bring XStream; plain DRL, because it
-/// builds in half the time of the executable model when there is no prebuilt one; with MVEL for what a rule reports,
-/// because compiling that to Java took as long again (60 rules in a fresh JVM: 0.8 s against 1.7 s). Safe for many
-/// threads: each review has a session of its own.
+/// Compiled rules. The build compiles the shipped ones ([PrecompiledRules]). Others are compiled at run time as plain
+/// DRL with MVEL consequences, which takes a quarter of the time of the executable model, and from resources, because
+/// a `kmodule.xml` would bring XStream. Safe for many threads: each review has a session of its own.
 public final class RuleBase {
 
     private static final Comparator<Conclusion> ORDER = RuleBase::compare;
@@ -91,6 +92,15 @@ public final class RuleBase {
         InternalKnowledgeBase base =
                 KnowledgeBaseFactory.newKnowledgeBase(RuleBaseFactory.newKnowledgeBaseConfiguration(null, CLASSES));
         base.addPackages(builder.getKnowledgePackages());
+        return withDefaults(base, sources);
+    }
+
+    /// Returns the rules that the build compiled, if they are those of the given library revision.
+    public static Optional<RuleBase> precompiled(String revision, UnaryOperator<String> sources) {
+        return PrecompiledRules.load(revision).map(base -> withDefaults(base, sources));
+    }
+
+    private static RuleBase withDefaults(KieBase base, UnaryOperator<String> sources) {
         return new RuleBase(
                 base,
                 sources,

@@ -1,5 +1,7 @@
 package io.faultline.ui.course;
 
+import io.faultline.upkeep.ServerWarnings;
+
 import com.vaadin.flow.component.HasElement;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -27,12 +29,14 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
 
     private final Courses courses;
     private final Desk desk;
+    private final ServerWarningBanner warnings;
     private final Div list = new Div();
     private final Div head = new Div();
     private final Div page = new Div();
     private @Nullable Around drawn;
 
-    DeskLayout(Courses courses, Desk desk) {
+    DeskLayout(Courses courses, Desk desk, Optional<ServerWarnings> server) {
+        warnings = new ServerWarningBanner(() -> server.map(ServerWarnings::current).orElse(List.of()));
         this.courses = courses;
         this.desk = desk;
         addClassName("teach");
@@ -40,13 +44,14 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
         page.addClassName("class-page");
         var title = new H1("Teach");
         title.addClassNames("sr", "when-wide");
-        var pane = new Div(new Div(title, head), page);
+        var pane = new Div(new Div(title, warnings, head), page);
         pane.addClassName("class-pane");
         add(list, pane);
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
+        warnings.refresh();
         var chosen = desk.find(event);
         setClassName("wide", Wide.class.isAssignableFrom(event.getNavigationTarget()));
         var around = new Around(courses.classes(), chosen, ClassTabs.segment(event.getLocation()));

@@ -1,5 +1,7 @@
 package io.faultline.ui.shell;
 
+import io.faultline.database.DatabaseUnavailableException;
+
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.ErrorParameter;
@@ -17,8 +19,12 @@ class FaultView extends Div implements HasErrorParameter<Exception>, HasDynamicT
 
     @Override
     public int setErrorParameter(BeforeEnterEvent event, ErrorParameter<Exception> error) {
-        var report = Faults.report("/" + event.getLocation().getPath(), error.getException());
         removeAll();
+        if (DatabaseUnavailableException.caused(error.getCaughtException())) {
+            add(Trouble.databaseUnavailable("/" + event.getLocation().getPathWithQueryParameters().replaceFirst("^[./\\\\]+", "")));
+            return HttpServletResponse.SC_SERVICE_UNAVAILABLE;
+        }
+        var report = Faults.report("/" + event.getLocation().getPath(), error.getException());
         add(Trouble.ours(Optional.empty(), report));
         return HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
     }

@@ -1,5 +1,7 @@
 package io.faultline.ui.shell;
 
+import io.faultline.database.DatabaseUnavailableException;
+
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
@@ -24,6 +26,10 @@ final class Faults implements ErrorHandler {
     public void error(ErrorEvent event) {
         if (event.getThrowable() instanceof AccessDeniedException) {
             show("error", "You may not do this.", "Nothing was changed.");
+            return;
+        }
+        if (DatabaseUnavailableException.caused(event.getThrowable())) {
+            show("error", Trouble.UNAVAILABLE_TITLE, Trouble.UNAVAILABLE_TEXT);
             return;
         }
         var where = event.getComponent()

@@ -1,9 +1,12 @@
 package io.faultline.ui.shell;
 
+import com.vaadin.flow.server.VaadinSession;
+
 import com.vaadin.flow.server.CustomizedSystemMessages;
 import com.vaadin.flow.server.ServiceInitEvent;
 import com.vaadin.flow.server.SystemMessages;
 import com.vaadin.flow.server.VaadinServiceInitListener;
+import com.vaadin.flow.server.WrappedSession;
 import com.vaadin.flow.spring.annotation.SpringComponent;
 
 /// What the browser says when its session is gone, and who hears of faults.
@@ -14,7 +17,21 @@ class SessionWords implements VaadinServiceInitListener {
     public void serviceInit(ServiceInitEvent event) {
         var service = event.getSource();
         service.setSystemMessagesProvider(_ -> words());
-        service.addSessionInitListener(session -> session.getSession().setErrorHandler(new Faults()));
+        service.addSessionInitListener(init -> {
+            VaadinSession session = init.getSession();
+            session.setErrorHandler(new Faults());
+            WrappedSession http = session.getSession();
+            session.addSessionDestroyListener(_ -> signOut(http));
+        });
+    }
+
+    /// Vaadin closes an idle session, but the sign-in is in the HTTP session, which an open page keeps alive.
+    private static void signOut(WrappedSession http) {
+        try {
+            http.invalidate();
+        } catch (IllegalStateException alreadyInvalid) {
+            // The HTTP session ended first.
+        }
     }
 
     /// Without an address the page is loaded again where it is; whoever must sign in first is then asked to.

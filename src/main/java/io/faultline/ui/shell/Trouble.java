@@ -9,6 +9,10 @@ import java.util.Optional;
 /// A page that could not be shown: what is the matter, what is safe, and one way on.
 final class Trouble extends Div {
 
+    static final String UNAVAILABLE_TITLE = "The server cannot save or load data";
+    static final String UNAVAILABLE_TEXT = "Its disk may be full. Everything that was saved before is safe."
+            + " Tell whoever runs the server, and try again in a minute.";
+
     private Trouble(String title, String text, String way, String wayOn) {
         addClassName("trouble");
         var act = new Div();
@@ -56,6 +60,10 @@ final class Trouble extends Div {
                         "Whatever you did here is kept. Come back with your key, or sign in.",
                         "/" + SecurityConfiguration.SIGN_IN,
                         "Sign in"));
+    }
+
+    static Trouble databaseUnavailable(String address) {
+        return new Trouble(UNAVAILABLE_TITLE, UNAVAILABLE_TEXT, address, "Try again");
     }
 
     /// @param report how our log names it

@@ -1,0 +1,47 @@
+package io.faultline;
+
+import io.faultline.database.DataFolder;
+import java.time.Duration;
+import java.util.Optional;
+import java.nio.file.Path;
+
+/// How the server is started.
+///
+/// @param port 0 takes any free one
+/// @param labs a folder of the user's labs; empty for the shipped ones
+/// @param rules a folder of the user's rules; empty for the shipped ones
+/// @param proxy the proxy whose `X-Forwarded` headers are trusted
+/// @param idleTimeout how long a sign-in lasts without any action
+public record ServerSettings(
+        DataFolder data,
+        String host,
+        int port,
+        Optional<Path> labs,
+        Optional<Path> rules,
+        Optional<String> proxy,
+        Duration idleTimeout) {
+
+    ServerSettings withPort(int other) {
+        return new ServerSettings(data, host, other, labs, rules, proxy, idleTimeout);
+    }
+
+    /// Returns the settings as Spring Boot arguments.
+    String[] arguments() {
+        return new String[] {
+            "--faultline.labs=" + absolute(labs),
+            "--faultline.rules=" + absolute(rules),
+            "--faultline.proxy=" + proxy.orElse(""),
+            "--faultline.upkeep=true",
+            "--server.address=" + host,
+            "--server.port=" + port,
+            "--server.servlet.session.timeout=" + idleTimeout.toSeconds() + "s",
+            // RecoveringDataSource migrates the database when it opens it.
+            "--spring.flyway.enabled=false",
+            "--management.endpoint.health.group.readiness.include=readinessState,storage"
+        };
+    }
+
+    private static String absolute(Optional<Path> folder) {
+        return folder.map(Path::toAbsolutePath).map(Path::toString).orElse("");
+    }
+}

@@ -1,0 +1,45 @@
+package io.faultline.database;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+
+/// Refuses a database file that H2 would treat as a new database, or silently open at an older state.
+public final class DatabaseCheck {
+    private DatabaseCheck() {}
+
+    /// Completes the writes that a crash interrupted, and checks the file. No process may have it open.
+    ///
+    /// @throws ProblemException naming the newest backup, if the file is empty or damaged
+    public static void verify(DataFolder data) throws IOException {
+        if (!Files.exists(data.database())) {
+            return;
+        }
+        SyncedFile.open(data.databaseFile()).close();
+        if (Files.size(data.database()) == 0) {
+            throw refusal(data, "is empty");
+        }
+        if (!StoreHeader.isPlausible(data.databaseFile())) {
+            throw refusal(data, "is damaged");
+        }
+    }
+
+    static ProblemException refusal(DataFolder data, String state) {
+        String advice;
+        try {
+            List<Path> backups = data.dailyBackups().stream().filter(Backup::isBackup).toList();
+            advice = backups.isEmpty()
+                    ? "you have a backup to restore; there is none in " + data.backups()
+                            + ". To start with no data, move the file away."
+                    : "restore the newest backup: faultline restore \"" + backups.getLast() + "\" --data \"" + data.path()
+                            + "\"";
+        } catch (IOException unreadable) {
+            advice = "restore a backup. " + DiskErrors.describe(unreadable) + ".";
+        }
+        return ProblemException.of(Problem.at(data.database().toString(), 0, "", "The database file " + state + ".")
+                .maybe(advice));
+    }
+}

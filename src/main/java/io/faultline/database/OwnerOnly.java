@@ -1,0 +1,84 @@
+package io.faultline.database;
+
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
+import java.util.EnumSet;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.nio.file.attribute.UserPrincipal;
+
+/// Restricts files and folders to their owner: by permission bits on POSIX, and by an access control list on Windows.
+public final class OwnerOnly {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnerOnly.class);
+
+    private OwnerOnly() {}
+
+    /// Creates a folder and its parents, and restricts the folder itself.
+    public static Path createFolder(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
+            DiskSync.parentOf(folder);
+        }
+        tryRestrict(folder);
+        return folder;
+    }
+
+    /// Restricts a path if possible. A FAT volume or a network share may not allow it, and must remain usable.
+    static void tryRestrict(Path path) {
+        try {
+            restrict(path);
+        } catch (IOException failure) {
+            LOG.warn("Other users may be able to read {}: {}", path, DiskErrors.describe(failure));
+        }
+    }
+
+    /// Restricts a path.
+    ///
+    /// @throws IOException if the file system refuses, or has no access rights
+    public static void restrict(Path path) throws IOException {
+        boolean folder = Files.isDirectory(path);
+        var posix = Files.getFileAttributeView(path, PosixFileAttributeView.class);
+        if (posix != null) {
+            posix.setPermissions(PosixFilePermissions.fromString(folder ? "rwx------" : "rw-------"));
+            return;
+        }
+        var acl = Files.getFileAttributeView(path, AclFileAttributeView.class);
+        if (acl == null) {
+            throw new IOException("The file system has no access rights");
+        }
+        acl.setAcl(owners(path, acl).stream()
+                .map(owner -> AclEntry.newBuilder()
+                        .setType(AclEntryType.ALLOW)
+                        .setPrincipal(owner)
+                        .setPermissions(EnumSet.allOf(AclEntryPermission.class))
+                        .setFlags(
+                                folder ? Set.of(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT) : Set.of())
+                        .build())
+                .toList());
+    }
+
+    /// On Windows, the group Administrators owns what an elevated process creates. The account itself is added, so
+    /// that it keeps access without elevation.
+    private static Set<UserPrincipal> owners(Path path, AclFileAttributeView acl) throws IOException {
+        var owners = new LinkedHashSet<>(List.of(acl.getOwner()));
+        try {
+            owners.add(path.getFileSystem()
+                    .getUserPrincipalLookupService()
+                    .lookupPrincipalByName(System.getProperty("user.name")));
+        } catch (IOException unknownAccount) {
+            LOG.debug("The account of this process has no name", unknownAccount);
+        }
+        return owners;
+    }
+}

@@ -1,0 +1,219 @@
+package io.faultline.database;
+
+import java.util.concurrent.Executors;
+import java.nio.file.Files;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.nio.file.NoSuchFileException;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import java.util.Properties;
+import java.sql.SQLException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import org.h2.engine.Database;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+import java.sql.Connection;
+
+/// The server's connection pool. H2 closes a database for good after a failed write, so this class opens it again.
+///
+/// ```
+/// open --- a write fails, or H2 closes the file ---> unavailable
+///   ^                                                  |  ^
+///   +------ there is space, and the file opens --------+  +-- otherwise: wait 1, 2, 4, then 8 s
+/// ```
+///
+/// While it is unavailable, [#getConnection] fails at once with [DatabaseUnavailableException].
+public final class RecoveringDataSource extends AbstractDataSource implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveringDataSource.class);
+    private static final int LONGEST_PAUSE_SECONDS = 8;
+
+    /// One opening of the database.
+    private record Opened(HikariDataSource pool, Database engine, SyncedFile file) {}
+
+    private final DataFolder data;
+    private final ScheduledExecutorService monitor = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("database-monitor").factory());
+    private volatile @Nullable Opened opened;
+    private volatile String outage = "it is closed";
+    private int pauseSeconds = 1;
+
+    private RecoveringDataSource(DataFolder data) {
+        this.data = data;
+    }
+
+    /// Checks, opens and migrates the database, or creates it.
+    ///
+    /// @throws ProblemException if the folder cannot be used, or the database is in use, empty or damaged
+    public static RecoveringDataSource open(DataFolder data) {
+        var source = new RecoveringDataSource(data);
+        boolean isNew = !Files.exists(data.database());
+        try {
+            data.create();
+            if (data.isInUse()) {
+                throw refusal(data, "The data is in use.", "another Faultline server uses it. Stop it, or choose another --data.");
+            }
+            ScratchFolder.deleteLeftovers(data.path());
+            DatabaseCheck.verify(data);
+            source.connectAndMigrate(isNew);
+            if (isNew && !data.dailyBackups().isEmpty()) {
+                LOG.warn(
+                        "There was no database in {}, so a new one was created. The newest backup is {}; copy it elsewhere"
+                                + " if you need it, because old backups are deleted.",
+                        data.path(),
+                        data.dailyBackups().getLast());
+            }
+            return source;
+        } catch (ProblemException refused) {
+            throw refused;
+        } catch (IOException | SQLException | RuntimeException failure) {
+            source.close();
+            throw DiskErrors.isCorruption(failure)
+                    ? DatabaseCheck.refusal(data, "is damaged")
+                    : refusal(
+                            data,
+                            "The database cannot be opened: " + DiskErrors.describe(failure) + ".",
+                            DiskErrors.isSystemFailure(failure)
+                                    ? "the disk is full, or this account may not write there. Another --data is an alternative."
+                                    : "restore a backup.");
+        }
+    }
+
+    private static ProblemException refusal(DataFolder data, String message, String advice) {
+        return ProblemException.of(Problem.at(data.path().toString(), 0, "", message).maybe(advice));
+    }
+
+    private void connectAndMigrate(boolean isNew) throws IOException, SQLException {
+        try {
+            connect();
+            DataFolder.migrate(this);
+        } catch (SQLException | RuntimeException failure) {
+            disconnect();
+            if (isNew && DiskErrors.isSystemFailure(failure)) {
+                // Otherwise the next start would refuse the empty file.
+                SyncedFile.delete(data.databaseFile());
+            }
+            throw failure;
+        }
+    }
+
+    /// Starts watching the database, once per second.
+    public RecoveringDataSource monitored() {
+        schedule();
+        return this;
+    }
+
+    private void schedule() {
+        var _ = monitor.schedule(
+                () -> {
+                    try {
+                        recover();
+                    } finally {
+                        if (!monitor.isShutdown()) {
+                            schedule();
+                        }
+                    }
+                },
+                pauseSeconds,
+                TimeUnit.SECONDS);
+    }
+
+    /// Returns why nothing can be saved at the moment; empty if saving should work.
+    public Optional<String> problem() {
+        Opened current = opened;
+        return current == null
+                ? Optional.of(outage)
+                : current.file().failure().or(() -> isDiskFull() ? Optional.of("the disk is full") : Optional.empty());
+    }
+
+    private boolean isDiskFull() {
+        return data.freeBytes() < DataFolder.MINIMUM_FREE_BYTES;
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+        Opened current = opened;
+        if (current == null || current.file().failure().isPresent()) {
+            throw new DatabaseUnavailableException(problem().orElse(outage));
+        }
+        return current.pool().getConnection();
+    }
+
+    @Override
+    public Connection getConnection(String user, String password) throws SQLException {
+        return getConnection();
+    }
+
+    /// Closes the database if it has failed, and tries once to open it if it is closed.
+    synchronized void recover() {
+        Opened current = opened;
+        if (monitor.isShutdown() || (current != null && current.file().failure().isEmpty())) {
+            return;
+        }
+        if (current != null) {
+            outage = current.file().failure().orElseThrow();
+            LOG.error(
+                    "Nothing can be saved in {}: {}. Free some disk space; the server then recovers by itself.",
+                    data.path(),
+                    outage);
+            disconnect();
+        }
+        try {
+            if (!isDiskFull()) {
+                if (!Files.exists(data.database())) {
+                    throw new NoSuchFileException(data.database().toString());
+                }
+                DatabaseCheck.verify(data);
+                connect();
+                pauseSeconds = 1;
+                LOG.info("The database is open again, and saving works.");
+                return;
+            }
+        } catch (IOException | SQLException | RuntimeException failure) {
+            outage = DiskErrors.describe(failure);
+        }
+        pauseSeconds = Math.min(2 * pauseSeconds, LONGEST_PAUSE_SECONDS);
+    }
+
+    /// The first connection bypasses the pool, which would log a failure with its stack trace.
+    private void connect() throws SQLException {
+        try (var first = new JdbcConnection(data.url(), new Properties(), "sa", "", false)) {
+            var settings = new HikariConfig();
+            var driver = new org.h2.jdbcx.JdbcDataSource();
+            driver.setURL(data.url());
+            driver.setUser("sa");
+            settings.setDataSource(driver);
+            settings.setMaxLifetime(0); // H2 closes the database with its last connection.
+            opened = new Opened(
+                    new HikariDataSource(settings),
+                    ((SessionLocal) first.getSession()).getDatabase(),
+                    SyncedFile.current(data.databaseFile()).orElseThrow());
+        }
+    }
+
+    private void disconnect() {
+        Opened current = opened;
+        opened = null;
+        if (current != null) {
+            current.pool().close();
+            if (current.file().isOpen() || !current.engine().isClosing()) {
+                current.engine().shutdownImmediately();
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        monitor.shutdown();
+        outage = "the server is stopping";
+        disconnect();
+    }
+}

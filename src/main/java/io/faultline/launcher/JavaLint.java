@@ -1,0 +1,91 @@
+package io.faultline.launcher;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.io.File;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.io.PrintStream;
+import java.util.Set;
+
+/// Runs Error Prone's default checks and NullAway on the new Java files. Any finding fails.
+///
+/// @param tools the project whose `lint` profile has written the class paths
+/// @param project the project to check
+record JavaLint(Project tools, Project project, PrintStream out) {
+    /// Which of the new files to check.
+    enum Scope {
+        ALL,
+        /// Skips a file that had the same content in the last run that passed.
+        CHANGED
+    }
+
+    /// Not `-Werror`: that also fails on javac's own warnings, whose names are in lowercase, and hides later findings.
+    private static final Pattern WARNING = Pattern.compile(": warning: \\[\\p{Lu}");
+
+    /// Returns whether the files passed, and prints the findings if not.
+    ///
+    /// @param classes the class path of the compiled project
+    boolean check(String classes, Scope scope) throws IOException {
+        Path passedFile = project.target("lint/passed.txt");
+        Set<String> passed = scope == Scope.CHANGED
+                ? FileTrees.readIfPresent(passedFile).lines().collect(Collectors.toSet())
+                : Set.of();
+        var digests = new ArrayList<String>();
+        var files = new ArrayList<String>();
+        for (String name : LintBaseline.newFiles(project)) {
+            if (name.endsWith(".java")) {
+                digests.add(FileTrees.digest(project.file(name)) + " " + name);
+                if (!passed.contains(digests.getLast())) {
+                    files.add(name);
+                }
+            }
+        }
+        if (files.isEmpty()) {
+            return true;
+        }
+        Programs.Result result = compile(classes, files);
+        if (!result.succeeded() || WARNING.matcher(result.output()).find()) {
+            out.print(result.output());
+            out.println("Error Prone failed on new Java files. Fix the findings above, then run ./faultline check.");
+            return false;
+        }
+        FileTrees.write(passedFile, String.join("\n", digests));
+        return true;
+    }
+
+    private Programs.Result compile(String classes, List<String> files) throws IOException {
+        if (!Files.exists(tools.target("lint/plugins.txt"))) {
+            throw new LauncherException("Error Prone has not been downloaded yet. Run ./faultline check.");
+        }
+        Path scratch = Files.createTempDirectory("faultline-lint");
+        try {
+            var arguments = new ArrayList<>(List.of(
+                    "-processorpath",
+                    Files.readString(tools.target("lint/plugins.txt")),
+                    "-classpath",
+                    classes + File.pathSeparator + Files.readString(tools.target("lint/libraries.txt")),
+                    "-sourcepath",
+                    scratch.toString(),
+                    "-d",
+                    scratch.toString(),
+                    "-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true"));
+            arguments.addAll(List.of(("-encoding UTF-8 -parameters -proc:none -Xmaxerrs 1000 -Xmaxwarns 1000"
+                            + " -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true")
+                    .split(" ", -1)));
+            arguments.addAll(files);
+            var command = new ArrayList<>(List.of(Programs.jdkTool("javac"), "-J-XX:+UseSerialGC", "-J-Duser.language=en"));
+            // The options that open the compiler to Error Prone are the same as for Maven.
+            for (String option : Files.readAllLines(tools.file(".mvn/jvm.config"))) {
+                command.add("-J" + option.replace(' ', '='));
+            }
+            command.add("@" + Programs.writeArguments(scratch.resolve("arguments"), arguments));
+            return Programs.capture(project.process(command));
+        } finally {
+            FileTrees.delete(scratch);
+        }
+    }
+}

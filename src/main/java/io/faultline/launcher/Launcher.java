@@ -1,0 +1,179 @@
+package io.faultline.launcher;
+
+import java.util.ArrayList;
+import java.io.File;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import java.io.UncheckedIOException;
+
+/// Runs the commands of a checkout that the jar does not have, and prepares the jar for the others.
+public final class Launcher {
+    private static final String USAGE = """
+            Usage: faultline COMMAND
+
+              run [--port N] [--host NAME] [--data DIR]   serve http://localhost:8080, with the data in .data/
+                  [--labs DIR] [--rules DIR]              use your own labs or rules
+                  [--proxy ADDRESS] [--backups DIR]       see src/docs/operations.md
+              backup FILE       copy all data into one file, whether or not the server is running
+              restore FILE      replace the data with a backup, and keep the replaced data
+              password NAME     print a one-time password for an instructor
+              simulate FILE     run a script on a blueprint and print one JSON line per event
+              advise FILE       print the recommendation for a scenario as JSON
+              lint [LAB...]     check labs against their reference and wrong solutions
+              lint rules        check the rules against their cards, test suites and generated scenarios
+              package           build the portable zip and an archive with a Java runtime, in target/dist/
+              test [--quick]    run all tests and linters; --quick skips the browser and the long tests
+              check             run only the linters: Error Prone, Biome and the TypeScript check
+                  [--classes PATH]                        use compiled classes; PATH is relative to the project
+              bench [NAME]      measure against the goals
+              bundle            rebuild the frontend bundle after a change in frontend/ or of an npm package
+              format            format the Java sources
+              --version         print the version and the commit
+
+            The commands from run to lint have --help. FAULTLINE_OPTS holds additional JVM options, such as -Xmx2g.""";
+
+    private final Project project;
+
+    private Launcher(Project project) {
+        this.project = project;
+    }
+
+    public static void main(String... args) {
+        var project = new Project(Path.of(System.getProperty("faultline.home", ".")));
+        Runtime.getRuntime().addShutdownHook(new Thread(Launcher::stopChildren));
+        int status;
+        try {
+            status = recompileIfChanged(project)
+                    ? restart(project, args)
+                    : new Launcher(project).run(List.of(args));
+        } catch (LauncherException failure) {
+            System.err.println(failure.getMessage());
+            status = 1;
+        } catch (IOException | UncheckedIOException failure) {
+            System.err.println("The build cannot read or write a file: " + failure.getMessage());
+            System.err.println("Check that " + project.root() + " is writable and that its disk has free space.");
+            status = 1;
+        }
+        System.exit(status);
+    }
+
+    private int run(List<String> args) throws IOException {
+        String command = args.isEmpty() ? "help" : args.getFirst();
+        List<String> rest = args.isEmpty() ? args : args.subList(1, args.size());
+        switch (command) {
+            case "prepare" -> new AppBuild(project).prepare(StartupCache.named(String.join(" ", rest)));
+            case "package" -> {
+                requireNone(command, rest);
+                new AppBuild(project).buildJar();
+                new Distribution(project).create(project.target("dist")).forEach(System.out::println);
+            }
+            case "test" -> {
+                return new TestRun(project).run(rest) ? 0 : 1;
+            }
+            case "check" -> {
+                return check(rest) ? 0 : 1;
+            }
+            case "bench" -> {
+                return bench(rest);
+            }
+            case "bundle" -> new FrontendBundle(project).rebuild();
+            case "format" -> {
+                return new Maven(project).run(List.of("spotless:apply")) ? 0 : 1;
+            }
+            case "--version", "-V" ->
+                System.out.println("Faultline " + project.version() + " (commit " + project.commit() + ")");
+            case "help", "--help", "-h" -> System.out.println(USAGE);
+            default -> {
+                System.err.println("Unknown command: " + command + "\n" + USAGE);
+                return 2;
+            }
+        }
+        return 0;
+    }
+
+    private static void requireNone(String command, List<String> arguments) {
+        if (!arguments.isEmpty()) {
+            throw new LauncherException(command + " takes no arguments, but got: " + String.join(" ", arguments));
+        }
+    }
+
+    private boolean check(List<String> arguments) throws IOException {
+        var maven = new Maven(project);
+        String classes = Maven.CLASSES;
+        boolean compiled;
+        if (arguments.isEmpty()) {
+            maven.discardUncheckedClasses();
+            compiled = maven.run(List.of("process-test-classes", "-Dvaadin.skip=true", "-Dexec.skip=true"));
+        } else if (arguments.size() == 2 && arguments.getFirst().equals("--classes")) {
+            classes = arguments.getLast();
+            compiled = FileTrees.isUpToDate(project.target("lint/plugins.txt"), List.of(project.file("pom.xml")))
+                    || maven.run(List.of("antrun:run@lint-class-paths"));
+        } else {
+            throw new LauncherException(
+                    "Unknown arguments: " + String.join(" ", arguments) + ". Usage: faultline check [--classes PATH]");
+        }
+        if (!compiled) {
+            return false;
+        }
+        var typeScript = new TypeScriptLint(project, project, System.err).start(Programs.find("node"));
+        boolean javaPassed = new JavaLint(project, project, System.err).check(classes, JavaLint.Scope.ALL);
+        return typeScript.join() && javaPassed;
+    }
+
+    private int bench(List<String> arguments) throws IOException {
+        if (!arguments.isEmpty() && List.of("journeys", "learners", "start").contains(arguments.getFirst())) {
+            new AppBuild(project).prepare(StartupCache.RUN);
+        }
+        var maven = new Maven(project);
+        maven.discardUncheckedClasses();
+        if (!maven.run(List.of("process-test-classes"))) {
+            return 1;
+        }
+        var command = new ArrayList<>(List.of(Programs.jdkTool("java"), "@src/dist/server.options"));
+        TestPrograms.findBrowser().ifPresent(browser -> command.add("-Dfaultline.chromium=" + browser));
+        String classPath =
+                Maven.CLASSES + File.pathSeparator + Files.readString(project.target("test-class-path.txt"));
+        // In a file, because the class path is longer than a command line on Windows may be.
+        Path file = Programs.writeArguments(project.target("bench.options"), List.of("-cp", classPath));
+        command.addAll(List.of("@" + file, "io.faultline.bench.Bench"));
+        command.addAll(arguments);
+        return Programs.run(project.process(command));
+    }
+
+    /// The scripts compile the launcher only when it is missing.
+    private static boolean recompileIfChanged(Project project) throws IOException {
+        Path sources = project.file("src/main/java/io/faultline/launcher");
+        Path compiled = project.target("launcher/io/faultline/launcher/Launcher.class");
+        if (Boolean.getBoolean("faultline.recompiled") || FileTrees.isUpToDate(compiled, List.of(sources))) {
+            return false;
+        }
+        var command = new ArrayList<>(List.of(Programs.jdkTool("javac"), "-encoding", "UTF-8", "-d", "target/launcher"));
+        for (Path source : FileTrees.files(sources)) {
+            if (source.toString().endsWith(".java") && !source.endsWith("package-info.java")) {
+                command.add(source.toString());
+            }
+        }
+        if (Programs.run(project.process(command)) != 0) {
+            throw new LauncherException("The launcher does not compile.");
+        }
+        return true;
+    }
+
+    private static int restart(Project project, String... args) throws IOException {
+        var command = new ArrayList<>(List.of(
+                Programs.jdkTool("java"),
+                "-cp",
+                "target/launcher",
+                "-Dfaultline.recompiled=true",
+                "-Dfaultline.home=" + project.root(),
+                Launcher.class.getName()));
+        command.addAll(List.of(args));
+        return Programs.run(project.process(command));
+    }
+
+    private static void stopChildren() {
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
+    }
+}

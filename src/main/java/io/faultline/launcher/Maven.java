@@ -1,0 +1,101 @@
+package io.faultline.launcher;
+
+import java.util.ArrayList;
+import java.io.File;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/// Runs the Maven wrapper of the project.
+final class Maven {
+    /// The compiled project as a class path, relative to its root.
+    static final String CLASSES = "target/test-classes" + File.pathSeparator + "target/classes";
+
+    private static final Pattern GOAL = Pattern.compile("--- [\\w-]+:[\\w.-]+:([\\w-]+) ");
+    private static final Map<String, String> PHASES = Map.of(
+            "antlr4", "Generating the console parser",
+            "resources", "Copying labs and rules",
+            "compile", "Compiling the Java sources",
+            "java", "Compiling the rules",
+            "build-frontend", "Adding the frontend bundle",
+            "jar", "Packaging the jar");
+    private static final int DOWNLOADS_PER_MESSAGE = 100;
+
+    private final Project project;
+    private final Map<String, String> environment;
+    private int downloads;
+
+    Maven(Project project) {
+        this(project, Map.of());
+    }
+
+    Maven(Project project, Map<String, String> environment) {
+        this.project = project;
+        this.environment = environment;
+    }
+
+    /// Runs Maven so that it prints only errors, and returns whether it succeeded.
+    boolean run(List<String> arguments) throws IOException {
+        return Programs.run(process(List.of("-q", "-ntp"), arguments)) == 0;
+    }
+
+    /// Builds `target/faultline.jar` without tests and without NullAway, and reports each phase.
+    ///
+    /// @throws LauncherException with Maven's errors
+    void buildJar(Progress progress) throws IOException {
+        removeCopiedResources();
+        FileTrees.write(uncheckedMarker(), "");
+        var log = new ArrayList<String>();
+        int exitCode = Programs.forEachLine(process(List.of(), List.of("package", "-Dmaven.test.skip=true")), line -> {
+            log.add(line);
+            report(line, progress);
+        });
+        Path file = Files.write(project.target("build.log"), log);
+        if (exitCode != 0) {
+            var errors = log.stream().filter(line -> line.startsWith("[ERROR]")).toList();
+            (errors.isEmpty() ? log : errors).stream().limit(30).forEach(System.err::println);
+            throw new LauncherException("The build failed. Maven's complete output is in " + file + ".");
+        }
+    }
+
+    private void report(String line, Progress progress) {
+        var goal = GOAL.matcher(line);
+        if (goal.find() && PHASES.containsKey(goal.group(1))) {
+            progress.phase(PHASES.get(goal.group(1)));
+        } else if (line.contains("Downloaded from") && downloads++ % DOWNLOADS_PER_MESSAGE == 0) {
+            progress.phase("Downloading libraries (files so far: " + downloads + ")");
+        }
+    }
+
+    /// Deletes what Maven would keep although its source was deleted, and the files of the previous bundle.
+    void removeCopiedResources() throws IOException {
+        for (String folder : List.of("labs", "rules", "META-INF/VAADIN")) {
+            FileTrees.delete(project.target("classes/" + folder));
+        }
+    }
+
+    /// Makes the next compilation a full one if the last one skipped NullAway. Maven does not notice that by itself.
+    void discardUncheckedClasses() throws IOException {
+        if (Files.exists(uncheckedMarker())) {
+            FileTrees.delete(project.target("classes/io/faultline"));
+            Files.delete(uncheckedMarker());
+        }
+    }
+
+    private Path uncheckedMarker() {
+        return project.target("compiled-without-nullaway");
+    }
+
+    private ProcessBuilder process(List<String> options, List<String> arguments) throws IOException {
+        var command = new ArrayList<>(Programs.WINDOWS ? List.of("cmd", "/c", ".\\mvnw.cmd") : List.of("sh", "./mvnw"));
+        command.addAll(List.of("-B", "-Dstyle.color=never", "-Dfaultline.commit=" + project.commit()));
+        command.addAll(options);
+        command.addAll(arguments);
+        ProcessBuilder builder = project.process(command);
+        builder.environment().putAll(environment);
+        return builder;
+    }
+}

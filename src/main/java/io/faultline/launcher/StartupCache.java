@@ -1,0 +1,72 @@
+package io.faultline.launcher;
+
+import java.util.ArrayList;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/// An ahead-of-time cache of the JVM, trained by running one command. The JVM loads all classes of a cache when it
+/// starts, so a small command has a small cache of its own.
+enum StartupCache {
+    RUN("server.options"),
+    ADVISE("cli.options"),
+    SIMULATE("cli.options");
+
+    private final String options;
+
+    StartupCache(String options) {
+        this.options = options;
+    }
+
+    static StartupCache named(String label) {
+        return Stream.of(values())
+                .filter(cache -> cache.label().equals(label))
+                .findFirst()
+                .orElseThrow(() -> new LauncherException("Usage: faultline prepare run|advise|simulate"));
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /// Returns the name of the file in `src/dist` that has the JVM options of the command.
+    String options() {
+        return options;
+    }
+
+    /// Writes the cache beside the extracted jar.
+    ///
+    /// @param optionsFile in `src/dist`; the cache works only with the same garbage collector and object headers
+    /// @return a sentence about the failure; empty if the command succeeded and the JVM wrote the cache
+    Optional<String> train(Project project, Path app, String optionsFile) throws IOException {
+        Path cache = app.resolve(label() + ".aot");
+        Path log = app.resolve(label() + ".log");
+        Path data = app.resolve("training-data");
+        FileTrees.delete(cache);
+        FileTrees.delete(data);
+        var command = new ArrayList<>(List.of(
+                Programs.jdkTool("java"),
+                "@src/dist/" + optionsFile,
+                "-XX:AOTCacheOutput=" + project.nameOf(cache),
+                "-jar",
+                app.resolve("faultline.jar").toString(),
+                label()));
+        command.addAll(
+                switch (this) {
+                    case RUN -> List.of("--once", "--port", "0", "--data", data.toString());
+                    case ADVISE, SIMULATE -> List.of("src/test/resources/examples/" + label() + ".yaml");
+                });
+        var result = Programs.capture(project.process(command));
+        Files.writeString(log, result.output());
+        FileTrees.delete(data);
+        if (result.succeeded() && Files.exists(cache)) {
+            return Optional.empty();
+        }
+        FileTrees.delete(cache);
+        return Optional.of("Training the startup cache failed; see " + log + ".");
+    }
+}

@@ -1,0 +1,31 @@
+package io.faultline.ui.course;
+
+import com.vaadin.flow.component.html.Div;
+import java.util.List;
+import com.vaadin.flow.component.html.Paragraph;
+import java.util.function.Supplier;
+
+/// Shows an instructor the problems of the server: low disk space and a failed backup.
+final class ServerWarningBanner extends Div {
+    private final Supplier<List<String>> warnings;
+    private List<String> shown = List.of();
+
+    ServerWarningBanner(Supplier<List<String>> warnings) {
+        this.warnings = warnings;
+        addClassName("server-warnings");
+        getElement().setAttribute("role", "status");
+    }
+
+    void refresh() {
+        List<String> current = warnings.get();
+        if (!current.equals(shown)) {
+            shown = current;
+            removeAll();
+            for (String warning : current) {
+                var message = new Div(new Paragraph(warning));
+                message.addClassNames("told", "error");
+                add(message);
+            }
+        }
+    }
+}

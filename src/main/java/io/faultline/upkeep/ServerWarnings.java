@@ -1,0 +1,31 @@
+package io.faultline.upkeep;
+
+import java.util.ArrayList;
+import io.faultline.database.DataFolder;
+import java.util.List;
+
+/// What an instructor should pass on to whoever runs the server, before it costs the class any work.
+public final class ServerWarnings {
+    private static final long MB = 1_000_000;
+    private static final long LOW_SPACE_BYTES = 200 * MB;
+
+    private final DataFolder data;
+    private final DailyBackup backup;
+
+    ServerWarnings(DataFolder data, DailyBackup backup) {
+        this.data = data;
+        this.backup = backup;
+    }
+
+    /// Returns one message for each current problem.
+    public List<String> current() {
+        var warnings = new ArrayList<String>();
+        long free = data.freeBytes();
+        if (free < LOW_SPACE_BYTES) {
+            warnings.add("The server's disk has only " + free / MB + " MB free. When it is full, no work can be saved."
+                    + " Free some space on the disk of " + data.path() + ".");
+        }
+        backup.failure().ifPresent(reason -> warnings.add("Today's backup failed. " + reason));
+        return warnings;
+    }
+}
