@@ -76,7 +76,7 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
             throw refused;
         } catch (IOException | SQLException | RuntimeException failure) {
             source.close();
-            throw DiskErrors.isCorruption(failure)
+            ProblemException refusal = DiskErrors.isCorruption(failure)
                     ? DatabaseCheck.refusal(data, "is damaged")
                     : refusal(
                             data,
@@ -84,6 +84,8 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
                             DiskErrors.isSystemFailure(failure)
                                     ? "the disk is full, or this account may not write there. Another --data is an alternative."
                                     : "restore a backup.");
+            refusal.initCause(failure);
+            throw refusal;
         }
     }
 
@@ -161,7 +163,7 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
         if (current != null) {
             outage = current.file().failure().orElseThrow();
             LOG.error(
-                    "Nothing can be saved in {}: {}. Free some disk space; the server then recovers by itself.",
+                    "Nothing can be saved in {}: {}. The server keeps trying; check the free disk space.",
                     data.path(),
                     outage);
             disconnect();

@@ -1,5 +1,7 @@
 package io.faultline.account;
 
+import java.time.Duration;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.servlet.http.Cookie;
@@ -71,6 +73,32 @@ class DoorTest {
             assertThat(visit(held).getCookie(TOKEN)).isNull();
             assertThat(room.current.get()).isPresent();
         }
+    }
+
+    @Test
+    void thePreviousTokenCountsForAMinuteOnly() {
+        var first = remembered();
+        var second = Objects.requireNonNull(visit(first).getCookie(TOKEN));
+        room.clock.pass(Duration.ofSeconds(61));
+
+        visit(first);
+        assertThat(room.current.get()).isEmpty();
+        visit(second);
+        assertThat(room.current.get()).isEmpty();
+    }
+
+    @Test
+    void aTokenExpiresAfterThirtyDaysWithoutUse() {
+        var held = remembered();
+        for (int month = 0; month < 2; month++) {
+            room.clock.pass(Duration.ofDays(30));
+            held = Objects.requireNonNull(visit(held).getCookie(TOKEN));
+            assertThat(room.current.get()).isPresent();
+        }
+        room.clock.pass(Duration.ofDays(30).plusSeconds(1));
+
+        assertThat(Objects.requireNonNull(visit(held).getCookie(TOKEN)).getMaxAge()).isZero();
+        assertThat(room.current.get()).isEmpty();
     }
 
     @Test

@@ -29,7 +29,7 @@ public final class Bench {
             case "console" -> ConsoleBench.run();
             case "fuzz" -> FuzzBench.run(Options.of(rest));
             case "journeys" -> JourneysBench.run(List.of(rest));
-            case "start" -> StartBench.run();
+            case "start" -> StartBench.run(Options.of(rest));
             case "swarm" -> SwarmBench.run(Options.of(rest));
             case "kill" -> KillBench.main(rest);
             case "keep" -> AttemptsToKeep.write(Path.of(rest.length == 0 ? "target/labs" : rest[0]));

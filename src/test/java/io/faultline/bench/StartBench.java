@@ -1,45 +1,136 @@
 package io.faultline.bench;
+import java.net.URI;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import io.faultline.journeys.FaultlineServer;
+import org.springframework.util.FileSystemUtils;
+import java.nio.file.Files;
+import java.io.IOException;
+import io.faultline.bench.learners.Learner;
+import java.util.List;
+import io.faultline.bench.learners.PageVisit;
+import java.nio.file.Path;
 
-/// Time from `./faultline run` to its word that it is ready, of the built application, in fresh processes.
+/// Times whole processes of `./faultline`, in turns with a built checkout of another commit.
 final class StartBench {
-    private static final int TIMES = 5;
+    private static final String LAB = "patch-a-host-without-downtime";
+    private static final List<String> STEPS = List.of(
+            "run, until the first page is served",
+            "then joining and the first command in a lab",
+            "then the first advice",
+            "run with a new data folder, until the first page",
+            "advise, the example file",
+            "simulate, the example file");
+
+    /// The highest ratio to release 2caa9699 for each step; 0 where the figure is only reported.
+    private static final List<Double> GOALS = List.of(0.5, 0.0, 0.0, 0.0, 0.35, 0.55);
 
     private StartBench() {}
 
-    static void run() throws IOException, InterruptedException {
-        once(); // builds what is missing
-        double[] seconds = new double[TIMES];
-        for (int i = 0; i < TIMES; i++) {
-            seconds[i] = once();
+    static void run(Options options) throws Exception {
+        var checkouts = new ArrayList<>(List.of(Path.of("").toAbsolutePath()));
+        int baseline = options.words().indexOf("--baseline");
+        if (baseline >= 0 && baseline + 1 < options.words().size()) {
+            checkouts.add(Path.of(options.words().get(baseline + 1)).toAbsolutePath());
         }
-        System.out.println("seconds: " + Arrays.toString(seconds));
-        Arrays.sort(seconds);
-        Goal.atMost("seconds to ready, median of 5", seconds[TIMES / 2], 6);
-        Goal.atMost("seconds to ready, with the AOT cache", seconds[TIMES / 2], 3);
-    }
-
-    private static double once() throws IOException, InterruptedException {
-        Path data = Files.createTempDirectory("faultline-start");
-        long start = System.nanoTime();
-        Process process = new ProcessBuilder("./faultline", "run", "--port", "0", "--data", data.toString())
-                .redirectErrorStream(true)
-                .start();
-        try (BufferedReader out = process.inputReader()) {
-            for (String line = out.readLine(); line != null; line = out.readLine()) {
-                if (line.contains("is ready")) {
-                    return (System.nanoTime() - start) / 1e9;
+        int times = options.number("--times", 5);
+        double[][][] seconds = new double[checkouts.size()][STEPS.size()][times];
+        for (Path checkout : checkouts) {
+            timeCommand(checkout, "advise"); // builds what is missing
+            timeCommand(checkout, "simulate");
+        }
+        for (int round = 0; round < times; round++) {
+            for (int side = 0; side < checkouts.size(); side++) {
+                double[] steps = measure(checkouts.get(side));
+                for (int step = 0; step < steps.length; step++) {
+                    seconds[side][step][round] = steps[step];
                 }
             }
-            throw new IllegalStateException("It ended before it was ready.");
-        } finally {
-            process.destroy();
-            process.waitFor();
         }
+        report(seconds);
+    }
+
+    private static void report(double[][][] seconds) {
+        boolean compared = seconds.length > 1;
+        var table = new Table("median, seconds", "this build", "baseline", "ratio");
+        double[] ratios = new double[STEPS.size()];
+        for (int step = 0; step < STEPS.size(); step++) {
+            double own = median(seconds[0][step]);
+            ratios[step] = own / median(seconds[seconds.length - 1][step]);
+            table.row(STEPS.get(step), own, compared ? median(seconds[1][step]) : "-", compared ? ratios[step] : "-");
+        }
+        table.print();
+        if (!compared) {
+            System.out.println("The goals were not checked. They need --baseline DIR, a built checkout of 2caa9699.");
+            return;
+        }
+        for (int step = 0; step < STEPS.size(); step++) {
+            if (GOALS.get(step) > 0) {
+                Goal.atMost(STEPS.get(step), ratios[step], GOALS.get(step));
+            }
+        }
+    }
+
+    private static double[] measure(Path checkout) throws Exception {
+        Path data = Files.createTempDirectory("faultline-start");
+        double[] seconds = new double[STEPS.size()];
+        try {
+            String classCode;
+            long start = System.nanoTime();
+            try (var server = serve(checkout, data)) {
+                seconds[3] = since(start);
+                classCode = server.classCode();
+            }
+            start = System.nanoTime();
+            try (var server = serve(checkout, data)) {
+                seconds[0] = since(start);
+                start = System.nanoTime();
+                Learner.join(URI.create(server.url()), classCode, "Ada", LAB).type("Get-ClusterNode");
+                seconds[1] = since(start);
+                start = System.nanoTime();
+                PageVisit.await(URI.create(server.url()), "advisor", "case=host-failure", "Failover Clustering");
+                seconds[2] = since(start);
+            }
+        } finally {
+            FileSystemUtils.deleteRecursively(data);
+        }
+        seconds[4] = timeCommand(checkout, "advise");
+        seconds[5] = timeCommand(checkout, "simulate");
+        return seconds;
+    }
+
+    private static FaultlineServer serve(Path checkout, Path data) throws Exception {
+        var server = FaultlineServer.started(launcher(checkout, "run", "--port", "0", "--data", data.toString()));
+        PageVisit.await(URI.create(server.url()), "", "", "fault-hero");
+        return server;
+    }
+
+    private static double timeCommand(Path checkout, String command) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        int exitCode = launcher(checkout, command, "src/test/resources/examples/" + command + ".yaml")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start()
+                .waitFor();
+        if (exitCode != 0) {
+            throw new IllegalStateException(command + " failed in " + checkout);
+        }
+        return since(start);
+    }
+
+    private static ProcessBuilder launcher(Path checkout, String... arguments) {
+        String script = System.getProperty("os.name").startsWith("Windows") ? "faultline.cmd" : "faultline";
+        var command = new ArrayList<>(List.of(checkout.resolve(script).toString()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
+    }
+
+    private static double since(long start) {
+        return (System.nanoTime() - start) / 1e9;
+    }
+
+    private static double median(double[] values) {
+        return Arrays.stream(values).sorted().toArray()[values.length / 2];
     }
 }

@@ -1,5 +1,7 @@
 package io.faultline.database;
 
+import org.h2.store.fs.FilePath;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.faultline.course.SchoolDay;
@@ -92,6 +94,11 @@ public final class PowerCuts {
                     cut.still() || cut.done() + 1 == acknowledged.size() ? before : acknowledged.get(cut.done() + 1);
             cut.moment().leave(new Random(seed * 1_000 + number), folder);
             try {
+                FilePath file = FilePath.get(folder + "/faultline.mv.db");
+                SyncedFile.open(file).close();
+                if (!StoreHeader.isPlausible(file)) {
+                    lost.add("seed " + seed + ", cut " + number + " would be refused as damaged");
+                }
                 JdbcConnectionPool pool = DataFolder.open(DataFolder.url(folder));
                 Rows found = Rows.of(pool);
                 compared += found.texts().size();

@@ -1,5 +1,7 @@
 package io.faultline.journeys;
 
+import java.time.Duration;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,13 +22,14 @@ public final class FaultlineServer implements AutoCloseable {
     private static final Pattern CODE = Pattern.compile("with the class code (\\S+)");
 
     private final Process process;
+    private final Thread reader;
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final CountDownLatch started = new CountDownLatch(1);
     private volatile String url = "";
 
     private FaultlineServer(Process process) {
         this.process = process;
-        Thread.ofPlatform().daemon().start(this::read);
+        reader = Thread.ofPlatform().daemon().start(this::read);
     }
 
     /// Starts a server on this folder and waits until it answers.
@@ -37,7 +40,7 @@ public final class FaultlineServer implements AutoCloseable {
     }
 
     /// As `./faultline` starts its quick verbs: a journey is over before better code would pay.
-    private static List<String> jvm() {
+    static List<String> jvm() {
         var all = new ArrayList<>(List.of(
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
@@ -52,13 +55,24 @@ public final class FaultlineServer implements AutoCloseable {
 
     /// The same with other options of the JVM.
     public static FaultlineServer with(List<String> jvm, Path data, String... options) {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java");
+        var arguments = new ArrayList<>(List.of("run", "--port", "0", "--data", data.toString()));
+        arguments.addAll(List.of(options));
+        return started(command(jvm, arguments));
+    }
+
+    /// Returns a command of the packaged program, not yet started.
+    static ProcessBuilder command(List<String> jvm, List<String> arguments) {
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(jvm);
+        command.addAll(List.of("-jar", JAR));
+        command.addAll(arguments);
+        return new ProcessBuilder(command);
+    }
+
+    /// Starts a server by any command, such as a start script, and waits until it answers.
+    public static FaultlineServer started(ProcessBuilder command) {
         try {
-            var command = new ArrayList<>(List.of(java.toString()));
-            command.addAll(jvm);
-            command.addAll(List.of("-jar", JAR, "run", "--port", "0", "--data", data.toString()));
-            command.addAll(List.of(options));
-            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            var process = command.redirectErrorStream(true).start();
             var server = new FaultlineServer(process);
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
             server.awaitReady();
@@ -99,7 +113,9 @@ public final class FaultlineServer implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroy();
+        // On Windows a start script stays as the parent. Process.destroy would also close the log.
+        process.descendants().forEach(ProcessHandle::destroy);
+        process.toHandle().destroy();
         awaitEnd();
     }
 
@@ -133,6 +149,7 @@ public final class FaultlineServer implements AutoCloseable {
     private void awaitEnd() {
         try {
             process.waitFor(30, TimeUnit.SECONDS);
+            reader.join(Duration.ofSeconds(5));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

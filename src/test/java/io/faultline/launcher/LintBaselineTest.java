@@ -1,4 +1,4 @@
-package io.faultline;
+package io.faultline.launcher;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +26,7 @@ class LintBaselineTest {
 
     @Test
     void theBaselineOnlyShrinks() throws Exception {
-        var entries = Files.readAllLines(LintFixture.TOOLS.resolve("baseline.txt")).stream()
+        var entries = Files.readAllLines(LintFixture.TOOLS.file(".lint/baseline.txt")).stream()
                 .map(line -> line.replaceFirst("^# *", "") + "\n")
                 .collect(joining());
         var digest = MessageDigest.getInstance("SHA-256").digest(entries.getBytes(StandardCharsets.UTF_8));
@@ -101,8 +101,6 @@ class LintBaselineTest {
     }
 
     private List<String> newFiles() throws Exception {
-        var result = project.run("new-files");
-        assertThat(result.exitCode()).as(result.output()).isZero();
-        return result.output().lines().toList();
+        return LintBaseline.newFiles(new Project(project.root()));
     }
 }

@@ -1,4 +1,4 @@
-package io.faultline;
+package io.faultline.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs Error Prone through `.lint/check-java` on a small project.
+/// Runs Error Prone on a small project.
 @Tag("long")
 class JavaLintTest {
 
@@ -26,12 +26,12 @@ class JavaLintTest {
         writeClass("main", "a", "Added", WARNING);
         writeClass("test", "a", "AddedTest", WARNING);
 
-        var result = project.run("check-java", "classes");
+        var result = project.checkJava(JavaLint.Scope.ALL);
 
         assertThat(result.output())
                 .contains("Added.java:1: warning: [OperatorPrecedence]")
                 .contains("AddedTest.java:1: warning: [OperatorPrecedence]");
-        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.passed()).isFalse();
     }
 
     @Test
@@ -41,18 +41,18 @@ class JavaLintTest {
         writeClass("main", "b", "Moved", ERROR);
         writeClass("main", "a", "Added", "");
 
-        assertThat(project.run("check-java", "classes")).isEqualTo(new LintFixture.ScriptResult(0, ""));
+        assertThat(project.checkJava(JavaLint.Scope.ALL)).isEqualTo(new LintFixture.LintResult(true, ""));
     }
 
     @Test
     void aQuickRunChecksAFileThatChangedAfterItPassed() throws Exception {
         project.writeBaseline("src/main/java/a/Deleted.java");
         writeClass("main", "a", "Added", "");
-        assertThat(project.run("check-java", "classes", "--changed").exitCode()).isZero();
+        assertThat(project.checkJava(JavaLint.Scope.CHANGED).passed()).isTrue();
 
         writeClass("main", "a", "Added", WARNING);
 
-        assertThat(project.run("check-java", "classes", "--changed").output()).contains("[OperatorPrecedence]");
+        assertThat(project.checkJava(JavaLint.Scope.CHANGED).output()).contains("[OperatorPrecedence]");
     }
 
     private void writeClass(String tree, String packageName, String name, String body) throws Exception {

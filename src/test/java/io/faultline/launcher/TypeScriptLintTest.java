@@ -1,21 +1,22 @@
-package io.faultline;
+package io.faultline.launcher;
+
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.faultline.LintFixture.ScriptResult;
+import io.faultline.launcher.LintFixture.LintResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Runs Biome and the TypeScript check through `.lint/check-typescript` on a small project.
+/// Runs Biome and the TypeScript check on a small project.
 class TypeScriptLintTest {
 
     private static final String BIOME_WARNING = "export const first = (names?: string[]) => names![0];\n";
@@ -29,17 +30,17 @@ class TypeScriptLintTest {
 
     @Test
     void withoutNodeTheChecksAreSkippedInOneLine() throws Exception {
-        var result = project.run(Map.of("PATH", project.root().toString()), "check-typescript");
+        var result = project.checkTypeScript(Optional.empty());
 
         assertThat(result.output())
                 .startsWith("Skipped Biome and the TypeScript check")
                 .hasLineCount(1);
-        assertThat(result.exitCode()).isZero();
+        assertThat(result.passed()).isTrue();
     }
 
     @Test
     void typesAreCheckedAgainstTheVersionsInTheBundle() throws Exception {
-        var pinned = JsonMapper.shared().readTree(LintFixture.TOOLS.resolve("package.json"));
+        var pinned = JsonMapper.shared().readTree(LintFixture.TOOLS.file(".lint/package.json"));
         try (var bundle = new ZipFile("src/main/bundles/prod.bundle")) {
             var bundled = JsonMapper.shared().readTree(bundle.getInputStream(bundle.getEntry("config/stats.json")));
             for (var dependency : pinned.path("dependencies").properties()) {
@@ -66,7 +67,7 @@ class TypeScriptLintTest {
         var result = check();
 
         assertThat(result.output()).contains("added.ts", "noNonNullAssertion").doesNotContain("old.ts", "moved.ts");
-        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.passed()).isFalse();
     }
 
     @Test
@@ -79,15 +80,15 @@ class TypeScriptLintTest {
         var result = check();
 
         assertThat(result.output()).contains("old.ts", "TS2322").doesNotContain("generated");
-        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.passed()).isFalse();
     }
 
-    private ScriptResult check() throws Exception {
-        assumeTrue(Files.exists(LintFixture.TOOLS.resolve("node_modules/.installed")), "The tools are not installed.");
+    private LintResult check() throws Exception {
+        assumeTrue(Files.exists(LintFixture.TOOLS.file(".lint/node_modules/.installed")), "The tools are not installed.");
         for (var name : List.of("biome.json", "tsconfig.json")) {
-            project.write(".lint/" + name, Files.readString(LintFixture.TOOLS.resolve(name)));
+            project.write(".lint/" + name, Files.readString(LintFixture.TOOLS.file(".lint/" + name)));
         }
-        var result = project.run("check-typescript");
+        var result = project.checkTypeScript(Programs.find("node"));
         assumeFalse(result.output().startsWith("Skipped"), "Node is not installed.");
         return result;
     }

@@ -1,0 +1,49 @@
+package io.faultline;
+
+import java.util.ArrayList;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxy;
+import ch.qos.logback.core.spi.FilterReply;
+
+class LogLimiterTest {
+    private static final ThrowableProxy FAILURE = new ThrowableProxy(new IOException("No space left on device"));
+
+    private final List<Long> dropped = new ArrayList<>();
+    private final LogLimiter limiter = new LogLimiter((_, count) -> dropped.add(count));
+
+    @Test
+    void aFailureTenTimesASecondForAnHourWritesOneMessageAMinute() {
+        limiter.started();
+        long written = LongStream.rangeClosed(0, 36_005)
+                .filter(tenth -> passes("journal", Level.ERROR, tenth * 100))
+                .count();
+
+        assertThat(written).isEqualTo(LogLimiter.BURST + 60);
+        assertThat(dropped).hasSize(60).allMatch(count -> count > 500);
+        assertThat(passes("other", Level.ERROR, 3_600_500)).isTrue();
+        assertThat(passes("journal", Level.INFO, 3_600_500)).isTrue();
+    }
+
+    @Test
+    void stackTracesAreDroppedOnlyDuringTheStart() {
+        assertThat(passes("tomcat", Level.ERROR, 0)).isFalse();
+        limiter.started();
+        assertThat(passes("tomcat", Level.ERROR, 0)).isTrue();
+    }
+
+    private boolean passes(String logger, Level level, long millis) {
+        var event = new LoggingEvent();
+        event.setLoggerName(logger);
+        event.setLevel(level);
+        event.setTimeStamp(millis);
+        event.setThrowableProxy(FAILURE);
+        return limiter.decide(event) != FilterReply.DENY;
+    }
+}

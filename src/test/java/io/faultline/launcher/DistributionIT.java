@@ -1,0 +1,105 @@
+package io.faultline.launcher;
+import java.net.URI;
+
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import io.faultline.journeys.FaultlineServer;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.io.IOException;
+import io.faultline.bench.learners.Learner;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/// Both archives, unpacked in a folder with a space in its name and started by their own script.
+class DistributionIT {
+    private static List<Path> archives = List.of();
+
+    @BeforeAll
+    static void createArchives(@TempDir Path folder) throws IOException {
+        archives = new Distribution(new Project(Path.of(""))).create(folder.resolve("dist"));
+    }
+
+    @Test
+    void thePortableZipServesALabAndGivesAdvice(@TempDir Path folder) throws Exception {
+        Path home = unpack(archives.getFirst(), folder);
+
+        assertThat(home.resolve("runtime")).doesNotExist();
+        assertThat(home.resolve("faultline.cmd")).content().contains("\r\n");
+        assertThat(home.resolve("faultline.service")).content().contains("ExecStart=");
+        assertThat(run(home, System.getProperty("java.home"), "--version").output())
+                .matches("Faultline \\d[\\w.-]* \\(commit [\\w-]+\\)\n");
+        servesAndAdvises(home, System.getProperty("java.home"));
+    }
+
+    @Test
+    void theArchiveWithARuntimeUsesNoOtherJava(@TempDir Path folder) throws Exception {
+        Path home = unpack(archives.getLast(), folder);
+
+        ProcessHandle.Info server = servesAndAdvises(home, "none");
+
+        assertThat(Programs.WINDOWS || server.command().orElseThrow().contains("runtime"))
+                .as("%s runs on the bundled runtime", server)
+                .isTrue();
+        Path rules = Path.of("rules/quorum").toAbsolutePath();
+        for (Path file : FileTrees.files(rules).subList(0, 3)) {
+            FileTrees.write(
+                    home.resolve("own/quorum").resolve(file.getFileName()),
+                    Files.readString(file) + (file.toString().endsWith(".drl") ? "// changed\n" : ""));
+        }
+        assertThat(run(home, "none", "advise", "examples/advise.yaml", "--rules", "own").output())
+                .as("rules compiled at run time")
+                .contains("\"recommended\":[\"FAILOVER_CLUSTERING\"]");
+    }
+
+    private static ProcessHandle.Info servesAndAdvises(Path home, String javaHome) throws Exception {
+        assertThat(run(home, javaHome, "advise", "examples/advise.yaml").output())
+                .contains("\"recommended\":[\"FAILOVER_CLUSTERING\"]");
+        try (var server = FaultlineServer.started(script(home, javaHome, "run", "--port", "0"))) {
+            var learner = Learner.join(URI.create(server.url()), server.classCode(), "Ada", "patch-a-host-without-downtime");
+            assertThat(learner.type("Get-ClusterNode")).isPositive();
+            assertThat(home.resolve(".data/faultline.mv.db")).isNotEmptyFile();
+            return server.process().info();
+        }
+    }
+
+    private static Programs.Result run(Path home, String javaHome, String... arguments) throws IOException {
+        return Programs.capture(script(home, javaHome, arguments));
+    }
+
+    private static ProcessBuilder script(Path home, String javaHome, String... arguments) {
+        var command = new ArrayList<>(
+                Programs.WINDOWS ? List.of("cmd", "/c", ".\\faultline.cmd") : List.of(home.resolve("faultline").toString()));
+        command.addAll(List.of(arguments));
+        var builder = new ProcessBuilder(command).directory(home.toFile());
+        builder.environment().put("JAVA_HOME", javaHome);
+        builder.environment().put("FAULTLINE_OPTS", "-XX:TieredStopAtLevel=1 -Xmx512m");
+        return builder;
+    }
+
+    private static Path unpack(Path archive, Path folder) throws IOException {
+        Path target = Files.createDirectory(folder.resolve("Program Files"));
+        if (archive.toString().endsWith(".zip")) {
+            try (var zip = FileSystems.newFileSystem(archive, Map.of("enablePosixFileAttributes", true))) {
+                for (Path entry : FileTrees.files(zip.getPath("/"))) {
+                    Path file = target.resolve(entry.toString().substring(1));
+                    Files.createDirectories(file.resolveSibling(""));
+                    Files.copy(entry, file)
+                            .toFile()
+                            .setExecutable(Files.getPosixFilePermissions(entry)
+                                    .contains(java.nio.file.attribute.PosixFilePermission.OWNER_EXECUTE));
+                }
+            }
+        } else {
+            var result = Programs.capture(new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", target.toString()));
+            assertThat(result.succeeded()).as(result.output()).isTrue();
+        }
+        try (var children = Files.list(target)) {
+            return children.findFirst().orElseThrow();
+        }
+    }
+}
