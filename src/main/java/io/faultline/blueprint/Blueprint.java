@@ -16,7 +16,8 @@ import java.util.List;
 /// @param seed     for all chance in a run that names no other
 /// @param startsAt what the clocks on the wall show at time zero
 /// @param windows  version of Windows Server on the hosts
-/// @param warnings values that were accepted but are not simulated as written, in line order
+/// @param warnings values that were accepted but exceed a Microsoft limit or are not simulated as written, in line
+/// order
 public record Blueprint(
         String title,
         FabricState state,

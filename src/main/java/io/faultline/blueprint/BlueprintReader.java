@@ -7,6 +7,8 @@ import io.faultline.fabric.Session;
 import io.faultline.fabric.SiteLine;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.kernel.Table;
+import io.faultline.source.Problem;
+import io.faultline.source.Problems;
 import io.faultline.source.YamlNode;
 import java.time.LocalTime;
 import java.time.format.DateTimeParseException;
@@ -72,8 +74,16 @@ final class BlueprintReader {
         }
         state = new ReplicaGroundReader(draft).read(state);
         state = new ReplicationReader(draft).read(state);
-        return new Blueprint(
-                title, state, seed, startsAt, draft.windows, ProcessorReader.warnings(draft.hostFields.values()));
+        return new Blueprint(title, state, seed, startsAt, draft.windows, warnings());
+    }
+
+    private List<Problem> warnings() {
+        Problems warnings = new Problems();
+        if (root.problems().isEmpty()) {
+            ScaleWarnings.check(draft, warnings);
+        }
+        ProcessorReader.warnings(draft.hostFields.values()).forEach(warnings::add);
+        return warnings.inOrder();
     }
 
     private void sites() {

@@ -53,6 +53,9 @@ final class Draft {
     /// Hosts without an iSCSI session.
     final List<HostId> signedOff = new ArrayList<>();
     final List<Vm> vms = new ArrayList<>();
+    /// What the VMs say, in the same order.
+    final List<Fields> vmFields = new ArrayList<>();
+
     final List<Drive> drives = new ArrayList<>();
     /// Hosts that say which drives they have, or that they have none.
     final List<HostId> fitted = new ArrayList<>();

@@ -4,6 +4,8 @@ import io.faultline.fabric.Drive;
 import io.faultline.fabric.DriveId;
 import io.faultline.fabric.DriveModel;
 import io.faultline.fabric.HostId;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
 import io.faultline.source.YamlNode;
 import io.faultline.spaces.BusType;
 import io.faultline.spaces.MediaType;
@@ -13,12 +15,15 @@ import java.util.Optional;
 /// Reads `drives:` of a host: how many, or a list of kinds. Which of them cache is worked out when there is a pool.
 final class DriveReader {
     private static final int MOST = 128;
+    private static final int MAX_TOTAL = 1_000_000;
     /// What a host has that takes part in a pool and does not say.
     private static final int USUAL = 4;
 
     private static final long SIZE = 4L << 40;
 
     private final Draft draft;
+    /// Drives added so far; each reader serves one host.
+    private int added;
 
     DriveReader(Draft draft) {
         this.draft = draft;
@@ -33,9 +38,24 @@ final class DriveReader {
         YamlNode node = drives.get();
         if (node.isText()) {
             add(host, (int) node.number(0, MOST), DriveModel.of(MediaType.SSD, BusType.NVME, SIZE));
+            checkTotal(host, node);
         } else {
             List<YamlNode> kinds = node.isMap() ? List.of(node) : node.list();
-            kinds.forEach(kind -> kind(host, Fields.of(kind, Optional.empty(), Keys.DRIVES)));
+            for (YamlNode kind : kinds) {
+                kind(host, Fields.of(kind, Optional.empty(), Keys.DRIVES));
+                checkTotal(host, kind);
+            }
+        }
+    }
+
+    private void checkTotal(HostId host, YamlNode node) {
+        if (draft.drives.size() > MAX_TOTAL) {
+            throw ProblemException.of(Problem.at(
+                            node.file(),
+                            node.line(),
+                            host.name(),
+                            "A blueprint can have 1,000,000 drives, and those of (" + host + ") exceed that.")
+                    .maybe("give drives: only to the nodes of a Storage Spaces Direct cluster."));
         }
     }
 
@@ -64,8 +84,8 @@ final class DriveReader {
     }
 
     private void add(HostId host, int count, DriveModel model) {
-        long here =
-                draft.drives.stream().filter(drive -> drive.host().equals(host)).count();
+        int here = added;
+        added += count;
         for (int i = 1; i <= count; i++) {
             draft.drives.add(Drive.fresh(new DriveId(host + "-" + (here + i), draft.drives.size()), host, model));
         }

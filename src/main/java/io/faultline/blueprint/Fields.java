@@ -29,6 +29,11 @@ record Fields(YamlNode own, Optional<YamlNode> defaults) {
         return mine.isPresent() ? mine : defaults.filter(YamlNode::isMap).flatMap(d -> d.optional(key));
     }
 
+    /// Returns where a value is written, or the item itself if it has the built-in default.
+    YamlNode nodeOf(String key) {
+        return find(key).orElse(own);
+    }
+
     <T> T get(String key, Function<YamlNode, T> reader, T otherwise) {
         return find(key).map(reader).orElse(otherwise);
     }

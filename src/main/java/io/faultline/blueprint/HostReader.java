@@ -15,6 +15,8 @@ import io.faultline.fabric.SmbBandwidth;
 import io.faultline.fabric.Software;
 import io.faultline.fabric.WindowsFeature;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
 import io.faultline.source.YamlNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class HostReader {
     private static final long MEMORY = 96L << 30;
     private static final int CORES = 32;
+    /// More than any release could read.
+    private static final int MAX_HOSTS = 50_000;
     /// `03_csv/host POST and boot until the cluster service is up`
     private static final Duration BOOT = Duration.ofMinutes(4);
 
@@ -52,6 +56,15 @@ final class HostReader {
     }
 
     private HostId host(Fields fields, WindowsVersion usual, @Nullable Node node) {
+        if (draft.hosts.size() == MAX_HOSTS) {
+            YamlNode name = fields.name();
+            throw ProblemException.of(Problem.at(
+                            name.file(),
+                            name.line(),
+                            name.text(),
+                            "A blueprint can have 50,000 hosts, and (" + name.text() + ") is one more.")
+                    .maybe("split it into several blueprints."));
+        }
         HostId id = draft.hostNames.add(fields.name());
         SiteId site = fields.find("site").flatMap(draft.siteNames::find).orElse(draft.sites.getFirst());
         draft.hosts.add(new Host(

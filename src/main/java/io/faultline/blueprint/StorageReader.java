@@ -10,8 +10,10 @@ import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.VolumeTrouble;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.source.YamlNode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Reads `storage:`: a SAN with the Cluster Shared Volumes on it, the disks of one standalone host, or a file server
@@ -41,19 +43,19 @@ final class StorageReader {
                         id, "SAN" + number, cluster.id(), cluster.nodes().getFirst(), SIZE, RATE));
             }
         }
+        Set<HostId> withOwnVolume = new HashSet<>();
+        for (Volume volume : draft.volumes) {
+            HostId owner = volume.coordinator();
+            if (volume.cluster() == null && owner != null) {
+                withOwnVolume.add(owner);
+            }
+        }
         for (Host host : draft.hosts) {
-            if (host.node() == null && local(draft, host.id()).isEmpty()) {
+            if (host.node() == null && !withOwnVolume.contains(host.id())) {
                 VolumeId id = draft.volumeNames.add(host.id() + " disk");
                 draft.volumes.add(new Volume(id, host.id().name(), null, host.id(), SIZE, RATE));
             }
         }
-    }
-
-    /// A disk of a host's own.
-    static Optional<Volume> local(Draft draft, HostId host) {
-        return draft.volumes.stream()
-                .filter(v -> v.cluster() == null && host.equals(v.coordinator()))
-                .findFirst();
     }
 
     private void storage(YamlNode item) {

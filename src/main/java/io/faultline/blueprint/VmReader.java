@@ -79,6 +79,7 @@ final class VmReader {
                 runs,
                 null);
         draft.vms.add(state == VmState.PAUSED ? vm.paused(state, SimTime.ZERO) : vm);
+        draft.vmFields.add(fields);
         fields.find("replication").ifPresent(said -> draft.replicated.put(id, said));
         capacity.check(fields, draft.vms.getLast());
     }
