@@ -1,9 +1,12 @@
 package io.faultline.blueprint;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,21 +20,49 @@ public record Script(Blueprint blueprint, long seed, Optional<SimTime> until, Li
     static final List<String> KEYS = List.of("title", "blueprint", "script", "seed", "until");
     /// Keys of ours where the blueprint's own stand beside them.
     static final List<String> BESIDES = List.of("script", "until");
+    /// Just below the range of [SimTime], so that one more wait cannot overflow it.
+    private static final SimTime LATEST_END = SimTime.ZERO.plus(Duration.ofDays(290_000L * 365));
 
     public Script {
         lines = List.copyOf(lines);
     }
 
-    /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line
+    /// @throws ProblemException with all that is wrong, each with its line
     public static Script read(Path path) {
         return Yaml.read(path, root -> of(root, Optional.of(folder(path))));
     }
 
     /// A text that lies in no folder: `blueprint:` can only be a map or a shipped name.
     ///
-    /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line
+    /// @throws ProblemException with all that is wrong, each with its line
     public static Script read(String file, String text) {
         return Yaml.readLarge(file, text, List.of(), root -> of(root, Optional.empty()));
+    }
+
+    /// Returns `until`, or else the time at which the stated waits end. `settle` and commands that wait add to it.
+    public SimTime plannedEnd() {
+        return until.orElseGet(() -> endOfWaits(lines));
+    }
+
+    /// @throws ProblemException if the waits add up to more than simulated time can count
+    private static SimTime endOfWaits(List<ScriptLine> lines) {
+        SimTime end = SimTime.ZERO;
+        for (ScriptLine line : lines) {
+            end = switch (line.when()) {
+                case Wait.For wait -> end.plus(wait.length());
+                case Wait.Until wait -> wait.at().isAfter(end) ? wait.at() : end;
+                case Wait.No _, Wait.Settled _ -> end;
+            };
+            if (end.isAfter(LATEST_END)) {
+                throw ProblemException.of(Problem.at(
+                                line.file(),
+                                line.line(),
+                                line.text(),
+                                "The waits up to (" + line.text() + ") add up to more than 290,000 years.")
+                        .maybe("shorten them, or end the run with until: 30d."));
+            }
+        }
+        return end;
     }
 
     private static Script of(YamlNode root, Optional<Path> folder) {

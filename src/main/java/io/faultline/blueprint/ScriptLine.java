@@ -25,6 +25,8 @@ public record ScriptLine(String file, int line, String text, Wait when, String c
             Pattern.compile("(?:(\\+)\\s*|(at)\\s+)(\\S+)(?:\\s+(.*))?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern SETTLE =
             Pattern.compile("settle(?:\\s+(.*))?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    private static final Pattern WITH_UNIT =
+            Pattern.compile("\\d+(?:\\.\\d{1,9})?(?:d|h|min|ms|us|m|s)", Pattern.CASE_INSENSITIVE);
 
     /// An item of a list of lines; a wait that cannot be read is reported where it stands.
     public static ScriptLine of(YamlNode item) {
@@ -65,7 +67,10 @@ public record ScriptLine(String file, int line, String text, Wait when, String c
             return new ScriptLine(file, line, text, new Wait.No(), text);
         }
         Optional<Duration> length = duration(timed.group(3));
-        if (length.isEmpty()) {
+        if (length.isEmpty() && WITH_UNIT.matcher(timed.group(3)).matches()) {
+            report.accept(Problem.at(file, line, timed.group(3), "(" + timed.group(3) + ") is too long for a wait.")
+                    .maybe("use at most 106751d."));
+        } else if (length.isEmpty()) {
             report.accept(Problem.at(file, line, timed.group(3), "(" + timed.group(3) + ") is not a length of time.")
                     .maybe("a unit is missing: +250s, +5m or at 90s."));
         }

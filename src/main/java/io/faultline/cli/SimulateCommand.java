@@ -3,8 +3,10 @@ package io.faultline.cli;
 import io.faultline.blueprint.Script;
 import io.faultline.kernel.SimTime;
 import io.faultline.rehearsal.Outcomes;
+import io.faultline.rehearsal.ProgressReporter;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.RunJson;
+import io.faultline.rehearsal.RunProgress;
 import io.faultline.source.Quantity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,15 +60,18 @@ final class SimulateCommand implements Callable<Integer> {
                     seed.orElse(read.seed()),
                     until.map(SimTime.ZERO::plus).or(read::until),
                     read.lines());
+            ProgressReporter reporter = new ProgressReporter(script, System::nanoTime, System.err::println);
             if (seeds.isPresent()) {
                 Seeds range = seeds.get();
-                Answers.print(Outcomes.of(script, range.first(), range.last()).stream()
+                RunProgress progress = reporter.ofSeeds(range.first(), range.last());
+                Answers.print(Outcomes.of(script, range.first(), range.last(), progress).stream()
                         .map(Outcomes.Outcome::json));
             } else {
                 // A line that nobody can understand shows when its turn comes, and nothing may be printed before it.
-                Rehearsal.run(script, _ -> {});
-                Answers.print(out ->
-                        out.accept(RunJson.end(Rehearsal.run(script, entry -> out.accept(RunJson.of(entry))))));
+                Rehearsal.validate(script, reporter.of("checking the script"));
+                RunProgress progress = reporter.of("simulating");
+                Answers.print(out -> out.accept(
+                        RunJson.end(Rehearsal.run(script, entry -> out.accept(RunJson.of(entry)), progress))));
             }
         });
     }

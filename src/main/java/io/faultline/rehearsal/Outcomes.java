@@ -34,9 +34,15 @@ public final class Outcomes {
 
     /// The most frequent first.
     public static List<Outcome> of(Script script, long first, long last) {
+        return of(script, first, last, RunProgress.NONE);
+    }
+
+    /// Like [#of(Script, long, long)], and reports the progress of each run.
+    public static List<Outcome> of(Script script, long first, long last, RunProgress progress) {
         TreeMap<String, List<Long>> seeds = new TreeMap<>();
         LongStream.rangeClosed(first, last).forEach(seed -> {
-            Run run = Rehearsal.run(new Script(script.blueprint(), seed, script.until(), script.lines()));
+            Run run = Rehearsal.run(
+                    new Script(script.blueprint(), seed, script.until(), script.lines()), _ -> {}, progress);
             seeds.computeIfAbsent(describe(run.state()), end -> new ArrayList<>())
                     .add(seed);
         });

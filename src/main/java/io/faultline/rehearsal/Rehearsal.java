@@ -40,6 +40,7 @@ public final class Rehearsal {
     private final Optional<SimTime> until;
     private final List<Entry> entries = new ArrayList<>();
     private final Consumer<Entry> teller;
+    private final RunProgress progress;
     private final TreeMap<Integer, ScriptLine> asked = new TreeMap<>();
     private final Variables variables = new Variables();
 
@@ -48,15 +49,17 @@ public final class Rehearsal {
         this.until = Optional.empty();
         this.witness = witness;
         this.teller = entries::add;
+        this.progress = RunProgress.NONE;
         this.stage = new Stage(FabricSimulation.start(state, seed), play, this::saw).typing();
     }
 
     /// @param teller hears each entry, and the run keeps none; empty when it keeps them
-    private Rehearsal(Script script, Optional<Consumer<Entry>> teller) {
+    private Rehearsal(Script script, Optional<Consumer<Entry>> teller, RunProgress progress) {
         this.seed = script.seed();
         this.until = script.until();
         this.witness = Witness.NOBODY;
         this.teller = teller.orElse(entries::add);
+        this.progress = progress;
         this.stage = new Stage(
                         FabricSimulation.start(script.blueprint().state(), script.seed()), Optional.empty(), this::saw)
                 .typing();
@@ -68,6 +71,7 @@ public final class Rehearsal {
         this.until = Optional.empty();
         this.witness = Witness.NOBODY;
         this.teller = entries::add;
+        this.progress = RunProgress.NONE;
         this.stage = stage.typing();
     }
 
@@ -94,7 +98,7 @@ public final class Rehearsal {
 
     /// @throws ProblemException when a line cannot be understood, with its file and line
     public static Run run(Script script) {
-        return run(script, Optional.empty());
+        return run(script, Optional.empty(), RunProgress.NONE);
     }
 
     /// Tells each entry as it comes and keeps none, so that what is told may be larger than the memory.
@@ -103,18 +107,42 @@ public final class Rehearsal {
     /// @throws ProblemException when a line cannot be understood, with its file and line; what came
     ///     before it is told
     public static Run run(Script script, Consumer<Entry> teller) {
-        return run(script, Optional.of(teller));
+        return run(script, teller, RunProgress.NONE);
     }
 
-    private static Run run(Script script, Optional<Consumer<Entry>> teller) {
+    /// Like [#run(Script, Consumer)], and reports the simulated time as it passes.
+    public static Run run(Script script, Consumer<Entry> teller, RunProgress progress) {
+        return run(script, Optional.of(teller), progress);
+    }
+
+    /// Runs a script up to its last line that can be invalid, and discards the results.
+    ///
+    /// @throws ProblemException when a line cannot be understood, with its file and line
+    public static void validate(Script script, RunProgress progress) {
         Lines.check(script);
-        Rehearsal rehearsal = new Rehearsal(script, teller);
-        for (ScriptLine line : script.lines()) {
-            if (!rehearsal.play(line)) {
+        List<ScriptLine> lines = script.lines();
+        while (!lines.isEmpty()
+                && !lines.getLast().hasCommand()
+                && !(lines.getLast().when() instanceof Wait.Until)) {
+            lines = lines.subList(0, lines.size() - 1);
+        }
+        new Rehearsal(script, Optional.of(_ -> {}), progress).playAll(lines);
+    }
+
+    private void playAll(List<ScriptLine> lines) {
+        for (ScriptLine line : lines) {
+            if (!play(line)) {
                 break;
             }
         }
+    }
+
+    private static Run run(Script script, Optional<Consumer<Entry>> teller, RunProgress progress) {
+        Lines.check(script);
+        Rehearsal rehearsal = new Rehearsal(script, teller, progress);
+        rehearsal.playAll(script.lines());
         script.until().filter(end -> end.isAfter(rehearsal.now())).ifPresent(rehearsal::advanceTo);
+        rehearsal.reportProgress();
         return rehearsal.run();
     }
 
@@ -135,6 +163,7 @@ public final class Rehearsal {
         boolean more = true;
         while (more) {
             more = stage.advanceToNext(until);
+            reportProgress();
         }
     }
 
@@ -196,7 +225,7 @@ public final class Rehearsal {
     /// @return whether it settled, or ran for as long as it may
     private boolean settle(SimTime limit) {
         while (stage.settleNext(limit)) {
-            // one instant after the other, each seen
+            reportProgress();
         }
         Optional<SimTime> next = stage.nextDue();
         boolean settled = next.isEmpty() || !next.get().isAfter(limit);
@@ -226,6 +255,7 @@ public final class Rehearsal {
             long before = stage.history().count();
             step.commands().forEach(command -> submit(line, command));
             script.refuse(stage.refusals(before));
+            reportProgress();
             if (!await(step)) {
                 script.end();
             }
@@ -251,6 +281,7 @@ public final class Rehearsal {
         while (now().compareTo(limit) < 0
                 && (step.isSleep() || step.awaited().stream().anyMatch(stage::isUnderWay))) {
             stage.advanceToNext(limit);
+            reportProgress();
         }
         return limit.equals(patience) || now().compareTo(limit) < 0;
     }
@@ -283,6 +314,10 @@ public final class Rehearsal {
         stage.tell();
     }
 
+    private void reportProgress() {
+        progress.reached(seed, now());
+    }
+
     private void saw(Recorded<Event> recorded, FabricState after) {
         ScriptLine line = asked.get(recorded.line());
         if (recorded.event() instanceof Event.CommandRefused(String subject, List<Refusal> refusals) && line != null) {
@@ -291,5 +326,6 @@ public final class Rehearsal {
             teller.accept(new Entry.Happened(recorded));
         }
         witness.saw(recorded, after);
+        progress.reached(seed, recorded.at());
     }
 }

@@ -86,7 +86,11 @@ final class SimulateCommandTest {
                 "cluster: { nodes: [{ name: HV01, memory: 4TB }, HV02] }\nvms:\n" + vms + "script:\n"
                         + "  - Get-VM\n".repeat(50));
         Ran answer = java(List.of("-Xmx48m", "-XX:+UseSerialGC"), "simulate", large.toString());
-        assertThat(answer.err()).isEmpty();
+        assertThat(answer.err().lines().filter(line -> !line.startsWith("Progress: ")))
+                .containsExactly(
+                        "Warning: " + large.toString().replace('\\', '/')
+                                + ":1027: The host HV01 has 2,000 running VMs; Hyper-V supports 1,024 per host.",
+                        "Maybe move the VMs from VM1024 on to another host, or give them state: off.");
         assertThat(answer.out().lines()).hasSize(51);
     }
 
@@ -131,6 +135,25 @@ final class SimulateCommandTest {
         Ran answer = Ran.by("advise", bad.toString());
         assertThat(answer.code()).isEqualTo(2);
         assertThat(answer.err()).contains("bad.yaml:2: The key (need) is not known.\nMaybe it is spelled needs.");
+    }
+
+    @Test
+    void twoThousandWorkloadsWithDifferentRposGetAdviceAndFifteenThousandAreRefused() throws IOException {
+        Ran answer = Ran.by("advise", workloads(2_000).toString());
+        assertThat(answer.code()).isZero();
+        assertThat(answer.out()).contains("\"w0\"", "\"w1999\"");
+
+        Ran refused = Ran.by("advise", workloads(15_000).toString());
+        assertThat(refused.code()).isEqualTo(2);
+        assertThat(refused.err()).contains("The file has more than 50000 values.\nMaybe it can be split");
+    }
+
+    private Path workloads(int count) throws IOException {
+        return Files.writeString(
+                folder.resolve("workloads.yaml"),
+                IntStream.range(0, count)
+                        .mapToObj(i -> "- { name: w" + i + ", needs: { siteDisaster: { rpo: " + (30 + i) + "s } } }\n")
+                        .collect(Collectors.joining("", "format: faultline/scenario/1\nneeds: {}\nworkloads:\n", "")));
     }
 
     private Ran java(List<String> flags, String... arguments) throws IOException, InterruptedException {
