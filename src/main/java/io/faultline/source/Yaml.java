@@ -6,8 +6,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
@@ -34,6 +36,9 @@ public final class Yaml {
     private static final Pattern GAPS =
             Pattern.compile("(?m)^[ \\u00A0\\u2007\\u202F]+|(?<=[:,\\-{\\[])[\\u00A0\\u2007\\u202F]+");
 
+    private static final Pattern OPENING_FENCE = Pattern.compile("\\uFEFF?(\\s*+)(`{3,}+|~{3,}+)[ \\w]*+(?=\\r?\\n)");
+    private static final Pattern FENCE_LINE = Pattern.compile("(?m)^(?:`{3,20}|~{3,20})[ \\w]{0,20}$");
+
     private Yaml() {}
 
     /// The root of a text. Accessors of [YamlNode] collect problems; end with [YamlNode#check].
@@ -49,7 +54,7 @@ public final class Yaml {
             throw ProblemException.of(Problem.at(file, 0, "", "The file has more than " + limit + " characters.")
                     .maybe("it can be split, or it is not the file that was meant."));
         }
-        Node root = compose(file, text, limit);
+        Node root = compose(file, withoutFence(text), limit);
         if (root == null) {
             throw ProblemException.of(
                     Problem.at(file, 1, "", "The file is empty.").maybe("it was not saved."));
@@ -117,6 +122,30 @@ public final class Yaml {
                                 : "the path is relative to another folder."));
     }
 
+    /// Blanks a Markdown code fence around the whole text. Line numbers stay the same.
+    private static String withoutFence(String text) {
+        Matcher opening = OPENING_FENCE.matcher(text);
+        if (!opening.lookingAt()) {
+            return text;
+        }
+        String body = text.substring(opening.end()).stripTrailing();
+        int lastLine = body.lastIndexOf('\n') + 1;
+        boolean closed = body.substring(lastLine).strip().equals(opening.group(2));
+        return closed ? opening.group(1) + body.substring(0, lastLine) : text;
+    }
+
+    /// Explains a syntax error in a text that has a fence and something outside it.
+    private static Optional<Problem> strayFence(String file, String text) {
+        Matcher fence = FENCE_LINE.matcher(text);
+        if (!fence.find()) {
+            return Optional.empty();
+        }
+        int line = 1 + (int) text.substring(0, fence.start()).lines().count();
+        String value = fence.group().strip();
+        return Optional.of(Problem.at(file, line, value, "This is not YAML: (" + value + ") is a Markdown code fence.")
+                .maybe("keep only the lines inside the fence."));
+    }
+
     private static String wayOut(String what) {
         return what.contains("(TAB)")
                 ? "the line is indented with a tab: blanks are needed."
@@ -146,8 +175,9 @@ public final class Yaml {
                     : failure.getProblemMark().getLine() + 1;
             String what = failure.getProblem() == null ? "it cannot be read" : failure.getProblem();
             String plain = what.replaceFirst("\\.? \\(Do not use .*\\)$", "");
-            throw ProblemException.of(Problem.at(file, line, "", "This is not YAML: " + plain + ".")
-                    .maybe(wayOut(what)));
+            throw ProblemException.of(strayFence(file, text)
+                    .orElse(Problem.at(file, line, "", "This is not YAML: " + plain + ".")
+                            .maybe(wayOut(what))));
         } catch (YAMLException failure) {
             throw ProblemException.of(Problem.at(file, 0, "", "This is not YAML: " + failure.getMessage())
                     .maybe("it is another kind of file."));

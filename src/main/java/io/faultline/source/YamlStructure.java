@@ -40,8 +40,8 @@ final class YamlStructure {
                 report(
                         node,
                         "",
-                        "The file grows to more than " + maxNodes + " values.",
-                        "its aliases repeat too much.");
+                        "The file has more than " + maxNodes + " values.",
+                        "it can be split, or its aliases repeat too much.");
             }
             return;
         }

@@ -166,4 +166,22 @@ class YamlTest {
                 .extracting(Problem::toString)
                 .isEqualTo(List.of("m.yaml:2: vms must be a map.\nMaybe the dash is too much."));
     }
+
+    @Test
+    void aMarkdownFenceAroundTheFileIsIgnoredAndLinesKeepTheirNumbers() {
+        for (String text :
+                List.of("\n```yaml\na: 1\n```\n", "\r\n~~~\r\na: 1\r\n~~~", "\uFEFF\n``` yml \na: 1\n```\n\n")) {
+            YamlNode value = Yaml.read("f.yaml", text).required("a");
+            assertThat(value.number()).isEqualTo(1);
+            assertThat(value.line()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void aMarkdownFenceBesideOtherTextIsNamed() {
+        assertThatThrownBy(() -> Yaml.read("f.yaml", "Here it is:\n\n```yaml\na: 1\n```\n"))
+                .hasMessage("f.yaml:3: This is not YAML: (```yaml) is a Markdown code fence.\n"
+                        + "Maybe keep only the lines inside the fence.");
+        assertThatThrownBy(() -> Yaml.read("f.yaml", "```yaml\r\na: 1\r\n")).hasMessageContaining("f.yaml:1: ");
+    }
 }

@@ -17,6 +17,13 @@ final class Packed {
 
     private static final int LONGEST_TEXT = 128_000;
 
+    /// The text exceeds a size limit, packed or unpacked.
+    static final class TooLongException extends IllegalArgumentException {
+        TooLongException() {
+            super("is too long");
+        }
+    }
+
     private Packed() {}
 
     /// Returns whether [#read] accepts the packed form of a text.
@@ -38,14 +45,14 @@ final class Packed {
     /// @throws IllegalArgumentException with a sentence, if it is no text that was packed, or too long
     static String read(String packed) {
         if (packed.length() > LONGEST) {
-            throw new IllegalArgumentException("is too long");
+            throw new TooLongException();
         }
         byte[] text = new byte[LONGEST_TEXT];
         try (var inflater = new Inflater(true)) {
             inflater.setInput(decoded(packed));
             int length = inflater.inflate(text);
             if (!inflater.finished()) {
-                throw new IllegalArgumentException(length == LONGEST_TEXT ? "is too long" : "ends too early");
+                throw length == LONGEST_TEXT ? new TooLongException() : new IllegalArgumentException("ends too early");
             }
             return new String(text, 0, length, StandardCharsets.UTF_8);
         } catch (DataFormatException unreadable) {

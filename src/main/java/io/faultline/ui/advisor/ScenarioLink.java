@@ -36,6 +36,8 @@ public final class ScenarioLink {
                 throw ProblemException.of(Problem.at("the address", 0, "", TOO_LARGE));
             }
             return scenario;
+        } catch (Packed.TooLongException _) {
+            throw ProblemException.of(Problem.at("the address", 0, "", TOO_LARGE));
         } catch (IllegalArgumentException damaged) {
             String shown = link.length() > 40 ? link.substring(0, 40) + "…" : link;
             throw ProblemException.of(

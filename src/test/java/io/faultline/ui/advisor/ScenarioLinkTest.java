@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.source.ProblemException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -61,5 +62,21 @@ class ScenarioLinkTest {
                                 .singleElement()
                                 .satisfies(
                                         problem -> assertThat(problem.maybe()).contains("host-failure")));
+    }
+
+    @Test
+    void aLinkThatIsTooLargeSaysSoAndDoesNotBlameCopying() {
+        for (String link : List.of(ScenarioLink.of(FormInputs.withWorkloads(900)), Packed.of(" ".repeat(200_000)))) {
+            assertThatExceptionOfType(ProblemException.class)
+                    .isThrownBy(() -> ScenarioLink.read(link))
+                    .withMessageContaining("too large for a link")
+                    .withMessageNotContaining("was lost");
+        }
+    }
+
+    @Test
+    void aLinkWithFourHundredWorkloadsOpens() {
+        var scenario = FormInputs.withWorkloads(400);
+        assertThat(ScenarioLink.read(ScenarioLink.of(scenario))).isEqualTo(scenario);
     }
 }
