@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-many-may-die
-revision: 2
+revision: 3
 title: How many may fail
 about: "Predict which failures a storage pool survives, then cause them."
 language: en
@@ -269,7 +269,7 @@ checks:
       tries: 2
     truth: "'pool'"
     pass: "The cluster still runs. The pool has a quorum of its own."
-    fail: "You said {{answer}}. Compare `Get-ClusterNode` and `Get-StoragePool`: the cluster runs, and the pool is Read-only."
+    fail: "You said {{answer}}. Compare the output of Get-ClusterNode and Get-StoragePool."
     why: "Check both quorums when a volume is offline."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
 

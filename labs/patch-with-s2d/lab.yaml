@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-with-s2d
-revision: 2
+revision: 3
 title: Patch servers that hold the data
 about: "Update the servers of a storage pool one by one, and see what happens to a volume if you do not wait."
 language: en
@@ -54,7 +54,7 @@ checks:
       tries: 2
     truth: "vol.weak == 'Volume1' ? 'volume1' : 'volume2'"
     pass: "{{vol.weak}} takes twice its size from the pool: it has two copies."
-    fail: "You said {{answer}}. Compare `Size` and `FootprintOnPool` in `Get-VirtualDisk`: {{vol.weak}} has two copies, and {{vol.strong}} has three."
+    fail: "You said {{answer}}. Divide FootprintOnPool by Size in Get-VirtualDisk to get the number of copies of each volume."
     why: "A server that restarts takes one copy of all its data away for ten minutes."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/fault-tolerance
 

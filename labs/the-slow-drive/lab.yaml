@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-slow-drive
-revision: 2
+revision: 3
 title: The slow drive
 about: "One drive slows down a whole storage pool. Find it, and take it out while all data keeps its copies."
 language: en
@@ -55,7 +55,7 @@ checks:
       tries: 2
     truth: "slow.host == 'HV01' ? 'hv01' : slow.host == 'HV02' ? 'hv02' : slow.host == 'HV03' ? 'hv03' : 'hv04'"
     pass: "{{slow.drive}} has the status Abnormal Latency."
-    fail: "You said {{answer}}. `Get-PhysicalDisk` shows {{slow.drive}} with the status Abnormal Latency."
+    fail: "You said {{answer}}. Find the drive with the status Abnormal Latency in Get-PhysicalDisk."
     why: "A slow drive is not a failed one. The pool continues to use it, and reports it as a Warning."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-states
 
@@ -72,7 +72,7 @@ checks:
       tries: 2
     truth: "'both'"
     pass: "Both volumes have data on every drive of the pool."
-    fail: "You said {{answer}}. Both volumes have data on every drive of the pool."
+    fail: "You said {{answer}}. Consider how Storage Spaces Direct spreads a volume over the drives of the pool."
     why: "A write is complete when all copies are written. The slowest drive decides how long that takes."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/fault-tolerance
 

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-node-branch
-revision: 1
+revision: 2
 title: Two servers in a branch office
 about: "Two servers, no SAN, and nobody on site. Store the data of the shop so that a failed drive in each server stops nothing."
 language: en
@@ -70,7 +70,7 @@ checks:
     tolerance: 5
     pass: "Four copies of {{fit.gb}} GB are {{value}} GB."
     fail: "You said {{answer}}. Each of the two servers has two copies: four times {{fit.gb}} GB."
-    why: "`FootprintOnPool` in `Get-VirtualDisk` shows it."
+    why: "FootprintOnPool in Get-VirtualDisk shows it."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/nested-resiliency
 
   - id: made

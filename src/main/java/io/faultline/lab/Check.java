@@ -2,6 +2,7 @@ package io.faultline.lab;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// One thing that a step asks for.
 ///
@@ -22,6 +23,8 @@ public record Check(
         String read,
         List<String> ledger,
         int line) {
+    private static final Pattern VALUE = Pattern.compile("(?<![\\w.'\"])value\\b");
+
     public Check {
         ledger = List.copyOf(ledger);
     }
@@ -36,6 +39,22 @@ public record Check(
         return question()
                 .filter(asked -> asked.isPrediction() && asked.kind() != Question.Kind.TEXT)
                 .isPresent();
+    }
+
+    /// Returns whether its `fail` text shows the true answer, either as `value` or by repeating `truth`.
+    public boolean failRevealsAnswer() {
+        if (!(tense instanceof Tense.Answer answer)) {
+            return false;
+        }
+        return switch (answer.judge()) {
+            case Tense.Judge.ByDistance judge -> failShows(judge.truth());
+            case Tense.Judge.ByTruth judge -> failShows(judge.truth());
+            case Tense.Judge.ByCondition _, Tense.Judge.ByPerson _ -> false;
+        };
+    }
+
+    private boolean failShows(Expression truth) {
+        return fail.hasExpression(shown -> VALUE.matcher(shown).find() || shown.equals(truth.toString()));
     }
 
     /// What a person looks for in it; none where no person marks.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -59,6 +60,18 @@ public final class Sentence {
     /// Whether it shows something that was seen.
     public boolean showsValues() {
         return pieces.stream().anyMatch(piece -> piece.expression() != null);
+    }
+
+    /// Returns the text without its expressions.
+    public String literalText() {
+        return pieces.stream().map(Piece::text).collect(Collectors.joining());
+    }
+
+    /// Returns whether one of its expressions, as written, matches.
+    boolean hasExpression(Predicate<String> matches) {
+        return pieces.stream()
+                .anyMatch(piece -> piece.expression() != null
+                        && matches.test(piece.expression().toString()));
     }
 
     /// Whether it can say something else by time alone.

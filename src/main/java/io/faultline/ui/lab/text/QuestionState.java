@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// @param lockedAt time of day from which it could not be changed; empty while it can
 record QuestionState(Phase phase, Answered answered, boolean judged, String note, String lockedAt) {
 
+    /// Replaces feedback that may not be shown yet.
+    static final String WRONG_ANSWER = "That is not it.";
+
     /// What can be done about it.
     enum Phase {
         /// Its step has not begun.
@@ -108,7 +111,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
         if (!telling.ticks()) {
             return "Kept. You can still answer otherwise, which is worth less.";
         }
-        String said = telling.seen() && !seen.isEmpty() ? seen : "That is not it.";
+        String said = telling.seen() && !seen.isEmpty() && !check.failRevealsAnswer() ? seen : WRONG_ANSWER;
         String next = ", worth at most " + worth(check, question, left) + " of " + check.points() + " points.";
         return said + " " + (left == 1 ? "One try is left" : left + " tries are left")
                 + (left == 1 ? next : next.replace(", worth", ", the next worth"));

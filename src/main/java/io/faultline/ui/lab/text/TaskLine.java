@@ -201,7 +201,7 @@ final class TaskLine extends ListItem {
         String nothing = isDeed(verdict) || asks(verdict)
                 ? "Nothing of it was seen yet."
                 : "Nothing speaks against it so far. It counts when this step is done.";
-        Paragraph reason = new Paragraph(verdict.seen().isEmpty() ? nothing : verdict.seen());
+        Paragraph reason = new Paragraph(verdict.seen().isEmpty() ? nothing : feedback(verdict));
         reason.addClassName("task-reason");
         seen.add(reason, what);
         Optional<String> why = lab.check(verdict.checkId()).map(Check::why).filter(words -> !words.isEmpty());
@@ -209,6 +209,15 @@ final class TaskLine extends ListItem {
         if (!verdict.read().isEmpty()) {
             seen.add(new Paragraph(new ReadMore(verdict.read(), TaskWords.plain(task.html()))));
         }
+    }
+
+    /// Withholds the true answer while another try is left.
+    private String feedback(Verdict verdict) {
+        boolean withheld = verdict.state() == Verdict.State.OPEN
+                && lab.check(verdict.checkId())
+                        .filter(check -> !check.isPrediction() && check.failRevealsAnswer())
+                        .isPresent();
+        return withheld ? QuestionState.WRONG_ANSWER : verdict.seen();
     }
 
     private Span worth(Verdict verdict) {

@@ -7,14 +7,23 @@ import com.vaadin.flow.component.radiobutton.RadioButtonGroup;
 import com.vaadin.flow.component.textfield.TextArea;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Question;
+import io.faultline.lab.TextBlock;
+import io.faultline.rehearsal.Play;
+import io.faultline.rehearsal.Rehearsal;
+import io.faultline.rehearsal.Stage;
+import io.faultline.testing.DraftLab;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.lab.pane.QuietBench;
 import io.faultline.ui.verdict.Telling;
+import java.nio.file.Path;
 import java.time.LocalTime;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A question from being asked to being judged.
 class QuestionCardTest {
@@ -172,6 +181,34 @@ class QuestionCardTest {
         bench.locked = java.util.Optional.of("You are looking on.");
         played.throughThePause();
         assertThat(button(shown("guess")).isVisible()).isFalse();
+    }
+
+    @Test
+    void feedbackThatShowsTheTrueAnswerWaitsForTheLastTry(@TempDir Path folder) {
+        Lab lab = DraftLab.in(folder)
+                .with("lab.yaml", "  - id: empty\n", """
+                          - id: nodes
+                            step: move
+                            points: 10
+                            answer: { kind: number, ask: "How many nodes are there?", tries: 2 }
+                            truth: "double(nodes.size())"
+                            tolerance: 0
+                            fail: "There are {{int(value)}} nodes."
+                          - id: empty
+                        """)
+                .library()
+                .lab(DraftLab.ID);
+        Stage stage = Rehearsal.of(Play.of(lab, 1, Mode.ASSISTED)).stage();
+        TaskLine task = new TaskLine(new TextBlock.Task(1, "Count", List.of("nodes")), lab, bench, LocalTime.NOON);
+        Telling telling = Telling.of(Mode.ASSISTED, false);
+
+        stage.answer("nodes", "9");
+        task.show(stage.grader().orElseThrow().sheet(), telling);
+        assertThat(Screens.text(task)).contains("One try is left").doesNotContain("There are 4");
+
+        stage.answer("nodes", "8");
+        task.show(stage.grader().orElseThrow().sheet(), telling);
+        assertThat(Screens.text(task)).contains("There are 4 nodes.");
     }
 
     private QuestionCard shown(String id) {
