@@ -5,6 +5,7 @@ import io.faultline.fabric.FabricState;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.kernel.Dice;
 import io.faultline.law.FirstState;
+import io.faultline.source.Problem;
 import io.faultline.source.YamlNode;
 import java.time.LocalTime;
 import java.util.List;
@@ -131,6 +132,11 @@ public record Lab(
     /// The fabric that a variant begins with; whose vote is set aside is drawn by its seed.
     public FabricState fabric(Variant variant) {
         return FirstState.of(variants.blueprint(variant).state(), new Dice(variant.seed()));
+    }
+
+    /// Returns the warnings about the blueprint of a variant, such as exceeded Microsoft limits.
+    public List<Problem> blueprintWarnings(Variant variant) {
+        return variants.blueprint(variant).warnings();
     }
 
     /// The lab as it is read in one attempt: drawn values stand in its texts.

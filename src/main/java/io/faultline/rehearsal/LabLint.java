@@ -52,6 +52,9 @@ public final class LabLint {
                     "two of them exclude each other.");
             return findings.all();
         }
+        for (long seed : drawn) {
+            lab.blueprintWarnings(lab.variant(seed)).forEach(warning -> findings.add("W022", warning));
+        }
         LabLintShown.check(folder, lab, drawn.getFirst(), findings);
         LabLintNames.check(folder, lab, drawn, findings);
         new LabLintRuns(folder, lab, findings).check(drawn);

@@ -15,7 +15,8 @@ final class LabLintExam {
 
     /// @param golden what came of the right solution on several variants
     static void check(Lab lab, List<Sheet> golden, Findings findings) {
-        if (!lab.modes().contains(Mode.EXAM) || golden.size() < 2) {
+        // Fewer variants often have the same answers by chance.
+        if (!lab.modes().contains(Mode.EXAM) || golden.size() < LabLint.SEEDS) {
             return;
         }
         int all = 0;

@@ -6,6 +6,7 @@ import io.faultline.console.Shell;
 import io.faultline.fabric.Command;
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
+import io.faultline.fabric.Session;
 import io.faultline.fabric.Timer;
 import io.faultline.grading.Grader;
 import io.faultline.kernel.SimTime;
@@ -44,16 +45,41 @@ final class LabLintLines {
         for (Step step : lab.filled(play.variant()).steps()) {
             for (TextBlock block : step.text()) {
                 if (block instanceof TextBlock.Run run && !lines.runs(step, run.line())) {
-                    findings.add(
-                            "L050",
-                            step.file(),
-                            0,
-                            run.line(),
-                            "(" + run.line() + ") does nothing in its step, whenever it is typed.",
-                            "it belongs to another step.");
+                    lines.report(step, run.line(), findings);
                 }
             }
         }
+    }
+
+    private void report(Step step, String line, Findings findings) {
+        if (CorrectedResults.mayPredateCorrections(lab) && answersOnManagementComputer(step, line)) {
+            findings.add(
+                    "W021",
+                    step.file(),
+                    0,
+                    line,
+                    "(" + line + ") fails on the host where the learner is signed in. Hyper-V cmdlets now query only"
+                            + " that host, as they do on Windows Server.",
+                    "add -ComputerName, and raise revision:.");
+        } else {
+            findings.add(
+                    "L050",
+                    step.file(),
+                    0,
+                    line,
+                    "(" + line + ") does nothing in its step, whenever it is typed.",
+                    "it belongs to another step.");
+        }
+    }
+
+    /// The first release answered every query as the management computer does, which asks all hosts.
+    private boolean answersOnManagementComputer(Step step, String line) {
+        return moments.getOrDefault(step.id(), List.of()).stream().anyMatch(moment -> {
+            FabricState signedOut =
+                    moment.state().withDirectory(moment.state().directory().with(Session.AWAY));
+            return Shell.interpret(signedOut, moment.now(), line) instanceof Rows rows
+                    && rows.errors().isEmpty();
+        });
     }
 
     private void remember(Stage now) {

@@ -18,21 +18,27 @@ final class LabLintPace {
 
     private LabLintPace() {}
 
-    static void check(Lab lab, LabSolution golden, List<SimTime> ends, Findings findings) {
+    static void check(Lab lab, LabSolution golden, List<LabRun> runs, Findings findings) {
+        List<SimTime> ends = runs.stream().map(LabRun::now).toList();
         double shortest = minutes(ends.stream().min(SimTime::compareTo).orElse(SimTime.ZERO));
         double longest = minutes(ends.stream().max(SimTime::compareTo).orElse(SimTime.ZERO));
         if (shortest > 0 && longest > shortest * SPREAD) {
-            findings.add(
-                    "L040",
-                    "lab.yaml",
-                    0,
-                    "",
-                    String.format(
-                            Locale.ROOT,
-                            "The golden solution takes %.0f virtual minutes on one seed and %.0f on another.",
-                            shortest,
-                            longest),
-                    "the pools hold unlike things.");
+            String spread = String.format(
+                    Locale.ROOT,
+                    "The golden solution takes %.0f virtual minutes on one seed and %.0f on another.",
+                    shortest,
+                    longest);
+            CorrectedResults.findChangedDuration(lab, runs)
+                    .ifPresentOrElse(
+                            change -> findings.add(
+                                    "W020",
+                                    "lab.yaml",
+                                    0,
+                                    "",
+                                    spread + " It includes a simulation result that has been corrected since. "
+                                            + change,
+                                    "change the lab so that all variants take equally long, and raise revision:."),
+                            () -> findings.add("L040", "lab.yaml", 0, "", spread, "the pools hold unlike things."));
         }
         double words = lab.steps().stream().mapToDouble(LabLintPace::words).sum();
         words += stories(lab);

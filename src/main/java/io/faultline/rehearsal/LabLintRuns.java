@@ -15,7 +15,10 @@ import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
 
 /// What can be said of a lab by running it: nothing, its solutions, and its golden solution with each move left out.
 final class LabLintRuns {
@@ -37,26 +40,22 @@ final class LabLintRuns {
     void check(List<Long> seeds) {
         List<LabSolution> solutions = LabLint.solutions(folder, lab, findings);
         enough(solutions);
-        List<SimTime> ends = new ArrayList<>();
-        List<Sheet> sheets = new ArrayList<>();
+        List<LabRun> goldenRuns = new ArrayList<>();
         for (long seed : seeds) {
             Play play = Play.of(lab, seed, Mode.ASSISTED);
             untouched(play);
-            for (LabSolution solution : solutions) {
-                try {
-                    LabRun run = prove(play, solution);
-                    if (solution.isGolden()) {
-                        ends.add(run.now());
-                        sheets.add(run.sheet());
-                    }
-                } catch (ProblemException unreadable) {
-                    findings.unreadable(unreadable);
+            SequencedMap<LabSolution, LabRun> runs = run(play, solutions);
+            Set<String> outdated = CorrectedResults.findOutdatedAnswers(lab, runs, findings);
+            runs.forEach((solution, run) -> {
+                prove(play, solution, run, outdated);
+                if (solution.isGolden()) {
+                    goldenRuns.add(run);
                 }
-            }
+            });
         }
         solutions.stream().filter(LabSolution::isGolden).findFirst().ifPresent(golden -> {
-            LabLintPace.check(lab, golden, ends, findings);
-            LabLintExam.check(lab, sheets, findings);
+            LabLintPace.check(lab, golden, goldenRuns, findings);
+            LabLintExam.check(lab, goldenRuns.stream().map(LabRun::sheet).toList(), findings);
             if (findings.isSound()) {
                 LabLintOrders.check(lab, solutions, golden, seeds.getFirst(), findings);
                 LabLintLines.check(lab, golden, seeds.getFirst(), findings);
@@ -128,17 +127,31 @@ final class LabLintRuns {
                 maybe);
     }
 
-    private LabRun prove(Play play, LabSolution solution) {
-        LabRun run = LabRun.of(play, solution, stage -> {});
-        if (solution.isWrong()) {
-            wrong(play, solution, run);
-        } else {
-            right(play, solution, run);
+    private SequencedMap<LabSolution, LabRun> run(Play play, List<LabSolution> solutions) {
+        SequencedMap<LabSolution, LabRun> runs = new LinkedHashMap<>();
+        for (LabSolution solution : solutions) {
+            try {
+                runs.put(solution, LabRun.of(play, solution, stage -> {}));
+            } catch (ProblemException unreadable) {
+                findings.unreadable(unreadable);
+            }
         }
-        return run;
+        return runs;
     }
 
-    private void right(Play play, LabSolution solution, LabRun run) {
+    /// @param outdated checks whose expected result is no longer known
+    private void prove(Play play, LabSolution solution, LabRun run, Set<String> outdated) {
+        List<Verdict> verdicts = run.sheet().verdicts().stream()
+                .filter(verdict -> !outdated.contains(verdict.checkId()))
+                .toList();
+        if (solution.isWrong()) {
+            wrong(play, solution, run, verdicts);
+        } else {
+            right(play, solution, run, verdicts);
+        }
+    }
+
+    private void right(Play play, LabSolution solution, LabRun run, List<Verdict> verdicts) {
         for (Entry.Refused refused : run.refusals()) {
             String line = refused.line().text();
             findings.add(
@@ -151,7 +164,7 @@ final class LabLintRuns {
                                             + refused.refusals().getFirst().text())
                             .maybe("something before it has not ended yet."));
         }
-        for (Verdict verdict : run.sheet().verdicts()) {
+        for (Verdict verdict : verdicts) {
             if (!LabRun.isEarned(verdict)) {
                 findings.add(
                         "L021",
@@ -184,8 +197,8 @@ final class LabLintRuns {
         }
     }
 
-    private void wrong(Play play, LabSolution solution, LabRun run) {
-        for (Verdict verdict : run.sheet().verdicts()) {
+    private void wrong(Play play, LabSolution solution, LabRun run, List<Verdict> verdicts) {
+        for (Verdict verdict : verdicts) {
             boolean earned = LabRun.isEarned(verdict);
             differs(play, solution, verdict, earned, earned ? "earns" : "loses", "the check is too weak.");
         }

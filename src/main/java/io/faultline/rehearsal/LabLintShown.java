@@ -24,6 +24,7 @@ final class LabLintShown {
     private static final Pattern MARKUP = Pattern.compile(
             "^\\s*\\|.*\\|\\s*$|\\*\\*|~~|]\\([^)\\s]*\\)|^\\s*\\[[ xX]]\\s|" + "\\[\\^[^]]+]|\\$\\$",
             Pattern.MULTILINE);
+    private static final Pattern INLINE_CODE = Pattern.compile("`[^`]+`");
     private static final Pattern EXPRESSION = Pattern.compile("\\{\\{.*?}}");
     private static final Pattern CODE = Pattern.compile("<(code|pre)>.*?</\\1>", Pattern.DOTALL);
     private static final Pattern TAG = Pattern.compile("<[^>]*>");
@@ -83,10 +84,28 @@ final class LabLintShown {
             question.options().stream().map(Question.Option::text).forEach(texts::add);
         });
         texts.forEach(text -> plain("lab.yaml", check.line(), text));
+        texts.add(check.pass().literalText());
+        texts.add(check.fail().literalText());
+        texts.forEach(text -> backticks(check.line(), text));
     }
 
     private void guard(Guard guard) {
         plain("lab.yaml", guard.line(), guard.rule());
+        backticks(guard.line(), guard.rule());
+        backticks(guard.line(), guard.fail().literalText());
+    }
+
+    private void backticks(int line, String text) {
+        Matcher found = INLINE_CODE.matcher(text);
+        if (found.find()) {
+            findings.add(
+                    "W016",
+                    "lab.yaml",
+                    line,
+                    found.group(),
+                    "The page shows (" + found.group() + ") with its backticks.",
+                    "remove them: questions and feedback are plain text.");
+        }
     }
 
     private void html(String file, int line, String html) {

@@ -1,9 +1,11 @@
 package io.faultline.rehearsal;
 
 import io.faultline.blueprint.ScriptLine;
+import io.faultline.fabric.Event;
 import io.faultline.grading.Grader;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
+import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.LabView;
 import io.faultline.lab.Mode;
@@ -12,6 +14,7 @@ import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A solution, played on one variant of its lab.
 final class LabRun {
@@ -81,6 +84,10 @@ final class LabRun {
 
     List<Entry.Refused> refusals() {
         return rehearsal.run().refusals();
+    }
+
+    Stream<Event> events() {
+        return rehearsal.run().events().stream().map(Recorded::event);
     }
 
     List<String> misfires() {

@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.advisor.drools.FactModel;
 import io.faultline.ledger.Facts;
 import io.faultline.source.ProblemException;
+import io.faultline.testing.ReleasedFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.zip.GZIPInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,8 +34,8 @@ class ReleasedLibrariesTest {
 
     @BeforeAll
     void extractReleases(@TempDir Path directory) throws IOException {
-        firstFolder = extract("51d5e79", directory);
-        secondFolder = extract("2caa9699", directory);
+        firstFolder = ReleasedFolders.extract("51d5e79", "rules", directory);
+        secondFolder = ReleasedFolders.extract("2caa9699", "rules", directory);
         first = Advisor.of(RuleLibrary.in(firstFolder));
         second = Advisor.of(RuleLibrary.in(secondFolder));
     }
@@ -160,21 +158,5 @@ class ReleasedLibrariesTest {
         for (String extension : List.of(".drl", ".md", ".suite.yaml")) {
             Files.copy(from.resolve(name + extension), to.resolve(name + extension));
         }
-    }
-
-    /// Unpacks the output of `git archive RELEASE rules` and returns its `rules` folder.
-    private static Path extract(String release, Path directory) throws IOException {
-        Path root = directory.resolve(release);
-        Path archive = Path.of("src/test/resources/released", release, "rules.tar.gz");
-        try (var tar = new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                if (entry.isDirectory()) {
-                    Files.createDirectories(root.resolve(entry.getName()));
-                } else {
-                    Files.copy(tar, root.resolve(entry.getName()));
-                }
-            }
-        }
-        return root.resolve("rules");
     }
 }

@@ -2,6 +2,7 @@ package io.faultline.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.blueprint.Blueprints;
 import io.faultline.testing.DraftLab;
 import java.nio.file.Path;
 import java.util.List;
@@ -229,6 +230,29 @@ class LabLintTest {
                         .with("solutions/golden.yaml", "SQL01 HV02", "SQL01 {{goal}}")))
                 .extracting(Finding::toString)
                 .anyMatch(said -> said.startsWith("L021 ") && said.contains("(goal=HV03)"));
+    }
+
+    @Test
+    void aBlueprintBeyondAMicrosoftLimitIsW022OnceForAllSeeds() {
+        DraftLab draft = DraftLab.in(folder)
+                .with("lab.yaml", "blueprint: four-nodes-san", "blueprint: blueprint.yaml")
+                .write(
+                        "draft/blueprint.yaml",
+                        Blueprints.text("four-nodes-san").stripTrailing()
+                                + "\nhosts: [{ name: BIG, windows: 2019, cores: 600 }]\n");
+        assertThat(found(draft))
+                .singleElement()
+                .asString()
+                .containsPattern("^W022 .*blueprint.yaml:\\d+: The host BIG has 600 cores");
+    }
+
+    @Test
+    void backticksInFeedbackAreW016() {
+        assertThat(found(DraftLab.in(folder).with("lab.yaml", "HV01 owns nothing.", "See `Get-VM`.")))
+                .singleElement()
+                .asString()
+                .startsWith("W016 ")
+                .contains("(`Get-VM`) with its backticks");
     }
 
     private static List<Finding> found(DraftLab draft) {

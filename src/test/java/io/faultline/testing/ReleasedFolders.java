@@ -1,0 +1,29 @@
+package io.faultline.testing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/// The complete `labs` and `rules` folders of earlier releases, kept as the output of `git archive RELEASE FOLDER`.
+public final class ReleasedFolders {
+    private ReleasedFolders() {}
+
+    /// Unpacks a folder of a release below `directory` and returns it.
+    public static Path extract(String release, String folder, Path directory) throws IOException {
+        Path root = directory.resolve(release);
+        Path archive = Path.of("src/test/resources/released", release, folder + ".tar.gz");
+        try (var tar = new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                if (entry.isDirectory()) {
+                    Files.createDirectories(root.resolve(entry.getName()));
+                } else {
+                    Files.copy(tar, root.resolve(entry.getName()));
+                }
+            }
+        }
+        return root.resolve(folder);
+    }
+}
