@@ -1,8 +1,10 @@
 package io.faultline.account;
 
+import java.util.Map;
 import java.util.Random;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
+import org.springframework.security.crypto.password.DelegatingPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /// This room wired by hand on an empty database, with a clock that stands still and bcrypt at its lowest cost.
@@ -14,7 +16,8 @@ public final class AccountRoom {
     public final Random random = new Random(7);
     public final Guesses guesses = new Guesses(clock::nanos);
     public final CurrentPerson current = new CurrentPerson(SecurityContextHolder.getContextHolderStrategy());
-    final PasswordEncoder hashes = new BCryptPasswordEncoder(4);
+    final PasswordEncoder hashes =
+            new DelegatingPasswordEncoder("bcrypt", Map.of("bcrypt", new BCryptPasswordEncoder(4)));
     final People people;
     final Computers computers;
     final Visits visits = new Visits(Runnable::run);

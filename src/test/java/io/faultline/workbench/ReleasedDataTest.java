@@ -51,7 +51,8 @@ class ReleasedDataTest {
                 "970fdef4/data/labs",
                 "e8628018/data/labs",
                 "fbf2b5cb/data/labs",
-                "1bddadd6/data/labs"
+                "1bddadd6/data/labs",
+                "2caa9699/data/term"
             })
     void everyAttemptGoesOnWhereItWas(String name) throws IOException {
         Files.copy(RELEASED.resolve(name + ".mv.db"), folder.resolve("faultline.mv.db"));
