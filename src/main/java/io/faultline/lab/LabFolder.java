@@ -53,6 +53,11 @@ public sealed interface LabFolder {
         };
     }
 
+    /// Makes a lab with Windows line endings the same lab, including its pictures and the files that are stored.
+    private static String withLineFeeds(String text) {
+        return text.replace("\r\n", "\n");
+    }
+
     /// Files in memory.
     record Held(String name, SequencedMap<String, String> files) implements LabFolder {
         @Override
@@ -90,7 +95,7 @@ public sealed interface LabFolder {
                 return Optional.empty();
             }
             try {
-                return Optional.of(SavedText.read(file));
+                return Optional.of(withLineFeeds(SavedText.read(file)));
             } catch (IOException failure) {
                 throw new UncheckedIOException("Cannot read " + named(path), failure);
             }
@@ -125,7 +130,7 @@ public sealed interface LabFolder {
             try (var stream = loader.getResourceAsStream(named(path))) {
                 return stream == null
                         ? Optional.empty()
-                        : Optional.of(new String(stream.readAllBytes(), StandardCharsets.UTF_8));
+                        : Optional.of(withLineFeeds(new String(stream.readAllBytes(), StandardCharsets.UTF_8)));
             } catch (IOException failure) {
                 throw new UncheckedIOException("Cannot read " + named(path), failure);
             }
