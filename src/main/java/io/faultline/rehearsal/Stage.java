@@ -196,7 +196,8 @@ public final class Stage {
         return faults.flatMap(Faults::next);
     }
 
-    private Optional<SimTime> nextFault() {
+    /// Returns when the next fault of the lab is due, if its time is known yet.
+    public Optional<SimTime> nextFault() {
         return due().map(Faults.Due::at);
     }
 

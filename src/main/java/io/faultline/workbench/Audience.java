@@ -82,6 +82,7 @@ final class Audience {
                 run.state(),
                 events,
                 run.pending(),
+                run.stage().nextFault(),
                 run.flows(),
                 run.speeds(),
                 run.sheet(),

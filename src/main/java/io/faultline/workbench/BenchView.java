@@ -17,6 +17,7 @@ import java.util.Optional;
 /// @param seq         1, 2, 3… within the time that the attempt is in memory
 /// @param full        the first view of a subscription, and one after history had to be told anew
 /// @param pending     what is due, in order
+/// @param nextFault   when the next fault of the lab is due, if its time is known yet
 /// @param flows       transfers under way, with rate and rest
 /// @param speeds      of the volumes on pools, in the last hours
 /// @param sheet       how the lab stands; none on a free bench
@@ -31,6 +32,7 @@ public record BenchView(
         FabricState state,
         List<Recorded<Event>> newEvents,
         List<Snapshot.Pending> pending,
+        Optional<SimTime> nextFault,
         List<Flow> flows,
         SpeedHistory speeds,
         Optional<Sheet> sheet,

@@ -30,6 +30,7 @@ final class PastView {
                 past.state(),
                 events,
                 past.pending(),
+                Optional.empty(),
                 past.flows(),
                 run.speeds().until(time),
                 Optional.empty(),

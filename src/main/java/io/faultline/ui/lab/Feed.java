@@ -83,6 +83,7 @@ final class Feed implements AutoCloseable {
                 then.state(),
                 joined(first.newEvents(), then.newEvents()),
                 then.pending(),
+                then.nextFault(),
                 then.flows(),
                 then.speeds(),
                 then.sheet(),

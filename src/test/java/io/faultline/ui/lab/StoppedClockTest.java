@@ -50,6 +50,7 @@ class StoppedClockTest {
                 view.state(),
                 view.newEvents(),
                 view.pending(),
+                view.nextFault(),
                 view.flows(),
                 view.speeds(),
                 view.sheet(),

@@ -1,7 +1,6 @@
 package io.faultline.ui.lab.time;
 
 import io.faultline.fabric.Timer;
-import io.faultline.kernel.Snapshot;
 import io.faultline.ui.fabric.TimeControls;
 import io.faultline.ui.fabric.TimeView;
 import io.faultline.ui.lab.pane.Bench;
@@ -12,7 +11,9 @@ import io.faultline.workbench.Attempt;
 import io.faultline.workbench.BenchView;
 import io.faultline.workbench.Notice;
 import io.faultline.workbench.Speed;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The clock of the attempt and what moves it.
 public final class TimeBar implements Pane {
@@ -69,18 +70,28 @@ public final class TimeBar implements Pane {
     public void show(Glance glance) {
         BenchView view = glance.view();
         running = view.pace().running();
-        Optional<Snapshot.Pending> next = view.pending().stream()
-                .filter(pending -> isNews((Timer) pending.what()))
-                .findFirst();
+        Optional<NextEvent> next = nextEvent(view);
         controls.show(new TimeView(
                 Moments.clock(view, attempt.startsAt()),
                 view.pace().speed().factor(),
                 running,
                 note(view),
-                next.map(pending -> Due.words(view.state(), (Timer) pending.what()))
-                        .orElse(null),
-                next.map(Snapshot.Pending::dueAt).orElse(null),
+                next.map(NextEvent::text).orElse(null),
+                next.map(NextEvent::micros).orElse(null),
                 bench.isReadOnly()));
+    }
+
+    /// What the bar announces. Without one, Step is disabled.
+    record NextEvent(String text, long micros) {}
+
+    /// Returns the earlier of the next notable timer and the lab's next fault, without saying what will fail.
+    static Optional<NextEvent> nextEvent(BenchView view) {
+        Optional<NextEvent> timer = view.pending().stream()
+                .filter(pending -> isNews((Timer) pending.what()))
+                .findFirst()
+                .map(pending -> new NextEvent(Due.words(view.state(), (Timer) pending.what()), pending.dueAt()));
+        Optional<NextEvent> fault = view.nextFault().map(at -> new NextEvent("a scripted event", at.micros()));
+        return Stream.concat(timer.stream(), fault.stream()).min(Comparator.comparingLong(NextEvent::micros));
     }
 
     /// Chance tells nobody before, and what comes again and again while all is well is no news.

@@ -1,0 +1,39 @@
+package io.faultline.ui.lab.time;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.testing.Fabrics;
+import io.faultline.testing.Story;
+import io.faultline.testing.VmPlan;
+import io.faultline.ui.lab.pane.Glances;
+import io.faultline.workbench.BenchView;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class TimeBarTest {
+    @Test
+    void aPendingLabFaultIsAnnouncedSoThatStepIsEnabled() {
+        BenchView idle =
+                Glances.view(Story.of(Fabrics.cluster(2, VmPlan.vm("SQL01").on("HV01"))));
+        assertThat(TimeBar.nextEvent(idle)).isEmpty();
+
+        BenchView waiting = new BenchView(
+                idle.attempt(),
+                idle.seq(),
+                idle.full(),
+                idle.now(),
+                idle.pace(),
+                idle.state(),
+                idle.newEvents(),
+                idle.pending(),
+                Optional.of(SimTime.ofSeconds(90)),
+                idle.flows(),
+                idle.speeds(),
+                idle.sheet(),
+                idle.notices(),
+                idle.newCommands(),
+                idle.newConsole());
+        assertThat(TimeBar.nextEvent(waiting)).contains(new TimeBar.NextEvent("a scripted event", 90_000_000L));
+    }
+}
