@@ -93,6 +93,13 @@
     <dependency>
       <groupId>com.vaadin</groupId>
       <artifactId>vaadin-spring-boot-starter</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- Unused; Spring would initialize it at every start. -->
+          <groupId>org.hibernate.validator</groupId>
+          <artifactId>hibernate-validator</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -448,7 +455,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Compiles the shipped rules to Java classes. It does nothing while rules and facts are unchanged. -->
+        <!-- Work that would otherwise be done at every start. The rules are compiled only when they or the facts change. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>${exec.version}</version>
@@ -462,6 +469,19 @@
             <configuration>
               <mainClass>io.faultline.advisor.RulePrecompiler</mainClass>
               <cleanupDaemonThreads>false</cleanupDaemonThreads>
+              <arguments>
+                <argument>${project.build.outputDirectory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>index-components</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.faultline.ComponentIndex</mainClass>
               <arguments>
                 <argument>${project.build.outputDirectory}</argument>
               </arguments>

@@ -41,6 +41,7 @@ public class Application {
             if (!Boolean.getBoolean("faultline.debug")) {
                 limiter.install();
             }
+            context.setResourceLoader(new ComponentIndex());
             // These log, so they start only now that logging is configured.
             var database = CompletableFuture.supplyAsync(
                     () -> RecoveringDataSource.open(settings.data()).monitored(), Thread.ofPlatform().daemon().name("database")::start);

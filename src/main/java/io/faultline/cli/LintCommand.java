@@ -8,7 +8,6 @@ import io.faultline.source.Nearest;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,7 +55,7 @@ final class LintCommand implements Callable<Integer> {
     }
 
     private void lint() {
-        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        PrintStream out = System.out;
         LabLibrary labs = library();
         if (seeds < 1 || seeds > 10_000) {
             throw ProblemException.of(Problem.at("--seeds", 0, String.valueOf(seeds), "Seeds are 1 to 10000.")

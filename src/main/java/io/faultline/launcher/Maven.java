@@ -1,5 +1,7 @@
 package io.faultline.launcher;
 
+import java.util.Optional;
+
 import java.util.ArrayList;
 import java.io.File;
 import java.nio.file.Files;
@@ -14,12 +16,12 @@ final class Maven {
     /// The compiled project as a class path, relative to its root.
     static final String CLASSES = "target/test-classes" + File.pathSeparator + "target/classes";
 
-    private static final Pattern GOAL = Pattern.compile("--- [\\w-]+:[\\w.-]+:([\\w-]+) ");
+    private static final Pattern GOAL = Pattern.compile("--- [\\w-]+:[\\w.-]+:([\\w-]+) \\(([\\w-]+)\\)");
     private static final Map<String, String> PHASES = Map.of(
             "antlr4", "Generating the console parser",
             "resources", "Copying labs and rules",
             "compile", "Compiling the Java sources",
-            "java", "Compiling the rules",
+            "compile-rules", "Compiling the rules",
             "build-frontend", "Adding the frontend bundle",
             "jar", "Packaging the jar");
     private static final int DOWNLOADS_PER_MESSAGE = 100;
@@ -63,8 +65,8 @@ final class Maven {
 
     private void report(String line, Progress progress) {
         var goal = GOAL.matcher(line);
-        if (goal.find() && PHASES.containsKey(goal.group(1))) {
-            progress.phase(PHASES.get(goal.group(1)));
+        if (goal.find()) {
+            Optional.ofNullable(PHASES.getOrDefault(goal.group(1), PHASES.get(goal.group(2)))).ifPresent(progress::phase);
         } else if (line.contains("Downloaded from") && downloads++ % DOWNLOADS_PER_MESSAGE == 0) {
             progress.phase("Downloading libraries (files so far: " + downloads + ")");
         }

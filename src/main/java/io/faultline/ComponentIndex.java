@@ -1,0 +1,64 @@
+package io.faultline;
+
+import java.util.ArrayList;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+/// Lets Spring and Vaadin scan only the classes that can be beans, routes or error views, instead of several thousand.
+///
+/// The build lists every class that refers to the packages in which their annotations and interfaces are. Without that
+/// list, everything is scanned.
+public final class ComponentIndex extends PathMatchingResourcePatternResolver {
+    private static final String FILE = "META-INF/faultline-components.txt";
+    private static final String SCAN = "classpath*:io/faultline/**/*.class";
+    private static final List<String> MARKERS = List.of(
+            "org/springframework/boot/",
+            "org/springframework/context/",
+            "org/springframework/stereotype/",
+            "org/springframework/web/",
+            "com/vaadin/flow/component/page/AppShellConfigurator",
+            "com/vaadin/flow/router/HasErrorParameter",
+            "com/vaadin/flow/router/Layout",
+            "com/vaadin/flow/router/Route",
+            "com/vaadin/flow/router/ErrorParameter",
+            "com/vaadin/flow/spring/");
+
+    @Override
+    public Resource[] getResources(String pattern) throws IOException {
+        var index = new ClassPathResource(FILE);
+        if (!pattern.equals(SCAN) || !index.exists()) {
+            return super.getResources(pattern);
+        }
+        return index.getContentAsString(StandardCharsets.UTF_8)
+                .lines()
+                .map(ClassPathResource::new)
+                .toArray(Resource[]::new);
+    }
+
+    /// Writes the list.
+    ///
+    /// @param args the folder of the compiled classes
+    public static void main(String[] args) throws IOException {
+        Path classes = Path.of(args[0]);
+        var names = new ArrayList<String>();
+        try (Stream<Path> files = Files.walk(classes.resolve("io/faultline"))) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
+                String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+                if (MARKERS.stream().anyMatch(content::contains)) {
+                    names.add(classes.relativize(file).toString().replace('\\', '/'));
+                }
+            }
+        }
+        names.sort(null);
+        Files.createDirectories(classes.resolve("META-INF"));
+        Files.write(classes.resolve(FILE), names);
+    }
+}
