@@ -35,6 +35,7 @@ import java.sql.Connection;
 public final class RecoveringDataSource extends AbstractDataSource implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveringDataSource.class);
     private static final int LONGEST_PAUSE_SECONDS = 8;
+    private static final int WRITES_PER_COMPACTION = 200;
 
     /// One opening of the database.
     private record Opened(HikariDataSource pool, Database engine, SyncedFile file) {}
@@ -45,6 +46,7 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
     private volatile @Nullable Opened opened;
     private volatile String outage = "it is closed";
     private int pauseSeconds = 1;
+    private long nextCompaction = WRITES_PER_COMPACTION;
 
     private RecoveringDataSource(DataFolder data) {
         this.data = data;
@@ -107,7 +109,7 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
         }
     }
 
-    /// Starts watching the database, once per second.
+    /// Starts watching and compacting the database, once per second.
     public RecoveringDataSource monitored() {
         schedule();
         return this;
@@ -118,6 +120,7 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
                 () -> {
                     try {
                         recover();
+                        compact();
                     } finally {
                         if (!monitor.isShutdown()) {
                             schedule();
@@ -176,6 +179,7 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
                 DatabaseCheck.verify(data);
                 connect();
                 pauseSeconds = 1;
+                nextCompaction = WRITES_PER_COMPACTION;
                 LOG.info("The database is open again, and saving works.");
                 return;
             }
@@ -183,6 +187,20 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
             outage = DiskErrors.describe(failure);
         }
         pauseSeconds = Math.min(2 * pauseSeconds, LONGEST_PAUSE_SECONDS);
+    }
+
+    /// Does one step of [Compaction] if there has been enough writing since the last one. An idle server writes nothing.
+    synchronized void compact() {
+        Opened current = opened;
+        if (current == null || problem().isPresent() || current.file().writeCount() < nextCompaction) {
+            return;
+        }
+        nextCompaction = current.file().writeCount() + WRITES_PER_COMPACTION;
+        try {
+            Compaction.step(current.engine());
+        } catch (RuntimeException failure) {
+            LOG.warn("The database was not compacted: {}", DiskErrors.describe(failure));
+        }
     }
 
     /// The first connection bypasses the pool, which would log a failure with its stack trace.

@@ -33,6 +33,7 @@ final class SyncedFile extends FileBaseDefault {
     private final FileLock lock;
     private final WriteLog log;
     private volatile @Nullable IOException failure;
+    private long writeCount;
 
     /// A change of the file and its log.
     private interface Change {
@@ -92,8 +93,9 @@ final class SyncedFile extends FileBaseDefault {
         if (current(path).isPresent()) {
             return true;
         }
-        try (FileChannel file = path.open("r")) {
-            return file.tryLock(0, Long.MAX_VALUE, true) == null;
+        try (FileChannel file = path.open("r");
+                FileLock shared = file.tryLock(0, Long.MAX_VALUE, true)) {
+            return shared == null;
         } catch (OverlappingFileLockException byThisProcess) {
             return true;
         }
@@ -117,8 +119,9 @@ final class SyncedFile extends FileBaseDefault {
                 }
             }
         }
-        try (FileChannel file = path.open("r")) {
-            if (file.tryLock(0, Long.MAX_VALUE, true) == null) {
+        try (FileChannel file = path.open("r");
+                FileLock shared = file.tryLock(0, Long.MAX_VALUE, true)) {
+            if (shared == null) {
                 throw new IOException(path + " is open in another process");
             }
             copy(file, path, to);
@@ -141,6 +144,10 @@ final class SyncedFile extends FileBaseDefault {
                 WriteLog.writeFully(out, buffer.flip(), at);
             }
         }
+    }
+
+    synchronized long writeCount() {
+        return writeCount;
     }
 
     /// Returns why this file can no longer be written; empty while it can.
@@ -189,6 +196,7 @@ final class SyncedFile extends FileBaseDefault {
         }
         try {
             change.apply();
+            writeCount++;
         } catch (IOException failed) {
             failure = failed;
             throw failed;
@@ -220,6 +228,9 @@ final class SyncedFile extends FileBaseDefault {
                 log.close(file);
             } else {
                 log.abandon();
+            }
+            if (lock.isValid()) {
+                lock.release();
             }
         } finally {
             OPEN.remove(name, this);

@@ -1,4 +1,6 @@
 package io.faultline.database;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.engine.SessionLocal;
 
 import org.h2.store.fs.FilePath;
 
@@ -61,6 +63,7 @@ public final class PowerCuts {
             chance = 0.05;
             for (int step = 0; step < STEPS; step++) {
                 day.next();
+                compact(pool);
                 acknowledged.add(Rows.of(pool));
                 if (random.nextInt(4) == 0) {
                     cuts.add(new Cut(CutDisk.now(), acknowledged.size() - 1, true));
@@ -76,6 +79,12 @@ public final class PowerCuts {
             day.restart(pool);
         }
         pool.dispose();
+    }
+
+    private static void compact(JdbcConnectionPool pool) throws SQLException {
+        try (var connection = pool.getConnection()) {
+            Compaction.step(((SessionLocal) connection.unwrap(JdbcConnection.class).getSession()).getDatabase());
+        }
     }
 
     private void perhaps() {
