@@ -1,13 +1,17 @@
 package io.faultline.console;
 
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.rows.ErrorRecords;
+import io.faultline.console.values.Budget;
 import io.faultline.console.values.Growing;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// What went wrong in a console: `$Error`, the latest first, and `$?`.
-public final class Failures {
+public final class Failures implements ValueHolder {
     private static final int MOST = 256;
 
     private final Growing records = new Growing(List.of(), false);
@@ -18,10 +22,11 @@ public final class Failures {
     /// That it is told again counts once.
     public void add(ShellError error) {
         well = false;
+        Budget.work(told.size() / 4);
         if (told.stream().noneMatch(known -> known == error)) {
+            records.addFirst(Budget.scoped(() -> ErrorRecords.of(error)));
             count++;
             told.addFirst(error);
-            records.addFirst(ErrorRecords.of(error));
             if (told.size() > MOST) {
                 told.removeLast();
             }
@@ -39,6 +44,12 @@ public final class Failures {
     /// A statement is done, and something may have gone wrong since.
     public void done(int before) {
         well = count == before;
+    }
+
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(records);
+        visitor.accept(told);
     }
 
     boolean isWell() {

@@ -42,6 +42,14 @@ public record Rows(
         return cells.isEmpty();
     }
 
+    /// Returns the number of characters in its cells, counting at least one for each.
+    public long characters() {
+        return cells.stream()
+                .flatMap(List::stream)
+                .mapToLong(cell -> cell.length() + 1L)
+                .sum();
+    }
+
     /// As the console prints it.
     public String text() {
         return switch (format) {

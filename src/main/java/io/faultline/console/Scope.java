@@ -1,13 +1,16 @@
 package io.faultline.console;
 
+import io.faultline.console.memory.SizeEstimator;
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.values.Budget;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Variables of a console, or of a function, which sees those of whoever called it. Case does not count in names.
-final class Scope {
+final class Scope implements ValueHolder {
     private final Map<String, @Nullable Object> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, String> types = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     final @Nullable Scope around;
@@ -71,12 +74,16 @@ final class Scope {
     @Nullable
     Object set(String name, @Nullable Object value) {
         Scope scope = meant(name);
-        Budget.length(scope.values.size() + 1L);
+        if (!scope.values.containsKey(bare(name))) {
+            Budget.length(scope.values.size() + 1L);
+            Budget.allocate(SizeEstimator.ENTRY_BYTES + SizeEstimator.shallow(name));
+        }
         return scope.values.put(bare(name), value);
     }
 
     /// From now on it is of this type.
     void type(String name, String type) {
+        Budget.allocate(SizeEstimator.ENTRY_BYTES + SizeEstimator.shallow(name) + SizeEstimator.shallow(type));
         meant(name).types.put(bare(name), type);
     }
 
@@ -90,7 +97,15 @@ final class Scope {
         if (seen() instanceof Scope outer) {
             all.putAll(outer.all());
         }
+        Budget.work(10L * (all.size() + values.size()));
         all.putAll(values);
         return all;
+    }
+
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(values);
+        visitor.accept(types);
+        visitor.accept(around);
     }
 }

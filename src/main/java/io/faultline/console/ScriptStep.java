@@ -31,12 +31,12 @@ public record ScriptStep(
 
     /// The commands with the line of each, as the journal keeps it.
     public Reply.Commands told() {
-        return new Reply.Commands(
-                commands,
-                commands.stream()
-                        .map(command -> Shell.print(moment.state(), moment.now(), command))
-                        .toList(),
-                patience);
+        return new Reply.Commands(commands, commands.stream().map(this::print).toList(), patience);
+    }
+
+    /// Returns the line of one of its commands, as the journal keeps it.
+    public String print(Command command) {
+        return Shell.print(moment.state(), moment.now(), command);
     }
 
     /// It only lets time pass.

@@ -30,6 +30,13 @@ public final class Shell {
                 .reply();
     }
 
+    /// Does the same as [#interpret] within [ScriptLimits#PREVIEW], for a line that is still being typed.
+    public static Reply preview(FabricState state, SimTime now, String line) {
+        return new ScriptRun(new Variables(ScriptHost.STANDALONE, ScriptLimits.PREVIEW), line)
+                .next(new Moment(state, now, List.of()))
+                .reply();
+    }
+
     /// The canonical line of a command: journal, scripts and buttons speak it, and `interpret` reads it back.
     public static String print(Command command) {
         return Unsaid.leave(Canonical.line(command));

@@ -1,5 +1,6 @@
 package io.faultline.console;
 
+import io.faultline.console.values.Budget;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +26,11 @@ public record ShellError(
         SortedMap<String, Number> figures) {
     public ShellError {
         figures = Collections.unmodifiableSortedMap(new TreeMap<>(figures));
+        if (kind != Kind.SCRIPT) { // script errors come one at a time, and the budget reports its own with them
+            Budget.work(Budget.STEP);
+            Budget.track(text);
+            Budget.track(maybe);
+        }
     }
 
     public ShellError(Kind kind, String code, String reason, String text, String maybe, Where where, String name) {
@@ -60,6 +66,11 @@ public record ShellError(
     /// The full report as the console prints it: text, position with a wavy line, category and id.
     public String report() {
         return headline() + "\n" + details() + (maybe.isEmpty() ? "" : "\n" + maybe);
+    }
+
+    /// Whether it reports that the script was stopped, as by Ctrl+C.
+    public boolean isStopped() {
+        return reason.equals(Budget.STOPPED);
     }
 
     /// Who says what.

@@ -1,5 +1,6 @@
 package io.faultline.console;
 
+import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +35,7 @@ final class TableText {
             for (int c = 0; c < row.size(); c++) {
                 lines.add(pad(rows.columns().get(c), width, false) + " : " + row.get(c));
             }
-            blocks.add(String.join("\n", lines));
+            blocks.add(Budget.track(String.join("\n", lines)));
         }
         return String.join("\n\n", blocks);
     }
@@ -44,10 +45,11 @@ final class TableText {
         for (int c = 0; c < cells.size(); c++) {
             padded.add(pad(cells.get(c), widths.get(c), right.get(c)));
         }
-        return String.join(" ", padded).stripTrailing();
+        return Budget.hold(String.join(" ", padded).stripTrailing());
     }
 
     private static String pad(String text, int width, boolean right) {
+        Budget.allocate(2L * width);
         String blanks = " ".repeat(width - text.length());
         return right ? blanks + text : text + blanks;
     }

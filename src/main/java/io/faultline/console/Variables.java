@@ -1,7 +1,10 @@
 package io.faultline.console;
 
+import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Jobs;
+import io.faultline.console.memory.ConsoleMemory;
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.values.Budget;
 import io.faultline.console.values.Faults;
 import java.util.LinkedHashMap;
@@ -10,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What a console remembers from one line to the next.
@@ -24,9 +28,56 @@ public final class Variables {
     private final Jobs jobs = new Jobs();
     private final Map<Object, @Nullable Object> defaults = new LinkedHashMap<>();
     private final Failures failures = new Failures();
+    private final ScriptHost host;
+    private final ScriptLimits limits;
+    private final ConsoleMemory memory;
     private int depth;
 
+    /// Creates a console with the standard limits that shares nothing with others.
+    public Variables() {
+        this(ScriptHost.STANDALONE, ScriptLimits.STANDARD);
+    }
+
+    public Variables(ScriptHost host, ScriptLimits limits) {
+        this.host = host;
+        this.limits = limits;
+        this.memory = new ConsoleMemory(this::visitValues, host, limits.memoryBytes());
+    }
+
+    /// Returns the memory of this console to its host. No script may use it afterwards.
+    public void close() {
+        memory.close();
+    }
+
+    Budget newBudget() {
+        return new Budget(limits, host, memory);
+    }
+
+    void scriptStarted(ValueHolder script) {
+        memory.scriptStarted(script);
+    }
+
+    /// Measuring what is left is free and cannot be stopped, but it lets other scripts run.
+    void scriptEnded(ValueHolder script) {
+        long[] operations = {0};
+        memory.scriptEnded(script, count -> {
+            for (operations[0] += count;
+                    operations[0] >= ScriptHost.CHECKPOINT_OPERATIONS;
+                    operations[0] -= ScriptHost.CHECKPOINT_OPERATIONS) {
+                host.checkpoint();
+            }
+        });
+    }
+
+    private void visitValues(Consumer<@Nullable Object> visitor) {
+        List.of(scope, jobs, defaults, failures).forEach(visitor);
+        for (Cmdlet function : functions.values()) {
+            visitor.accept(function.body() instanceof Body.Script(var routine) ? routine : null);
+        }
+    }
+
     public @Nullable Object get(String name) {
+        Budget.read((long) name.length() * (depth + 1));
         return switch (name.toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;
@@ -92,8 +143,8 @@ public final class Variables {
     }
 
     public void define(Cmdlet function) {
+        Budget.length(functions.size() + 1L);
         functions.put(function.name(), function);
-        Budget.length(functions.size());
     }
 
     /// What a script has defined by this name.

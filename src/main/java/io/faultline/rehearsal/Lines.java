@@ -38,8 +38,9 @@ final class Lines {
         Variables variables = new Variables();
         for (ScriptLine line : script.lines()) {
             if (line.hasCommand()) {
-                ScriptStep step = new ScriptRun(variables, line.command())
-                        .next(new Moment(script.blueprint().state(), SimTime.ZERO, List.of()));
+                ScriptRun run = new ScriptRun(variables, line.command());
+                ScriptStep step = run.next(new Moment(script.blueprint().state(), SimTime.ZERO, List.of()));
+                run.end();
                 if (step.isWaiting()) {
                     changes |= changes(step.commands());
                     continue;

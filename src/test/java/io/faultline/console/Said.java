@@ -1,7 +1,9 @@
 package io.faultline.console;
 
+import io.faultline.fabric.FabricState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// What a script shows on the small fabric of [Bench].
 final class Said {
@@ -9,21 +11,29 @@ final class Said {
 
     /// @param failed stands before the reason of an error
     static String by(String script, String failed) {
-        ScriptRun run = new ScriptRun(new Variables(), script);
+        return by(new Variables(), Bench.fabric(), script, error -> failed + error.reason());
+    }
+
+    /// Runs a script in a console that may be used again. Errors are shown with their messages.
+    static String in(Variables console, FabricState fabric, String script) {
+        return by(console, fabric, script, ShellError::text);
+    }
+
+    private static String by(
+            Variables console, FabricState fabric, String script, Function<ShellError, String> failed) {
+        ScriptRun run = new ScriptRun(console, script);
         List<String> texts = new ArrayList<>();
         while (!run.isOver()) {
-            run.next(new Moment(Bench.fabric(), Bench.NOW, List.of()))
-                    .shown()
-                    .forEach(reply -> texts.add(text(reply, failed)));
+            run.next(new Moment(fabric, Bench.NOW, List.of())).shown().forEach(reply -> texts.add(text(reply, failed)));
         }
         return String.join("\n", texts);
     }
 
-    private static String text(Reply reply, String failed) {
+    private static String text(Reply reply, Function<ShellError, String> failed) {
         return switch (reply) {
             case Reply.Text(String text) -> text;
             case Reply.Saved(String name, String text) -> name + "\n" + text;
-            case Reply.Failed(ShellError error) -> failed + error.reason();
+            case Reply.Failed(ShellError error) -> failed.apply(error);
             case Rows rows -> rows.text();
             case Reply.Commands _ -> throw new AssertionError("Commands are not shown");
         };

@@ -5,6 +5,7 @@ import io.faultline.console.ShellError.Kind;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.Variables;
 import io.faultline.console.Where;
+import io.faultline.console.values.Budget;
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
 import io.faultline.kernel.Flow;
@@ -48,6 +49,7 @@ public record Call(
     }
 
     public List<String> texts(String parameter) {
+        Budget.work(bound.get(parameter) instanceof List<?> all ? all.size() : 0);
         return bound.get(parameter) instanceof List<?> list
                 ? list.stream().map(String.class::cast).toList()
                 : List.of();

@@ -6,6 +6,7 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
+import io.faultline.console.values.Budget;
 import io.faultline.fabric.Cluster;
 import io.faultline.fabric.FabricState;
 import io.faultline.fabric.HostId;
@@ -51,6 +52,7 @@ public final class Clusters {
     }
 
     public static boolean matches(String pattern, String name) {
+        Budget.work(1);
         return pattern.equalsIgnoreCase(name) || Wildcard.isPattern(pattern) && Wildcard.matches(pattern, name);
     }
 

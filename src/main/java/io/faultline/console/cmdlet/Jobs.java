@@ -1,15 +1,22 @@
 package io.faultline.console.cmdlet;
 
+import io.faultline.console.memory.SizeEstimator;
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Row;
+import io.faultline.console.values.Budget;
 import io.faultline.fabric.Command;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// What lines with `-AsJob` have begun, as their console remembers it. The objects are live: a script that holds one
 /// sees when it is over.
-public final class Jobs {
+public final class Jobs implements ValueHolder {
     private static final String STATE = "State";
     private static final String RUNNING = "Running";
     private static final String DATA = "HasMoreData";
@@ -20,11 +27,13 @@ public final class Jobs {
     private static final class Job {
         final Row row;
         final List<Command> begun;
+        final Map<String, @Nullable Object> arguments;
         final List<String> errors = new ArrayList<>();
         /// A step gives its commands at its end.
         boolean given;
 
-        Job(Row row, List<Command> begun) {
+        Job(Row row, List<Command> begun, Map<String, @Nullable Object> arguments) {
+            this.arguments = arguments;
             this.row = row;
             this.begun = List.copyOf(begun);
         }
@@ -34,7 +43,8 @@ public final class Jobs {
         }
     }
 
-    public Row begin(String line, List<Command> commands) {
+    /// @param arguments of the cmdlet, which its commands refer to
+    public Row begin(String line, List<Command> commands, Map<String, @Nullable Object> arguments) {
         String id = Integer.toString(++count);
         Row row = Row.of(Kind.JOB)
                 .with("Id", count)
@@ -45,13 +55,15 @@ public final class Jobs {
                 .with("Location", "localhost")
                 .with("Command", line)
                 .known(id);
-        all.add(new Job(row, commands));
+        Budget.allocate(SizeEstimator.shallow(arguments) + (long) SizeEstimator.ROW_BYTES * commands.size());
+        all.add(new Job(row, commands, arguments));
         return row;
     }
 
     /// The fabric has gone on.
     public void look(Predicate<Command> underWay) {
         for (Job job : all) {
+            Budget.work(job.isRunning() ? 4L * job.begun.size() : 1);
             if (job.isRunning() && job.begun.stream().noneMatch(underWay)) {
                 job.row.with(STATE, "Completed");
             }
@@ -73,6 +85,7 @@ public final class Jobs {
     }
 
     private List<Job> chosen(List<String> wanted) {
+        Budget.work(all.size());
         return all.stream()
                 .filter(job -> wanted.isEmpty()
                         || wanted.stream()
@@ -103,6 +116,12 @@ public final class Jobs {
     }
 
     void remove(List<String> wanted) {
-        all.removeAll(chosen(wanted));
+        all.removeAll(new LinkedHashSet<>(chosen(wanted)));
+    }
+
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        all.forEach(
+                job -> List.of(job.row, job.begun, job.errors, job.arguments).forEach(visitor));
     }
 }

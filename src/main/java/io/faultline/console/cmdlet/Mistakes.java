@@ -4,6 +4,7 @@ import io.faultline.console.ShellError;
 import io.faultline.console.ShellError.Kind;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import io.faultline.source.Nearest;
 import java.util.Collection;
 import java.util.List;
@@ -145,6 +146,7 @@ public final class Mistakes {
     }
 
     public static String maybe(String value, Collection<String> known) {
+        payForSpelling(value, known);
         return Nearest.to(value, known)
                 .map(n -> "Maybe it is spelled " + n + ".")
                 .orElse("");
@@ -152,6 +154,15 @@ public final class Mistakes {
 
     /// The nearest one, else all of them: for names that are few.
     public static String any(String value, Collection<String> known) {
+        payForSpelling(value, known);
         return known.isEmpty() ? "" : "Maybe " + Nearest.maybe(value, known);
+    }
+
+    /// The edit distance of two names takes the product of their lengths.
+    private static void payForSpelling(String value, Collection<String> known) {
+        Budget.work(value.length()
+                + known.stream()
+                        .mapToLong(name -> 1 + (long) name.length() * Math.min(value.length(), 2L * name.length()) / 16)
+                        .sum());
     }
 }

@@ -8,6 +8,7 @@ import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.ErrorRecords;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
+import io.faultline.console.values.Budget;
 import io.faultline.console.values.Growing;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ final class Aftermath {
     }
 
     private Listing errors(Call call, Listing found, List<ShellError> before) {
+        Budget.work((long) found.errors().size() * before.size() / 16);
         List<ShellError> own = found.errors().stream()
                 .filter(error -> before.stream().noneMatch(known -> known == error))
                 .toList();

@@ -13,6 +13,7 @@ import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Invocation;
 import io.faultline.console.syntax.Numbers;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ final class Binder {
         for (Element element : invocation.elements()) {
             elements.addAll(element instanceof Element.Splat splat ? splat(splat) : List.of(element));
         }
+        Budget.work(Budget.STEP + 10L * elements.size());
         for (int i = 0; i < elements.size(); i++) {
             switch (elements.get(i)) {
                 case Element.Positional p -> loose.add(p.value());
@@ -66,6 +68,7 @@ final class Binder {
     /// `$PSDefaultParameterValues['Get-VM:ComputerName'] = 'HV01'`
     private void defaults() {
         if (evaluator.variables().get("PSDefaultParameterValues") instanceof Map<?, ?> values) {
+            Budget.work(10L * values.size());
             values.forEach((key, value) -> {
                 String[] parts = Cells.text(key).split(":", 2);
                 List<Parameter> meant = parts.length == 2 && Wildcard.matches(parts[0], cmdlet.name())

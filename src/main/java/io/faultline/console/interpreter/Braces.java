@@ -2,22 +2,26 @@ package io.faultline.console.interpreter;
 
 import io.faultline.console.Moment;
 import io.faultline.console.cmdlet.ScriptBlock;
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.syntax.Routine;
+import io.faultline.console.values.Budget;
 import io.faultline.fabric.Directory;
 import io.faultline.fabric.DirectoryCommand;
 import io.faultline.fabric.HostId;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A block as a value. It knows the variables around it.
-record Braces(Evaluator evaluator, Routine routine) implements ScriptBlock {
+/// A block as a value. It runs in the script that calls it, which may be a later one than the one that made it.
+record Braces(Routine routine) implements ScriptBlock, ValueHolder {
     private static final String ITEM = "_";
 
     @Override
     public List<@Nullable Object> run(@Nullable Object item) {
+        Evaluator evaluator = Evaluator.current();
         Object before = evaluator.variables().set(ITEM, item);
         try {
-            return evaluator.outputs(routine.end());
+            return Budget.recursive(() -> evaluator.outputs(routine.end()));
         } finally {
             evaluator.variables().set(ITEM, before);
         }
@@ -25,12 +29,13 @@ record Braces(Evaluator evaluator, Routine routine) implements ScriptBlock {
 
     @Override
     public List<@Nullable Object> call(List<@Nullable Object> arguments) {
-        return Functions.call(evaluator, routine, arguments);
+        return Budget.recursive(() -> Functions.call(Evaluator.current(), routine, arguments));
     }
 
     /// What it tells the fabric is told from there, between coming and going.
     @Override
     public List<@Nullable Object> on(HostId host, List<@Nullable Object> arguments) {
+        Evaluator evaluator = Evaluator.current();
         evaluator.variables().travel();
         try {
             return there(host, arguments);
@@ -39,8 +44,19 @@ record Braces(Evaluator evaluator, Routine routine) implements ScriptBlock {
         }
     }
 
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(routine);
+    }
+
+    /// Returns the source text of its statements, as PowerShell does.
+    @Override
+    public String toString() {
+        return routine.end().span().text();
+    }
+
     private List<@Nullable Object> there(HostId host, List<@Nullable Object> arguments) {
-        Told told = evaluator.told();
+        Told told = Evaluator.current().told();
         Moment here = told.moment();
         Directory directory = here.state().directory();
         if (host.equals(directory.session().here())) {

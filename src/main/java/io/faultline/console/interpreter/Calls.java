@@ -10,6 +10,7 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import io.faultline.fabric.Command;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +41,7 @@ final class Calls {
             case Body.Action action -> {
                 List<Command> commands = action.commands(call);
                 if (CommonParameters.isTrial(call)) {
+                    Budget.work(10L * Budget.STEP * commands.size());
                     yield Listing.of(commands.stream()
                             .map(command ->
                                     CommonParameters.trial(call, Shell.print(call.state(), call.now(), command)))
@@ -47,10 +49,11 @@ final class Calls {
                             .toList());
                 }
                 Duration patience = CommonParameters.isJob(call) ? Duration.ZERO : action.patience(call);
+                told.hold(call);
                 told.tell(commands, patience, stops);
                 told.await(action.awaited(call));
                 if (CommonParameters.isJob(call)) {
-                    Row job = call.jobs().begin(at(call).text(), commands);
+                    Row job = call.jobs().begin(at(call).text(), commands, call.bound());
                     if (piped) {
                         told.actOn(Answering.question("Get-Job", List.of(job.handle()), at(call)));
                     }

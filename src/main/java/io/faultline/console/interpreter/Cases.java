@@ -7,6 +7,7 @@ import io.faultline.console.syntax.Routine;
 import io.faultline.console.syntax.Statement;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// `switch`: each value goes through all cases, and does what each one says that takes it; `default` when none does.
@@ -14,6 +15,7 @@ final class Cases implements Frame {
     private static final String ITEM = "_";
 
     private final Statement.Switch choice;
+    private final List<@Nullable Object> all;
     private final Iterator<@Nullable Object> values;
     private final @Nullable Object before;
     private @Nullable Object item;
@@ -23,6 +25,7 @@ final class Cases implements Frame {
     /// @param before what `$_` was, which it is again behind it
     Cases(Statement.Switch choice, List<@Nullable Object> values, @Nullable Object before) {
         this.choice = choice;
+        this.all = values;
         this.values = values.iterator();
         this.before = before;
         this.next = choice.cases().size();
@@ -32,6 +35,12 @@ final class Cases implements Frame {
     void skip() {
         next = choice.cases().size();
         taken = true;
+    }
+
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(all);
+        visitor.accept(before);
     }
 
     @Override

@@ -56,7 +56,7 @@ final class CommonParameters {
             .toList();
     private static final Parameter PASS = Parameter.flag("PassThru", "Shows what was acted on, as it is then.");
     private static final Parameter JOB = Parameter.flag("AsJob", "Comes back at once, whatever it would wait for.");
-    private static final Pattern TARGET = Pattern.compile("\\S+ -\\w+ ('(?:[^']|'')*'|\\S+).*");
+    private static final Pattern TARGET = Pattern.compile("\\S+ -\\w+ ('(?:[^']++|'')*+'|\\S+).*");
 
     private CommonParameters() {}
 

@@ -103,7 +103,7 @@ public final class Completer {
     }
 
     private List<String> columns(String pipeline) {
-        return Shell.interpret(state, SimTime.ZERO, pipeline + " | Format-List *") instanceof Rows rows
+        return Shell.preview(state, SimTime.ZERO, pipeline + " | Format-List *") instanceof Rows rows
                 ? rows.columns()
                 : List.of();
     }

@@ -10,6 +10,7 @@ import io.faultline.console.rows.DateTime;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.syntax.Numbers;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import io.faultline.kernel.SimTime;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +52,7 @@ record Conversion(Parameter parameter, Mistakes mistakes, Span at) {
         return Objects.list(value).stream()
                 .filter(one -> one != null)
                 .flatMap(one -> one instanceof List<?> more ? more.stream() : Stream.of(one))
-                .map(Conversion::text)
+                .map(one -> Budget.track(text(one)))
                 .toList();
     }
 

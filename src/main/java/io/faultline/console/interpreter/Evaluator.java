@@ -1,8 +1,11 @@
 package io.faultline.console.interpreter;
 
+import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.Variables;
 import io.faultline.console.cmdlet.Cmdlet;
+import io.faultline.console.memory.SizeEstimator;
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
@@ -28,12 +31,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What expressions and pipelines give at one moment of the fabric, which they only read. What they tell it to do is in
 /// [#told].
 public final class Evaluator {
     private static final String ITEM = "_";
+    private static final ScopedValue<Evaluator> CURRENT = ScopedValue.newInstance();
 
     private final Variables variables;
     private final Budget budget;
@@ -45,10 +51,22 @@ public final class Evaluator {
     public Evaluator(Variables variables, Budget budget, Told told) {
         this.variables = variables;
         this.budget = budget;
-        this.operation = new Operation(budget, groups -> variables.set("Matches", groups));
+        this.operation = new Operation(groups -> variables.set("Matches", groups));
         this.told = told;
         this.screen = new Screen(budget);
         this.invoker = new Invoker(this, told);
+    }
+
+    /// Runs a part of this evaluator's script on its budget.
+    ///
+    /// @return the error that ended the script, if it exceeded a limit or was stopped
+    public Optional<ShellError> metered(Runnable part) {
+        return budget.run(() -> ScopedValue.where(CURRENT, this).run(part));
+    }
+
+    /// Returns the evaluator of the script that is running on this thread.
+    static Evaluator current() {
+        return CURRENT.get();
     }
 
     Variables variables() {
@@ -89,19 +107,38 @@ public final class Evaluator {
 
     /// @param more whether something comes behind it
     Listing run(Pipeline pipeline, boolean more) {
-        Listing listing = null;
+        PipelineBuffer buffer = Budget.hold(new PipelineBuffer());
         for (Link link : pipeline.links()) {
             boolean last = link == pipeline.links().getLast();
-            listing = switch (link) {
-                case Expression expression -> listing(value(expression));
-                case Invocation command -> invoker.invoke(command, listing, more || !last);
-            };
-            if (!last && !told.acted().isEmpty()) {
-                listing = run(told.shown(link.span())); // inside of an expression nothing has happened yet
-            }
-            budget.think(listing.rows().size());
+            Budget.<@Nullable Object>scoped(() -> {
+                buffer.listing = run(link, buffer.listing, last, more);
+                return null;
+            });
         }
-        return java.util.Objects.requireNonNull(listing);
+        return java.util.Objects.requireNonNull(buffer.listing);
+    }
+
+    private Listing run(Link link, @Nullable Listing input, boolean last, boolean more) {
+        Listing listing = switch (link) {
+            case Expression expression -> listing(value(expression));
+            case Invocation command -> Budget.nested(() -> invoker.invoke(command, input, more || !last));
+        };
+        if (!last && !told.acted().isEmpty()) {
+            listing = run(told.shown(link.span())); // inside of an expression nothing has happened yet
+        }
+        Budget.work((long) Budget.STEP * listing.rows().size());
+        return listing;
+    }
+
+    /// Holds the output of the latest stage of a pipeline, so that the stages before it are released.
+    private static final class PipelineBuffer implements ValueHolder {
+        @Nullable
+        Listing listing;
+
+        @Override
+        public void visitValues(Consumer<@Nullable Object> visitor) {
+            visitor.accept(listing);
+        }
     }
 
     static Listing listing(@Nullable Object value) {
@@ -134,7 +171,7 @@ public final class Evaluator {
         if (pipeline.links().size() == 1 && pipeline.links().getFirst() instanceof Expression expression) {
             return value(expression);
         }
-        return value(run(pipeline));
+        return Budget.<@Nullable Object>scoped(() -> value(run(pipeline)));
     }
 
     /// Mistakes beside it are told, and it goes on.
@@ -142,7 +179,8 @@ public final class Evaluator {
         if (!found.errors().isEmpty()) {
             say(Listing.of(List.of(), found.errors()));
         }
-        return Objects.whole(found.rows().stream().map(Objects::value).toList());
+        return Budget.trackNullable(
+                Objects.whole(found.rows().stream().map(Objects::value).toList()));
     }
 
     boolean holds(Pipeline condition) {
@@ -155,7 +193,10 @@ public final class Evaluator {
         return switch (statement) {
             case Statement.Run(Pipeline pipeline, var _) -> value(pipeline);
             case Statement.Assignment assignment -> {
-                assign(assignment); // `$a = $b = 1`
+                Budget.<@Nullable Object>nested(() -> {
+                    assign(assignment); // `$a = $b = 1`
+                    return null;
+                });
                 yield assignment.target() instanceof Expression.Property ? null : value(assignment.target());
             }
             default -> Objects.whole(outputs(new Block(List.of(statement), statement.span())));
@@ -173,12 +214,27 @@ public final class Evaluator {
 
     @Nullable
     Object value(Expression expression) {
-        budget.think(1);
+        Budget.work(Budget.STEP);
         try {
-            return valued(expression);
+            Object value = Budget.<@Nullable Object>nested(() -> valued(expression));
+            if (!isLookup(expression)) {
+                Budget.allocate(SizeEstimator.shallow(value));
+            }
+            return value;
         } catch (ShellFailure failure) {
             throw Faults.at(failure, expression.span());
         }
+    }
+
+    /// Whether an expression only refers to a value that has been paid for.
+    private static boolean isLookup(Expression expression) {
+        return expression instanceof Expression.Variable
+                || expression instanceof Expression.Literal
+                || expression instanceof Expression.Word
+                || expression instanceof Expression.Inner
+                || expression instanceof Expression.Index
+                || expression instanceof Expression.Property
+                || expression instanceof Expression.Named;
     }
 
     private @Nullable Object valued(Expression expression) {
@@ -205,7 +261,7 @@ public final class Evaluator {
             case Expression.Static s ->
                 NetTypes.isTime(s.type()) && s.arguments().size() == 1
                         ? time(s.arguments().getFirst(), s.span())
-                        : Statics.call(s.type(), s.name(), listed(s.arguments()), budget, s.span());
+                        : Statics.call(s.type(), s.name(), listed(s.arguments()), s.span());
             case Expression.Constant c ->
                 c.name().isEmpty()
                         ? NetTypes.named(c.type())
@@ -216,7 +272,7 @@ public final class Evaluator {
             case Expression.Outputs outputs ->
                 outputs.list() ? outputs(outputs.block()) : Objects.whole(outputs(outputs.block()));
             case Expression.Hash hash -> table(hash);
-            case Expression.Code code -> new Braces(this, code.routine());
+            case Expression.Code code -> new Braces(code.routine());
             case Expression.Unary unary -> unary(unary);
             case Expression.Step step -> step(step);
             case Expression.Binary both -> binary(both);
@@ -263,7 +319,7 @@ public final class Evaluator {
 
     private Map<Object, @Nullable Object> table(Expression.Hash hash) {
         Map<Object, @Nullable Object> table = new LinkedHashMap<>();
-        hash.entries().forEach(entry -> table.put(Cells.text(value(entry.key())), value(entry.value())));
+        hash.entries().forEach(entry -> table.put(Budget.track(Cells.text(value(entry.key()))), value(entry.value())));
         return table;
     }
 
@@ -278,7 +334,7 @@ public final class Evaluator {
             case "split" ->
                 operation.of(
                         Objects.list(value).stream()
-                                .map(one -> Cells.text(one).strip())
+                                .map(one -> Budget.track(Cells.text(one).strip()))
                                 .toList(),
                         "split",
                         "\\s+");

@@ -1,6 +1,7 @@
 package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellError;
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.rows.ErrorRecords;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.syntax.Block;
@@ -8,10 +9,11 @@ import io.faultline.console.syntax.Statement;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Something that a script is in the middle of.
-interface Frame {
+interface Frame extends ValueHolder {
     String THROWN = "ScriptThrew";
 
     /// @return false when nothing of it is left
@@ -21,6 +23,9 @@ interface Frame {
     default boolean isDone() {
         return false;
     }
+
+    @Override
+    default void visitValues(Consumer<@Nullable Object> visitor) {}
 
     /// Statements, one after the other.
     record Sequence(Iterator<Statement> rest) implements Frame {
@@ -45,10 +50,22 @@ interface Frame {
     /// @param before what the variable was, which it is again behind a pipe
     record Each(
             String variable,
+            List<@Nullable Object> items,
             Iterator<@Nullable Object> rest,
             Block body,
             boolean piped,
-            @Nullable Object before) implements Frame {
+            @Nullable Object before)
+            implements Frame {
+        Each(String variable, List<@Nullable Object> items, Block body, boolean piped, @Nullable Object before) {
+            this(variable, items, items.iterator(), body, piped, before);
+        }
+
+        @Override
+        public void visitValues(Consumer<@Nullable Object> visitor) {
+            visitor.accept(items);
+            visitor.accept(before);
+        }
+
         @Override
         public boolean isDone() {
             return !rest.hasNext();

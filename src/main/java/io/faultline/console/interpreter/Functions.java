@@ -13,6 +13,7 @@ import io.faultline.console.syntax.Block;
 import io.faultline.console.syntax.Routine;
 import io.faultline.console.syntax.Routine.Declaration;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import io.faultline.console.values.Members;
 import io.faultline.console.values.Numeric;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class Functions {
     private Functions() {}
 
     static Cmdlet of(String name, Routine routine) {
+        payForParameters(routine);
         List<Parameter> parameters = new ArrayList<>();
         for (Declaration declared : routine.parameters()) {
             Parameter parameter = isSwitch(declared)
@@ -55,6 +57,14 @@ final class Functions {
         return new Cmdlet(name, Module.CORE, "", name, parameters, new Body.Script(routine));
     }
 
+    /// Attributes are searched with regular expressions, some of which backtrack.
+    private static void payForParameters(Routine routine) {
+        for (Declaration declared : routine.parameters()) {
+            long length = declared.said().length();
+            Budget.work(10 + length + length * length / 500);
+        }
+    }
+
     private static boolean isSwitch(Declaration declared) {
         return declared.type().equalsIgnoreCase("[switch]");
     }
@@ -66,8 +76,9 @@ final class Functions {
 
     /// What its variables are at first.
     static Map<String, @Nullable Object> arguments(Evaluator evaluator, Routine routine, Call call) {
+        payForParameters(routine);
         Map<String, @Nullable Object> values = new TreeMap<>(CommonParameters.preferences(call));
-        values.put("PSCmdlet", new PsCmdlet(evaluator, call.cmdlet().name()));
+        values.put("PSCmdlet", new PsCmdlet(call.cmdlet().name()));
         values.put(REST, Objects.list(call.value(REST)));
         Map<Object, @Nullable Object> bound = new LinkedHashMap<>(call.bound());
         bound.remove(REST);
@@ -115,11 +126,12 @@ final class Functions {
     static List<@Nullable Object> call(Evaluator evaluator, Routine routine, List<@Nullable Object> arguments) {
         Map<String, @Nullable Object> values = new TreeMap<>();
         int declared = routine.parameters().size();
+        Budget.work(10L * declared);
         for (int i = 0; i < declared; i++) {
             Declaration parameter = routine.parameters().get(i);
             values.put(parameter.name(), typed(parameter, i < arguments.size() ? arguments.get(i) : null));
         }
-        values.put(REST, arguments.subList(Math.min(declared, arguments.size()), arguments.size()));
+        values.put(REST, Objects.list(arguments.subList(Math.min(declared, arguments.size()), arguments.size())));
         return run(evaluator, routine, values, null);
     }
 
@@ -136,6 +148,8 @@ final class Functions {
                 all.addAll(outputs(evaluator, routine.process()));
             } else {
                 for (Object item : items) {
+                    Budget.work(Budget.STEP);
+                    payForParameters(routine);
                     take(evaluator, routine, item);
                     all.addAll(outputs(evaluator, routine.process()));
                 }

@@ -13,6 +13,9 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Invocation;
+import io.faultline.console.values.Budget;
+import io.faultline.fabric.Event;
+import io.faultline.kernel.Recorded;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,8 +54,8 @@ final class Invoker {
         List<Row> rows = new ArrayList<>();
         List<ShellError> errors = new ArrayList<>(input.errors());
         for (Row row : input.rows()) {
-            evaluator.budget().think(1);
-            Listing found = answer(aftermath, bind(cmdlet, invocation, given(cmdlet, invocation, row)), piped);
+            Listing found = Budget.scoped(
+                    () -> answer(aftermath, bind(cmdlet, invocation, given(cmdlet, invocation, row)), piped));
             rows.addAll(found.rows());
             errors.addAll(found.errors());
         }
@@ -60,6 +63,8 @@ final class Invoker {
     }
 
     private Listing answer(Aftermath aftermath, Call call, boolean piped) {
+        // A cmdlet may search the fabric without returning anything.
+        Budget.work((call.state().vms().size() + call.state().hosts().size()) / 16);
         return evaluator.heard(aftermath.of(call, Calls.of(told, call, piped, aftermath.stops(call)), List.of()));
     }
 
@@ -70,7 +75,11 @@ final class Invoker {
                 moment.state(),
                 moment.now(),
                 moment.flows(),
-                moment.past(),
+                () -> {
+                    List<Recorded<Event>> past = moment.past().get();
+                    Budget.work((long) Budget.STEP * past.size());
+                    return past;
+                },
                 evaluator.variables(),
                 cmdlet,
                 bound,

@@ -14,6 +14,7 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -150,6 +151,7 @@ final class LearningCmdlets {
     }
 
     private static String help(Call call) {
+        Budget.work(4L * Catalog.all().size());
         String name = call.text("Name").orElse("*");
         if (Wildcard.isPattern(name)) {
             return HelpText.list(Catalog.all().stream()

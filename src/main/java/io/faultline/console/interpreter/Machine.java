@@ -2,6 +2,7 @@ package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
@@ -16,11 +17,12 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Goes through statements one by one, and can stop between any two of them: the fabric does then what it was told.
-public final class Machine {
+public final class Machine implements ValueHolder {
     private final Evaluator evaluator;
     private final Deque<Frame> frames = new ArrayDeque<>();
     private final List<Listing> outputs = new ArrayList<>();
@@ -40,6 +42,14 @@ public final class Machine {
         return evaluator;
     }
 
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        frames.forEach(visitor);
+        visitor.accept(outputs);
+        visitor.accept(evaluator.screen());
+        visitor.accept(evaluator.told());
+    }
+
     public void begin(Block block) {
         frames.push(new Frame.Sequence(block.statements().iterator()));
     }
@@ -51,6 +61,11 @@ public final class Machine {
     /// All that statements give, without a stop between them. What goes wrong is told, unless it ends them, or somebody
     /// around them wants to catch it.
     List<@Nullable Object> all(Block block) {
+        return Budget.track(Budget.nested(() -> collect(block)));
+    }
+
+    private List<@Nullable Object> collect(Block block) {
+        Budget.hold(this);
         evaluator.screen().running = this;
         try {
             begin(block);
@@ -58,6 +73,7 @@ public final class Machine {
                 step();
             }
         } finally {
+            end();
             evaluator.screen().running = outer;
         }
         List<@Nullable Object> values = new ArrayList<>();
@@ -111,18 +127,17 @@ public final class Machine {
     public void step() {
         Frame frame = frames.element();
         try {
-            evaluator.budget().think(1);
-            if (!frame.go(this)) {
+            Budget.work(Budget.STEP);
+            if (!Budget.nested(() -> frame.go(this))) {
                 frames.remove(frame);
             }
         } catch (Budget.Exceeded exceeded) {
-            end();
-            if (outer != null) {
-                throw exceeded;
-            }
-            give(Listing.of(List.of(), List.of(exceeded.error())));
+            throw exceeded;
         } catch (ShellFailure failure) {
-            fail(failure.error());
+            Budget.<@Nullable Object>nested(() -> {
+                fail(failure.error());
+                return null;
+            });
         }
     }
 
@@ -149,6 +164,7 @@ public final class Machine {
     }
 
     private Optional<Frame.Attempt> attempt(Predicate<Frame.Attempt> wanted) {
+        Budget.work(frames.size());
         return frames.stream()
                 .filter(Frame.Attempt.class::isInstance)
                 .map(Frame.Attempt.class::cast)
@@ -162,11 +178,14 @@ public final class Machine {
     }
 
     void give(Listing listing) {
-        evaluator
-                .budget()
-                .say(listing.rows().stream()
-                        .mapToInt(row -> row.handle().length() + 1)
-                        .sum());
+        if (outer == null) {
+            evaluator
+                    .budget()
+                    .say(listing.rows().stream()
+                            .mapToLong(row -> row.handle().length() + 1L)
+                            .sum());
+            evaluator.screen().count(listing.errors());
+        }
         listing.errors().forEach(evaluator.variables().failures()::add);
         if (!listing.rows().isEmpty() || !listing.errors().isEmpty()) {
             evaluator.screen().finish();
@@ -211,8 +230,7 @@ public final class Machine {
             case Statement.ForEach each -> {
                 frames.push(new Frame.Each(
                         each.variable(),
-                        Objects.list(evaluator.value(new Statement.Run(each.in(), each.span())))
-                                .iterator(),
+                        Objects.list(evaluator.value(new Statement.Run(each.in(), each.span()))),
                         each.body(),
                         false,
                         null));

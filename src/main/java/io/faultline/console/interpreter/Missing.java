@@ -7,6 +7,7 @@ import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.RealCmdlet;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import io.faultline.source.Nearest;
 import java.util.Collection;
 import java.util.List;
@@ -40,6 +41,8 @@ final class Missing {
     private Missing() {}
 
     static ShellError error(String name, Span at) {
+        Budget.work(100L * (Budget.STEP + name.length())); // it is compared with every real cmdlet
+
         if (PROGRAM.matcher(name).find()
                 && !PROGRAM.matcher(name).replaceFirst("").isEmpty()) {
             return absent("Programs and script files are", at);

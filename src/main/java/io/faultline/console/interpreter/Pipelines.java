@@ -61,7 +61,11 @@ final class Pipelines {
             }
             Object before = machine.evaluator().variables().get("_");
             machine.begin(new Frame.Each(
-                    "_", found.rows().stream().map(Objects::value).iterator(), routine.end(), true, before));
+                    "_",
+                    found.rows().stream().<@Nullable Object>map(Objects::value).toList(),
+                    routine.end(),
+                    true,
+                    before));
             return;
         }
         Listing found = machine.evaluator().run(pipeline);

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `$PSCmdlet` of a function: `if ($PSCmdlet.ShouldProcess('HV01')) { … }`
-record PsCmdlet(Evaluator evaluator, String function) implements HostObject {
+record PsCmdlet(String function) implements HostObject {
     @Override
     public @Nullable Object call(String method, List<@Nullable Object> arguments, Span at) {
         String first = Cells.text(arguments.isEmpty() ? null : arguments.getFirst());
@@ -28,6 +28,7 @@ record PsCmdlet(Evaluator evaluator, String function) implements HostObject {
 
     /// With `-WhatIf` it says what would be done.
     private boolean goesOn(String target, List<@Nullable Object> arguments) {
+        Evaluator evaluator = Evaluator.current();
         String operation = arguments.size() == 2 ? Cells.text(arguments.get(1)) : function;
         boolean trial = CommonParameters.isTrial(evaluator.variables());
         if (trial) {

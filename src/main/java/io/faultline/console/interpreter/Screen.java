@@ -1,5 +1,7 @@
 package io.faultline.console.interpreter;
 
+import io.faultline.console.ShellError;
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
@@ -7,11 +9,15 @@ import io.faultline.console.rows.Row;
 import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What a script shows beside what its statements give: `Write-Host`, and mistakes inside of an expression. It knows
 /// which statements are under way, one in the other: only the outermost are seen.
-final class Screen {
+final class Screen implements ValueHolder {
+    /// The characters of an error report besides its message.
+    private static final long ERROR_DETAILS = 100;
+
     private final Budget budget;
     private final List<Listing> said = new ArrayList<>();
     private String begun = "";
@@ -23,7 +29,21 @@ final class Screen {
         this.budget = budget;
     }
 
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(said);
+        visitor.accept(begun);
+    }
+
+    /// Counts error messages as output.
+    void count(List<ShellError> errors) {
+        budget.show(errors.stream()
+                .mapToLong(error -> ERROR_DETAILS + error.text().length())
+                .sum());
+    }
+
     void say(Listing listing) {
+        count(listing.errors());
         finish();
         said.add(listing);
     }

@@ -10,7 +10,6 @@ import io.faultline.console.rows.Row;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What a console shows of what statements give: objects that follow each other and are alike share a table.
@@ -69,8 +68,7 @@ public final class Shown {
                 || listing.rows().stream().noneMatch(row -> isPlain(row, listing.format()))) {
             shown.add(listing.show());
         } else {
-            shown.add(new Reply.Text(
-                    listing.rows().stream().map(row -> text(Objects.value(row))).collect(Collectors.joining("\n"))));
+            shown.add(new Reply.Text(Cells.joined(listing.rows(), "\n", row -> text(Objects.value(row)))));
             listing.errors().stream().map(Reply.Failed::new).forEach(shown::add);
         }
     }
@@ -81,8 +79,6 @@ public final class Shown {
 
     /// A list in a list is shown as the rest.
     private static String text(@Nullable Object value) {
-        return value instanceof Collection<?> many
-                ? many.stream().map(Cells::text).collect(Collectors.joining("\n"))
-                : Cells.text(value);
+        return value instanceof Collection<?> many ? Cells.joined(many, "\n", Cells::text) : Cells.text(value);
     }
 }

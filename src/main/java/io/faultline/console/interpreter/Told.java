@@ -2,25 +2,34 @@ package io.faultline.console.interpreter;
 
 import io.faultline.console.Answer;
 import io.faultline.console.Moment;
+import io.faultline.console.cmdlet.Call;
+import io.faultline.console.memory.SizeEstimator;
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.syntax.Block;
 import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Invocation;
 import io.faultline.console.syntax.Pipeline;
 import io.faultline.console.syntax.Span;
 import io.faultline.console.syntax.Statement;
+import io.faultline.console.values.Budget;
 import io.faultline.fabric.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// What a statement has told the fabric to do.
-public final class Told {
+public final class Told implements ValueHolder {
     private final List<Command> commands = new ArrayList<>();
     private final List<Invocation> acted = new ArrayList<>();
     /// What cmdlets show by themselves, by the question for it.
     private final Map<Invocation, Answer> answers = new LinkedHashMap<>();
+    /// The arguments that the commands refer to.
+    private final List<Object> arguments = new ArrayList<>();
+
     private Moment moment;
     private final List<Command> awaited = new ArrayList<>();
     private Duration patience = Duration.ZERO;
@@ -38,11 +47,23 @@ public final class Told {
     public void begin(Moment now) {
         moment = now;
         commands.clear();
+        arguments.clear();
         acted.clear();
         answers.clear();
         awaited.clear();
         patience = Duration.ZERO;
         stops = false;
+    }
+
+    /// Counts the arguments of a call as held until its commands have been given.
+    void hold(Call call) {
+        arguments.add(call.bound());
+    }
+
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(commands);
+        visitor.accept(arguments);
     }
 
     /// The console is elsewhere for a while.
@@ -61,6 +82,8 @@ public final class Told {
     /// @param wait  how long to wait for the end at most
     /// @param stop  whether a refusal is to be an error that can be caught
     void tell(List<Command> more, Duration wait, boolean stop) {
+        Budget.work(4L * Budget.STEP * more.size());
+        Budget.commands(commands.size() + more.size());
         commands.addAll(more);
         awaited.addAll(more);
         patience = wait.compareTo(patience) > 0 ? wait : patience;
@@ -69,6 +92,7 @@ public final class Told {
 
     /// Those that show what was acted on, once it has been.
     List<Invocation> acted() {
+        Budget.work(acted.size() / 8);
         return List.copyOf(acted);
     }
 
@@ -100,11 +124,14 @@ public final class Told {
     }
 
     public List<Command> commands() {
+        Budget.work(commands.size() / 8);
         return List.copyOf(commands);
     }
 
     /// Waits for what was told before, too.
     void await(List<Command> begun) {
+        Budget.allocate(SizeEstimator.shallow(begun));
+        arguments.add(begun);
         awaited.addAll(begun);
     }
 

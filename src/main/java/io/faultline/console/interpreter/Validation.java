@@ -6,6 +6,7 @@ import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.syntax.Routine.Declaration;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import io.faultline.console.values.Numeric;
 import java.util.Arrays;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Validation {
             boolean set = attribute.group(1).equalsIgnoreCase("Set");
             for (Object one : Objects.list(value)) {
                 String text = Cells.text(one);
+                Budget.work(words.size());
                 if (set ? words.stream().noneMatch(text::equalsIgnoreCase) : !isWithin(one, words)) {
                     throw wrong(declared, text, set, String.join(",", words), at);
                 }

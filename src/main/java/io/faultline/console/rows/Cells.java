@@ -1,12 +1,15 @@
 package io.faultline.console.rows;
 
+import io.faultline.console.values.Budget;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A raw value as PowerShell prints it.
@@ -22,21 +25,43 @@ public final class Cells {
     static String text(@Nullable Object value, long divisor) {
         return switch (value) {
             case null -> "";
+            case String s -> {
+                Budget.read(s.length());
+                yield s;
+            }
             case Boolean b -> b ? "True" : "False";
             case Duration d -> timeSpan(d);
             case Number n when divisor == 0 -> size(n.doubleValue());
             case Number n when divisor > 1 -> Long.toString(Math.round(n.doubleValue() / divisor));
             case Double d -> number(d);
-            case Collection<?> c ->
-                "{" + String.join(", ", c.stream().map(Cells::inner).toList()) + "}";
-            case Row row -> row.handle();
+            case Collection<?> c -> Budget.recursive(() -> "{" + joined(c, ", ", Cells::inner) + "}");
+            case Row row -> text(row.handle());
             case Map<?, ?> _ -> "System.Collections.Hashtable";
-            default -> value.toString();
+            default -> {
+                String text = value.toString();
+                Budget.work((value instanceof DateTime ? Budget.FORMAT : 2) + text.length() / 16);
+                yield text;
+            }
         };
+    }
+
+    /// Joins the texts of values. The result is paid for while it grows, since the values may share one long string.
+    public static <T extends @Nullable Object> String joined(
+            Iterable<T> values, String separator, Function<T, String> text) {
+        List<String> parts = new ArrayList<>();
+        long length = 0;
+        for (T value : values) {
+            String part = Budget.track(text.apply(value));
+            parts.add(part);
+            length += part.length() + separator.length();
+        }
+        Budget.allocate(2 * length);
+        return Budget.hold(String.join(separator, parts));
     }
 
     /// .NET Framework shows 15 digits.
     private static String number(double value) {
+        Budget.work(Budget.FORMAT);
         if (!Double.isFinite(value)) {
             return Double.isNaN(value) ? "NaN" : value > 0 ? "Infinity" : "-Infinity";
         }
@@ -75,13 +100,15 @@ public final class Cells {
             case null -> null;
             case Boolean b -> b;
             case Number n -> n;
-            case Collection<?> c -> c.stream().map(Cells::text).toList();
+            case Collection<?> c ->
+                c.stream().map(one -> Budget.track(text(one))).toList();
             default -> text(value);
         };
     }
 
     /// .NET's TimeSpan: `00:04:52.1000000`, `1.02:03:04`.
     private static String timeSpan(Duration d) {
+        Budget.work(Budget.FORMAT);
         String days = d.toDays() == 0 ? "" : d.toDays() + ".";
         String fraction = d.getNano() == 0 ? "" : String.format(Locale.ROOT, ".%07d", d.getNano() / 100);
         return String.format(

@@ -1,6 +1,7 @@
 package io.faultline.console.rows;
 
 import io.faultline.console.syntax.Numbers;
+import io.faultline.console.values.Budget;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -46,6 +47,9 @@ public final class Compare {
     }
 
     private static boolean isSame(@Nullable Object left, @Nullable Object right, boolean cased) {
+        if (left == null || right == null || left instanceof Boolean) {
+            Budget.work(1);
+        }
         return left == null || right == null
                 ? left == right
                 : left instanceof Boolean b ? b == isTrue(right) : order(left, right, cased) == 0;
@@ -57,6 +61,10 @@ public final class Compare {
     }
 
     private static int order(@Nullable Object left, @Nullable Object right, boolean cased) {
+        Budget.work(1);
+        if (left instanceof Number first && right instanceof Number second) {
+            return Double.compare(first.doubleValue(), second.doubleValue());
+        }
         Optional<Double> a = left instanceof String ? Optional.empty() : number(left);
         Optional<Double> b = a.isPresent() ? number(right) : a;
         if (a.isPresent() && b.isPresent()) {
@@ -74,7 +82,7 @@ public final class Compare {
             case Duration d -> Optional.of(d.toNanos() / 1e9);
             case DateTime d -> Optional.of(d.seconds());
             case Boolean b -> Optional.of(b ? 1.0 : 0.0);
-            case String s when s.isBlank() -> Optional.of(0.0);
+            case String s when Cells.text(s).isBlank() -> Optional.of(0.0);
             case String s -> Numbers.amount(s.strip()).map(Number::doubleValue).or(() -> Spans.seconds(s));
             case null, default -> Optional.empty();
         };

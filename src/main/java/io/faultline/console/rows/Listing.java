@@ -2,6 +2,8 @@ package io.faultline.console.rows;
 
 import io.faultline.console.Rows;
 import io.faultline.console.ShellError;
+import io.faultline.console.memory.SizeEstimator;
+import io.faultline.console.values.Budget;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.Map;
 /// @param errors  what went wrong beside it: PowerShell goes on after such errors
 public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, List<ShellError> errors) {
     public Listing {
+        Budget.allocate(SizeEstimator.shallow(rows) + SizeEstimator.shallow(errors));
         rows = List.copyOf(rows);
         columns = List.copyOf(columns);
         errors = List.copyOf(errors);

@@ -1,7 +1,10 @@
 package io.faultline.console.rows;
 
+import io.faultline.console.memory.SizeEstimator;
+import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +18,13 @@ public final class Objects {
 
     /// What a pipe makes of it.
     public static List<@Nullable Object> list(@Nullable Object value) {
-        return value == null ? List.of() : value instanceof Collection<?> many ? new ArrayList<>(many) : single(value);
+        return value == null
+                ? List.of()
+                : value instanceof Collection<?> many ? Budget.track(new ArrayList<>(many)) : single(value);
     }
 
     private static List<@Nullable Object> single(Object value) {
+        Budget.work(1);
         List<@Nullable Object> one = new ArrayList<>();
         one.add(value);
         return one;
@@ -29,9 +35,14 @@ public final class Objects {
     }
 
     public static Row row(@Nullable Object value) {
-        return value instanceof Row row
-                ? row
-                : Row.of(Kind.VALUE).with(VALUE, value).known(value instanceof Map<?, ?> ? "" : Cells.text(value));
+        if (value instanceof Row row) {
+            return row;
+        }
+        Map<String, @Nullable Object> values = LinkedHashMap.newLinkedHashMap(1);
+        values.put(VALUE, value);
+        String known = value instanceof Map<?, ?> ? "" : Cells.text(value);
+        Budget.allocate(SizeEstimator.shallow(values) + SizeEstimator.shallow(known));
+        return Budget.hold(new Row(Kind.VALUE, values, known));
     }
 
     public static @Nullable Object value(Row row) {
@@ -58,7 +69,8 @@ public final class Objects {
             case Number n -> n.doubleValue() != 0;
             case String s -> !s.isEmpty();
             case Collection<?> c
-            when c.size() < 2 -> !c.isEmpty() && isTrue(c.iterator().next());
+            when c.size() < 2 ->
+                !c.isEmpty() && Budget.recursive(() -> isTrue(c.iterator().next()));
             default -> true;
         };
     }

@@ -1,8 +1,11 @@
 package io.faultline.console.rows;
 
+import io.faultline.console.memory.SizeEstimator;
+import io.faultline.console.values.Budget;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One object of a result: its properties with raw values, so that numbers compare as numbers.
@@ -12,13 +15,19 @@ import org.jspecify.annotations.Nullable;
 public record Row(Kind kind, Map<String, @Nullable Object> values, String known) {
 
     private static final String NAME = ".Name";
+    private static final List<String> NAMES =
+            List.of("Name", "VMName", "NodeAddress", "FriendlyName", "TaskName", "Cluster");
 
     public static Row of(Kind kind) {
-        return new Row(kind, new LinkedHashMap<>(), "");
+        Budget.allocate(SizeEstimator.ROW_BYTES);
+        return Budget.hold(new Row(kind, new LinkedHashMap<>(), ""));
     }
 
     /// For the one who builds it.
     public Row with(String name, @Nullable Object value) {
+        Budget.read(name.length());
+        Budget.allocate(SizeEstimator.ENTRY_BYTES
+                + (value instanceof String ? SizeEstimator.shallow(value) : SizeEstimator.SCALAR_BYTES));
         values.put(name, value instanceof Enum<?> e ? e.toString() : value);
         return this;
     }
@@ -34,17 +43,21 @@ public record Row(Kind kind, Map<String, @Nullable Object> values, String known)
     }
 
     public String name() {
-        Object name = Stream.of("Name", "VMName", "NodeAddress", "FriendlyName", "TaskName", "Cluster")
-                .filter(values::containsKey)
-                .findFirst()
-                .map(values::get)
-                .orElse(null);
-        return name == null ? "" : name.toString();
+        for (String property : NAMES) {
+            if (values.containsKey(property)) {
+                Object name = values.get(property);
+                return name instanceof Row || name instanceof Collection<?> || name instanceof Map<?, ?>
+                        ? Budget.recursive(() -> Cells.text(name))
+                        : name == null ? "" : name.toString();
+            }
+        }
+        return "";
     }
 
     /// The property's name as it is spelled here; null when there is none. Objects are shown by their names, so
     /// `OwnerNode.Name` is what `OwnerNode` shows.
     public @Nullable String spelled(String property) {
+        Budget.work(1 + property.length() / 16);
         if (values.containsKey(property)) {
             return property;
         }
@@ -54,6 +67,7 @@ public record Row(Kind kind, Map<String, @Nullable Object> values, String known)
     }
 
     private @Nullable String find(String property) {
+        Budget.work(4 + values.size() * (1L + property.length() / 32) / 2);
         String head = kind.property() + ".";
         boolean under = property.regionMatches(true, 0, head, 0, head.length());
         String name = under ? property.substring(head.length()) : property;

@@ -1,5 +1,6 @@
 package io.faultline.console.rows;
 
+import io.faultline.console.values.Budget;
 import java.util.Locale;
 
 /// PowerShell's wildcards: `*` any text, `?` one character, `[a-c]` one of some; case-blind.
@@ -7,6 +8,7 @@ public final class Wildcard {
     private Wildcard() {}
 
     public static boolean isPattern(String text) {
+        Budget.read(4L * text.length());
         return text.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
     }
 
@@ -15,6 +17,8 @@ public final class Wildcard {
     }
 
     static boolean matches(String pattern, String text, boolean cased) {
+        Budget.work(2);
+        Budget.read((long) pattern.length() + text.length());
         return cased ? among(pattern, text) : among(pattern.toLowerCase(Locale.ROOT), text.toLowerCase(Locale.ROOT));
     }
 
@@ -24,7 +28,10 @@ public final class Wildcard {
         int t = 0;
         int star = -1;
         int retry = 0;
-        while (t < text.length()) {
+        for (int steps = 1; t < text.length(); steps++) {
+            if (steps % 8 == 0) {
+                Budget.work(1);
+            }
             int next = p < pattern.length() && pattern.charAt(p) != '*' ? step(pattern, p, text.charAt(t)) : -1;
             if (p < pattern.length() && pattern.charAt(p) == '*') {
                 star = ++p;
@@ -49,6 +56,9 @@ public final class Wildcard {
     private static int step(String pattern, int at, char c) {
         char wanted = pattern.charAt(at);
         int close = wanted == '[' ? pattern.indexOf(']', at + 1) : -1;
+        if (wanted == '[') {
+            Budget.read(2L * ((close < 0 ? pattern.length() : close) - at));
+        }
         if (close < 0) {
             return wanted == '?' || wanted == c ? at + 1 : -1;
         }

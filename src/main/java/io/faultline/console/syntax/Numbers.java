@@ -1,5 +1,6 @@
 package io.faultline.console.syntax;
 
+import io.faultline.console.values.Budget;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,6 +17,7 @@ public final class Numbers {
 
     /// `Long` where it is whole and fits, else `Double`.
     public static Optional<Number> amount(String text) {
+        Budget.work(10L + text.length());
         Matcher hex = HEX.matcher(text);
         if (hex.matches()) {
             return Optional.of(Long.parseLong(hex.group(1), 16));

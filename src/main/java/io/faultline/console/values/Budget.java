@@ -1,38 +1,227 @@
 package io.faultline.console.values;
 
+import io.faultline.console.ScriptHost;
+import io.faultline.console.ScriptLimits;
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellError.Kind;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.Where;
+import io.faultline.console.memory.ConsoleMemory;
+import io.faultline.console.memory.SizeEstimator;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/// What one script may use up: steps of thought, what it says, and how long it takes on the clock of its fabric. A
-/// script that goes beyond ends there.
+/// What one script may use: operations, memory, nesting, output and simulated time. A script that exceeds a limit ends
+/// there, whatever it would catch.
+///
+/// The budget of the running script is bound to its thread, so the static methods work anywhere below the interpreter;
+/// outside a script they do nothing. The classes that every operator and cmdlet needs (`Cells`, `Compare`, `Objects`,
+/// `Row`, `Listing`, `Wildcard`, `ShellError`) call them, so new code pays without calls of its own.
 public final class Budget {
-    private static final int STEPS = 1_000_000;
-    private static final int CHARACTERS = 1_000_000;
     public static final Duration TIME = Duration.ofDays(7);
+    /// The operations that a statement, an expression, or an object in a pipeline costs.
+    public static final int STEP = 50;
+    /// The operations that formatting a date or a fractional number costs.
+    public static final int FORMAT = 30;
+    /// The error ID of a script that its host stopped.
+    public static final String STOPPED = "PipelineStopped";
 
+    private static final int CHARACTERS = 1_000_000;
+    /// All output, including the cells of tables and error messages.
+    private static final int OUTPUT = 3_000_000;
+    /// One table or list with its padding.
+    private static final int PADDED = 16_000_000;
     /// The longest text and the longest list.
     private static final int LARGEST = 100_000;
+    /// Levels of expressions, statements and values; they fit into a stack of 1 MB without the JIT compiler.
+    private static final int DEEPEST = 600;
+    /// The commands of one statement.
+    private static final int COMMANDS = 20_000;
 
-    private int steps;
-    private int said;
+    private static final int CHARACTERS_PER_OPERATION = 16;
+    private static final int BYTES_PER_OPERATION = 32;
+    private static final ScopedValue<Budget> CURRENT = ScopedValue.newInstance();
 
-    /// @param count each statement, operator, object and pass of a loop is one
-    public void think(int count) {
-        steps += count;
-        if (steps > STEPS) {
-            throw over("A script may take " + STEPS + " steps here.", "Maybe a loop never ends.");
+    private final ScriptLimits limits;
+    private final ScriptHost host;
+    private final ConsoleMemory memory;
+    private final LongConsumer measuring = this::spend;
+    private long allowed;
+    private long operations;
+    private long nextCheckpoint = ScriptHost.CHECKPOINT_OPERATIONS;
+    private long said;
+    private long shown;
+    private int depth;
+
+    public Budget(ScriptLimits limits, ScriptHost host, ConsoleMemory memory) {
+        this.limits = limits;
+        this.host = host;
+        this.memory = memory;
+        this.allowed = limits.operations();
+    }
+
+    /// Runs a part of the script on this budget.
+    ///
+    /// @return the error that ended the script, if it exceeded a limit or was stopped
+    public Optional<ShellError> run(Runnable part) {
+        int mark = memory.mark();
+        try {
+            ScopedValue.where(CURRENT, this).run(part);
+            return Optional.empty();
+        } catch (Exceeded exceeded) {
+            return Optional.of(exceeded.error());
+        } catch (StackOverflowError overflow) { // only where several limits are nearly reached at once
+            return Optional.of(tooDeep().error());
+        } catch (OutOfMemoryError exhausted) {
+            return Optional.of(noMemory().error());
+        } finally {
+            memory.releaseTo(mark);
+            depth = 0;
         }
     }
 
-    public void say(int characters) {
+    /// Allows a tenth more operations, to format what a script had produced when it was ended.
+    public void extendForOutput() {
+        allowed = operations + limits.operations() / 10;
+    }
+
+    /// Pays for operations, before they are done.
+    public static void work(long count) {
+        if (count > 0 && CURRENT.isBound()) {
+            CURRENT.get().spend(count);
+        }
+    }
+
+    /// Pays for one pass over characters.
+    public static void read(long characters) {
+        work(characters / CHARACTERS_PER_OPERATION);
+    }
+
+    private void spend(long count) {
+        operations += count;
+        if (operations > allowed) {
+            throw over(
+                    "The script exceeded the limit of " + number(limits.operations()) + " operations.",
+                    "Maybe a loop never ends, or a long list is searched once for each item.");
+        }
+        if (operations >= nextCheckpoint) {
+            long due = (operations - nextCheckpoint) / ScriptHost.CHECKPOINT_OPERATIONS + 1;
+            nextCheckpoint += due * ScriptHost.CHECKPOINT_OPERATIONS;
+            for (long i = 0; i < due; i++) {
+                if (!host.checkpoint()) {
+                    throw failure(STOPPED, "The pipeline has been stopped.", "");
+                }
+            }
+        }
+    }
+
+    /// Pays for bytes that are about to be stored in a value that is already held.
+    public static void allocate(long bytes) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().take(bytes);
+        }
+    }
+
+    private void take(long bytes) {
+        switch (memory.allocate(bytes, measuring)) {
+            case GRANTED -> spend(bytes / BYTES_PER_OPERATION);
+            case REFUSED_BY_HOST -> throw noMemory();
+            case OVER_CONSOLE_LIMIT ->
+                throw over(
+                        "The console exceeded its memory limit of " + (limits.memoryBytes() >> 20) + " MB.",
+                        "Maybe keep fewer objects, or release a variable with $name = $null.");
+        }
+    }
+
+    /// Pays for a new string, list or hashtable, and counts it as held until the enclosing [#scoped] call returns.
+    public static <T> T track(T value) {
+        allocate(SizeEstimator.shallow(value));
+        return hold(value);
+    }
+
+    /// Does the same as [#track] for a value that may be null.
+    public static @Nullable Object trackNullable(@Nullable Object value) {
+        return value == null ? null : track(value);
+    }
+
+    /// Counts an existing value as held until the enclosing [#scoped] call returns.
+    public static <T> T hold(T value) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().memory.hold(value);
+        }
+        return value;
+    }
+
+    /// Evaluates something and releases its temporary values, except the result.
+    public static <T extends @Nullable Object> T scoped(Supplier<T> evaluation) {
+        return evaluate(evaluation, 0);
+    }
+
+    /// Does the same as [#scoped] for an expression or a statement, which counts as one level of nesting.
+    public static <T extends @Nullable Object> T nested(Supplier<T> evaluation) {
+        return evaluate(evaluation, 1);
+    }
+
+    /// Does the same as [#nested] for a script block or a value inside a value. These count as three levels.
+    public static <T extends @Nullable Object> T recursive(Supplier<T> evaluation) {
+        return evaluate(evaluation, 3);
+    }
+
+    private static <T extends @Nullable Object> T evaluate(Supplier<T> evaluation, int levels) {
+        if (!CURRENT.isBound()) {
+            return evaluation.get();
+        }
+        Budget budget = CURRENT.get();
+        int mark = budget.memory.mark();
+        T result;
+        budget.depth += levels;
+        try {
+            if (budget.depth > DEEPEST) {
+                throw tooDeep();
+            }
+            budget.spend(1);
+            result = evaluation.get();
+        } finally {
+            budget.depth -= levels;
+            budget.memory.releaseTo(mark);
+        }
+        budget.memory.hold(result);
+        return result;
+    }
+
+    /// Counts printed text and the names of printed objects.
+    public void say(long characters) {
         said += characters;
         if (characters > 0 && said > CHARACTERS) {
+            throw tooMuchOutput(CHARACTERS);
+        }
+    }
+
+    /// Counts formatted output.
+    public void show(long characters) {
+        shown += characters;
+        if (characters > 0 && shown > OUTPUT) {
+            throw tooMuchOutput(OUTPUT);
+        }
+    }
+
+    /// Checks the size that a table or list will have as padded text.
+    public static void padded(long characters) {
+        if (characters > PADDED) {
+            throw tooMuchOutput(PADDED);
+        }
+    }
+
+    /// Checks the number of commands that one statement has collected.
+    public static void commands(int count) {
+        if (count > COMMANDS) {
             throw over(
-                    "A script may print " + CHARACTERS + " characters here.",
-                    "Maybe Select-Object -First keeps it short.");
+                    "The statement exceeded the limit of " + number(COMMANDS) + " commands. None of them was run.",
+                    "Maybe split it into several statements.");
         }
     }
 
@@ -57,9 +246,34 @@ public final class Budget {
         return (int) length;
     }
 
+    private static Exceeded tooMuchOutput(int limit) {
+        return over(
+                "The output exceeded the limit of " + number(limit) + " characters.",
+                "Maybe Select-Object -First keeps it short.");
+    }
+
+    private static Exceeded tooDeep() {
+        return over(
+                "The script exceeded the limit of " + DEEPEST + " levels of nested calls, expressions or values.",
+                "Maybe a block calls itself, or a list or hashtable contains itself.");
+    }
+
+    private static Exceeded noMemory() {
+        return over(
+                "The server has no memory available for this script.",
+                "Maybe release a variable with $name = $null, or try again later.");
+    }
+
+    private static String number(long value) {
+        return String.format(Locale.ROOT, "%,d", value);
+    }
+
     private static Exceeded over(String text, String maybe) {
-        return new Exceeded(
-                new ShellError(Kind.SCRIPT, "BudgetExceeded", "BudgetExceeded", text, maybe, new Where("", 0, 0, "")));
+        return failure("BudgetExceeded", text, maybe);
+    }
+
+    private static Exceeded failure(String id, String text, String maybe) {
+        return new Exceeded(new ShellError(Kind.SCRIPT, id, id, text, maybe, new Where("", 0, 0, "")));
     }
 
     /// Ends a script, whatever it would catch.

@@ -1,5 +1,6 @@
 package io.faultline.console.values;
 
+import io.faultline.console.memory.SizeEstimator;
 import java.util.ArrayList;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public final class Growing extends ArrayList<@Nullable Object> {
     /// @param typed whether adding to it says nothing; an `ArrayList` says where
     public Growing(Collection<? extends @Nullable Object> first, boolean typed) {
         super(first);
+        Budget.allocate(SizeEstimator.shallow(first));
         this.typed = typed;
     }
 

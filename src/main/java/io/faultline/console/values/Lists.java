@@ -1,5 +1,6 @@
 package io.faultline.console.values;
 
+import io.faultline.console.memory.SizeEstimator;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Compare;
 import io.faultline.console.rows.Objects;
@@ -10,7 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Methods of arrays, of lists that grow, and of hashtables.
@@ -22,8 +23,9 @@ final class Lists {
         return switch (name) {
             case "contains" -> many.stream().anyMatch(one -> same(one, first));
             case "indexof" -> {
-                List<?> all = new ArrayList<>(many);
-                yield (long) Optional.of(all.indexOf(first)).filter(i -> i >= 0).orElseGet(() -> place(all, first));
+                List<?> all = Objects.list(many);
+                int identical = identical(all, first);
+                yield (long) (identical >= 0 ? identical : place(all, first));
             }
             case "getenumerator", "toarray", "clone" -> new ArrayList<>(many);
             case "getlength", "getupperbound" -> many.size() - (name.equals("getlength") ? 0L : 1L);
@@ -35,10 +37,26 @@ final class Lists {
                     throw Faults.operator("NotSupportedException", "Collection was of a fixed size.");
                 }
                 yield Objects.whole(many.stream()
-                        .map(one -> Members.method(one, name, given, at)) // `$names.ToUpper()`
+                        .map(one -> Budget.<@Nullable Object>recursive(
+                                () -> Members.method(one, name, given, at))) // `$names.ToUpper()`
                         .toList());
             }
         };
+    }
+
+    /// Lists, hashtables and objects are compared by identity, as in .NET; comparing their contents might never end.
+    private static int identical(List<?> all, @Nullable Object wanted) {
+        Budget.work(all.size() / 4);
+        return IntStream.range(0, all.size())
+                .filter(i -> all.get(i) == wanted || isEqualScalar(all.get(i), wanted))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static boolean isEqualScalar(@Nullable Object left, @Nullable Object right) {
+        return left instanceof String && right instanceof String
+                ? same(left, right)
+                : left instanceof Number && left.equals(right);
     }
 
     private static int place(List<?> all, @Nullable Object one) {
@@ -57,18 +75,22 @@ final class Lists {
 
     private static @Nullable Object change(Growing list, String name, List<@Nullable Object> given, Span at) {
         Object first = given.isEmpty() ? null : given.getFirst();
+        Budget.work(name.startsWith("add") ? 1 : list.size() / 16);
         switch (name) {
             case "add" -> {
-                Budget.length(list.size() + 1L);
+                grow(list, 1);
                 list.add(first);
                 return list.isTyped() ? null : (Object) (list.size() - 1L);
             }
             case "addrange" -> {
                 List<@Nullable Object> more = Objects.list(first);
-                Budget.length((long) list.size() + more.size());
+                grow(list, more.size());
                 list.addAll(more);
             }
-            case "insert" -> list.add(index(list.size(), first), given.getLast());
+            case "insert" -> {
+                grow(list, 1);
+                list.add(index(list.size(), first), given.getLast());
+            }
             case "removeat" -> list.remove(index(list.size() - 1, first));
             case "remove" -> {
                 int at0 = place(list, first);
@@ -76,12 +98,24 @@ final class Lists {
                     list.remove(at0);
                 }
             }
-            case "clear" -> list.clear();
+            case "clear" -> {
+                list.clear();
+                list.trimToSize();
+            }
             case "reverse" -> Collections.reverse(list);
-            case "sort" -> list.sort(Compare.ORDER);
+            case "sort" -> {
+                List<@Nullable Object> sorted = Objects.list(list); // a sort that is stopped halfway loses elements
+                sorted.sort(Compare.ORDER);
+                Collections.copy(list, sorted);
+            }
             default -> throw Faults.notModelled("The method " + name, at);
         }
         return null;
+    }
+
+    private static void grow(Growing list, int elements) {
+        Budget.length((long) list.size() + elements);
+        Budget.allocate((long) elements * 2 * SizeEstimator.SCALAR_BYTES);
     }
 
     private static int index(int most, @Nullable Object at) {

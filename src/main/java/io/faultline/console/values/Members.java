@@ -1,7 +1,9 @@
 package io.faultline.console.values;
 
 import io.faultline.console.cmdlet.HostObject;
+import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.ScriptBlock;
+import io.faultline.console.memory.SizeEstimator;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Compare;
 import io.faultline.console.rows.DateTime;
@@ -9,7 +11,6 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Span;
-import io.faultline.source.Nearest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,12 +28,15 @@ public final class Members {
     ///
     /// @param strict whether a property that no object has is a mistake, and not nothing
     public static @Nullable Object property(@Nullable Object of, String name, boolean strict, Span at) {
+        Budget.work(2);
+        Budget.read(name.length());
         String word = name.toLowerCase(Locale.ROOT);
         boolean count = word.equals("count") || word.equals("length") && !(of instanceof String);
         return switch (of) {
             case null -> count ? 0L : null;
-            case Collection<?> many -> count ? (long) many.size() : each(many, name, strict, at);
-            case Map<?, ?> map -> entry(map, name).orElse(table(map, word));
+            case Collection<?> many ->
+                count ? (long) many.size() : Budget.<@Nullable Object>recursive(() -> each(many, name, strict, at));
+            case Map<?, ?> map -> entry(map, name).orElseGet(() -> Budget.trackNullable(table(map, word)));
             case Row row -> row.spelled(name) == null ? count ? 1L : missing(row, name, strict, at) : row.get(name);
             case String s -> word.equals("length") ? (long) s.length() : word.equals("name") ? s : count ? 1L : null;
             case Duration d -> Times.property(d, word);
@@ -62,7 +66,7 @@ public final class Members {
         if (!strict || row.kind() == Kind.SELECTED || row.kind() == Kind.ERROR_RECORD) {
             return null;
         }
-        throw Nearest.to(name, row.values().keySet()).isPresent()
+        throw !Mistakes.maybe(name, row.values().keySet()).isEmpty()
                 ? Faults.noProperty(name, row.values().keySet(), at)
                 : Faults.notModelled("The property " + name + " of this object", at);
     }
@@ -77,8 +81,16 @@ public final class Members {
             return many;
         }
         List<@Nullable Object> all = new ArrayList<>();
-        many.forEach(one -> all.addAll(Objects.list(property(one, name, strict, at))));
-        return Objects.whole(all);
+        Budget.work(many.size());
+        for (Object one : many) {
+            Object value = property(one, name, strict, at);
+            if (value instanceof Collection<?>) {
+                all.addAll(Objects.list(value));
+            } else if (value != null) {
+                all.add(value);
+            }
+        }
+        return Budget.trackNullable(Objects.whole(all));
     }
 
     /// Case does not count.
@@ -89,18 +101,27 @@ public final class Members {
     /// The name as it stands there.
     static Optional<Object> key(Map<?, ?> map, @Nullable Object name) {
         String wanted = Cells.text(name);
-        return map.containsKey(wanted)
-                ? Optional.of(wanted)
-                : map.keySet().stream()
-                        .filter(known -> Cells.text(known).equalsIgnoreCase(wanted))
-                        .findFirst()
-                        .map(known -> known);
+        if (map.containsKey(wanted)) {
+            return Optional.of(wanted);
+        }
+        Budget.work(map.size() * (1L + wanted.length() / 32) / 4);
+        for (Object known : map.keySet()) {
+            if (wanted.equalsIgnoreCase(known instanceof String text ? text : Cells.text(known))) {
+                return Optional.of(known);
+            }
+        }
+        return Optional.empty();
     }
 
     @SuppressWarnings("unchecked")
     public static void put(Map<?, ?> map, @Nullable Object name, @Nullable Object value) {
-        ((Map<Object, @Nullable Object>) map).put(key(map, name).orElse(Cells.text(name)), value);
-        Budget.length(map.size());
+        Object key = key(map, name).orElse(null);
+        if (key == null) {
+            Budget.length(map.size() + 1L);
+            key = Budget.track(Cells.text(name));
+            Budget.allocate(SizeEstimator.ENTRY_BYTES + SizeEstimator.SCALAR_BYTES);
+        }
+        ((Map<Object, @Nullable Object>) map).put(key, value);
     }
 
     private static @Nullable Object table(Map<?, ?> map, String word) {
@@ -121,15 +142,17 @@ public final class Members {
             return entry(map, Cells.text(at)).orElse(null);
         }
         if (at instanceof Collection<?> places) {
-            return places.stream()
-                    .map(place -> index(of, place))
+            return Budget.track(places.stream()
+                    .map(place -> Budget.<@Nullable Object>recursive(() -> index(of, place)))
                     .filter(java.util.Objects::nonNull)
-                    .toList();
+                    .toList());
         }
-        List<?> all = of instanceof String s
-                ? s.chars().mapToObj(c -> String.valueOf((char) c)).toList()
-                : Objects.list(of);
         long place = Math.round(Numeric.number(at));
+        if (of instanceof String s) {
+            long found = place < 0 ? s.length() + place : place;
+            return found >= 0 && found < s.length() ? Budget.track(String.valueOf(s.charAt((int) found))) : null;
+        }
+        List<?> all = of instanceof List<?> list ? list : Objects.list(of);
         long found = place < 0 ? all.size() + place : place;
         return found >= 0 && found < all.size() ? all.get((int) found) : null;
     }
@@ -153,6 +176,12 @@ public final class Members {
     }
 
     public static @Nullable Object method(@Nullable Object of, String name, List<@Nullable Object> given, Span at) {
+        Budget.work(4);
+        Budget.read(name.length());
+        return Budget.trackNullable(invoke(of, name, given, at));
+    }
+
+    private static @Nullable Object invoke(@Nullable Object of, String name, List<@Nullable Object> given, Span at) {
         String word = name.toLowerCase(Locale.ROOT);
         if (word.equals("tostring")) {
             return given.isEmpty() ? Cells.text(of) : NetFormat.text(of, Cells.text(given.getFirst()));
@@ -193,6 +222,6 @@ public final class Members {
             }
         }
         boolean first = given.size() > 1 && Cells.text(given.get(1)).equalsIgnoreCase("First");
-        return first ? all.subList(0, Math.min(1, all.size())) : all;
+        return first ? new ArrayList<>(all.subList(0, Math.min(1, all.size()))) : all;
     }
 }

@@ -21,11 +21,13 @@ public final class NetFormat {
         StringBuilder text = new StringBuilder();
         Matcher place = PLACE.matcher(format);
         while (place.find()) {
+            Budget.work(Budget.FORMAT);
             place.appendReplacement(text, Matcher.quoteReplacement(filled(place, values)));
+            Budget.length(text.length());
         }
         place.appendTail(text);
         Budget.length(text.length());
-        return text.toString();
+        return Budget.track(text.toString());
     }
 
     private static String filled(Matcher place, List<@Nullable Object> values) {
@@ -46,6 +48,8 @@ public final class NetFormat {
 
     /// A number as its format says; what is no number stays as it is.
     public static String text(@Nullable Object value, String format) {
+        // The expressions below backtrack over a long format.
+        Budget.work(Budget.FORMAT + 10L * format.length() + (long) format.length() * format.length() / 16);
         if (value instanceof DateTime time) {
             return Times.text(time, format);
         }

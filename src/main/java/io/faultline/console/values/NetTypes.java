@@ -132,6 +132,8 @@ public final class NetTypes {
 
     /// The short name in small letters, whatever it was written as.
     static String plain(String type) {
+        Budget.work(10);
+        Budget.read(type.length());
         String bare = type.startsWith("[") && type.endsWith("]") ? type.substring(1, type.length() - 1) : type;
         String name = bare.replaceFirst(NAMESPACES, "").toLowerCase(Locale.ROOT);
         return WHOLE.getOrDefault(name, name);

@@ -88,7 +88,8 @@ public final class Numeric {
         if (name.endsWith("[]")) {
             String each = name.substring(0, name.length() - 2);
             return Objects.list(value).stream()
-                    .<@Nullable Object>map(one -> cast(each, one))
+                    .<@Nullable Object>map(
+                            one -> Budget.trackNullable(Budget.<@Nullable Object>recursive(() -> cast(each, one))))
                     .toList();
         }
         return switch (name) {

@@ -1,5 +1,6 @@
 package io.faultline.console.values;
 
+import io.faultline.console.memory.SizeEstimator;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Compare;
 import io.faultline.console.rows.Objects;
@@ -23,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 /// with.
 ///
 /// @param found is told what `-match` has found, for `$Matches`
-public record Operation(Budget budget, Consumer<Map<Object, @Nullable Object>> found) {
+public record Operation(Consumer<Map<Object, @Nullable Object>> found) {
     private static final Span NOWHERE = new Span("", 0, 0);
 
-    public Operation(Budget budget) {
-        this(budget, groups -> {});
+    public Operation() {
+        this(groups -> {});
     }
 
     public @Nullable Object of(@Nullable Object left, String operator, @Nullable Object right) {
@@ -45,7 +46,7 @@ public record Operation(Budget budget, Consumer<Map<Object, @Nullable Object>> f
 
     private @Nullable Object word(@Nullable Object left, String operator, @Nullable Object right) {
         String plain = Operators.plain(operator);
-        Patterns patterns = new Patterns(budget, Operators.isCased(operator));
+        Patterns patterns = new Patterns(Operators.isCased(operator));
         return switch (plain) {
             case "replace" -> each(left, one -> patterns.replace(one, right));
             case "split" ->
@@ -80,7 +81,7 @@ public record Operation(Budget budget, Consumer<Map<Object, @Nullable Object>> f
     }
 
     private boolean test(@Nullable Object left, String operator, @Nullable Object right, Patterns patterns) {
-        budget.think(1);
+        Budget.work(2);
         return switch (operator) {
             case "match" -> patterns.matches(left, right);
             case "notmatch" -> !patterns.matches(left, right);
@@ -135,6 +136,7 @@ public record Operation(Budget budget, Consumer<Map<Object, @Nullable Object>> f
             }
             List<?> many = Objects.list(left);
             Budget.length((long) many.size() * count);
+            Budget.work(count);
             return Collections.nCopies(count, many).stream()
                     .flatMap(List::stream)
                     .toList();
@@ -145,10 +147,11 @@ public record Operation(Budget budget, Consumer<Map<Object, @Nullable Object>> f
     private static List<Long> range(@Nullable Object left, @Nullable Object right) {
         long from = Math.round(Numeric.number(left));
         long to = Math.round(Numeric.number(right));
-        Budget.length(Math.abs(to - from) + 1);
+        Budget.length(Math.abs((double) to - from) > Integer.MAX_VALUE ? Long.MAX_VALUE : Math.abs(to - from) + 1);
         List<Long> all = new ArrayList<>();
-        for (long i = from; from <= to ? i <= to : i >= to; i += from <= to ? 1 : -1) {
-            all.add(i);
+        Budget.allocate((Math.abs(to - from) + 1) * SizeEstimator.SCALAR_BYTES);
+        for (long i = 0; i <= Math.abs(to - from); i++) {
+            all.add(from <= to ? from + i : from - i);
         }
         return all;
     }
@@ -156,9 +159,10 @@ public record Operation(Budget budget, Consumer<Map<Object, @Nullable Object>> f
     public static String joined(@Nullable Object many, String between) {
         StringBuilder all = new StringBuilder();
         for (Object one : Objects.list(many)) {
+            Budget.work(1);
             all.append(all.isEmpty() ? "" : between).append(Cells.text(one));
             Budget.length(all.length());
         }
-        return all.toString();
+        return Budget.track(all.toString());
     }
 }

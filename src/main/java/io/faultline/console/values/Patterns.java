@@ -18,44 +18,19 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// `-match`, `-replace` and `-split`: regular expressions, each look at a character of which counts as a step.
-public record Patterns(Budget budget, boolean cased) {
+/// `-match`, `-replace` and `-split`: regular expressions, paid from the budget by [MeteredRegex].
+public record Patterns(boolean cased) {
     /// Stands for `_` in the name of a group.
     private static final String LINE = "0x5F";
 
     private static final Pattern GROUP = Pattern.compile("\\(\\?<[A-Za-z_]\\w*>|\\\\k<[A-Za-z_]\\w*>");
     private static final Pattern PLACE = Pattern.compile("\\$(?:(\\d+)|\\{(\\w+)}|([&$]))");
 
-    /// A text that says how often it is read: some expressions would read a short one for years.
-    private record Read(String text, int from, int to, Budget budget) implements CharSequence {
-        @Override
-        public int length() {
-            return to - from;
-        }
-
-        @Override
-        public char charAt(int index) {
-            budget.think(1);
-            return text.charAt(from + index);
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return new Read(text, from + start, from + end, budget);
-        }
-
-        @Override
-        public String toString() {
-            return text.substring(from, to);
-        }
-    }
-
     private Matcher matcher(@Nullable Object text, @Nullable Object expression) {
         String whole = Cells.text(text);
         try {
-            return Pattern.compile(
-                            named(Cells.text(expression)), cased ? 0 : Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
-                    .matcher(new Read(whole, 0, whole.length(), budget));
+            return MeteredRegex.matcher(
+                    named(Cells.text(expression)), cased ? 0 : Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE, whole);
         } catch (PatternSyntaxException wrong) {
             throw Faults.operator(
                     "InvalidRegularExpression",
@@ -71,34 +46,35 @@ public record Patterns(Budget budget, boolean cased) {
     }
 
     public boolean matches(@Nullable Object text, @Nullable Object expression) {
-        return matcher(text, expression).find();
+        return MeteredRegex.find(matcher(text, expression));
     }
 
     /// What `$Matches` is then: the whole as `0`, groups by their names or numbers. Nothing when it does not match.
     public Optional<Map<Object, @Nullable Object>> groups(@Nullable Object text, @Nullable Object expression) {
         Matcher matcher = matcher(text, expression);
-        return matcher.find() ? Optional.of(groups(matcher)) : Optional.empty();
+        return MeteredRegex.find(matcher) ? Optional.of(groups(matcher)) : Optional.empty();
     }
 
     private static Map<Object, @Nullable Object> groups(Matcher matcher) {
+        Budget.work(5L * (matcher.groupCount() + 1));
         Map<Object, @Nullable Object> found = new LinkedHashMap<>();
         Map<Integer, String> names = new TreeMap<>();
         matcher.namedGroups().forEach((name, number) -> names.put(number, name.replace(LINE, "_")));
         int unnamed = 0;
         for (int i = 0; i <= matcher.groupCount(); i++) {
             String name = names.containsKey(i) ? names.get(i) : Integer.toString(unnamed++);
-            if (matcher.group(i) != null) {
+            if (matcher.start(i) >= 0) {
                 found.put(name, matcher.group(i));
             }
         }
-        return found;
+        return Budget.track(found);
     }
 
     /// `[regex]::Matches`: each with its groups, and where it begins.
     List<Row> all(@Nullable Object text, @Nullable Object expression, int most) {
         Matcher matcher = matcher(text, expression);
         List<Row> all = new ArrayList<>();
-        while (all.size() < most && matcher.find()) {
+        while (all.size() < most && MeteredRegex.find(matcher)) {
             all.add(Row.of(Kind.SELECTED)
                     .with("Groups", groups(matcher))
                     .with("Success", true)
@@ -117,21 +93,24 @@ public record Patterns(Budget budget, boolean cased) {
         Budget.replace(Cells.text(text), instead);
         Matcher matcher = matcher(text, both.isEmpty() ? "" : both.getFirst());
         StringBuilder replaced = new StringBuilder();
-        while (matcher.find()) {
-            matcher.appendReplacement(replaced, Matcher.quoteReplacement(filled(instead, matcher)));
+        while (MeteredRegex.find(matcher)) {
+            matcher.appendReplacement(
+                    replaced, Matcher.quoteReplacement(Budget.scoped(() -> filled(instead, matcher))));
+            Budget.length(replaced.length());
         }
         matcher.appendTail(replaced);
         Budget.length(replaced.length());
-        return replaced.toString();
+        return Budget.track(replaced.toString());
     }
 
     /// `$1`, `${name}`, `$&` for all of it, `$$` for the sign; what names no group stays as it is.
     private static String filled(String instead, Matcher found) {
         Map<Object, @Nullable Object> groups = groups(found);
+        Budget.work(instead.length());
         return PLACE.matcher(instead).replaceAll(place -> {
             String name = place.group(1) == null ? place.group(2) : place.group(1);
             Object group = "&".equals(place.group(3)) ? found.group() : name == null ? "$" : group(found, groups, name);
-            return Matcher.quoteReplacement(group == null ? place.group() : group.toString());
+            return Matcher.quoteReplacement(Budget.track(group == null ? place.group() : group.toString()));
         });
     }
 
@@ -158,13 +137,13 @@ public record Patterns(Budget budget, boolean cased) {
         List<String> parts = new ArrayList<>();
         int begin = 0;
         for (int[] cut : cuts.subList(from, Math.max(from, to))) {
-            parts.add(whole.substring(begin, cut[0]));
+            parts.add(Budget.track(whole.substring(begin, cut[0])));
             for (int i = 2; i < cut.length; i += 2) {
-                parts.add(whole.substring(cut[i], cut[i + 1]));
+                parts.add(Budget.track(whole.substring(cut[i], cut[i + 1])));
             }
             begin = cut[1];
         }
-        parts.add(whole.substring(begin));
+        parts.add(Budget.track(whole.substring(begin)));
         return parts;
     }
 
@@ -174,13 +153,16 @@ public record Patterns(Budget budget, boolean cased) {
         String expression = options.contains("simplematch") ? Pattern.quote(Cells.text(at)) : Cells.text(at);
         Matcher matcher = matcher(whole, flags + expression);
         List<int[]> cuts = new ArrayList<>();
-        while (matcher.find()) {
+        long bounds = 0;
+        while (MeteredRegex.find(matcher)) {
+            Budget.work(10L + matcher.groupCount());
             int[] cut = IntStream.rangeClosed(0, matcher.groupCount())
                     .filter(i -> matcher.start(i) >= 0)
                     .flatMap(i -> IntStream.of(matcher.start(i), matcher.end(i)))
                     .toArray();
             cuts.add(cut);
-            Budget.length(cuts.size());
+            bounds += cut.length;
+            Budget.length(bounds / 2);
         }
         return cuts;
     }

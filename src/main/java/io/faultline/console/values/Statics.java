@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Statics {
     private Statics() {}
 
-    public static @Nullable Object call(
-            String type, String name, List<@Nullable Object> given, Budget budget, Span at) {
+    public static @Nullable Object call(String type, String name, List<@Nullable Object> given, Span at) {
         Object first = given.isEmpty() ? null : given.getFirst();
         Object second = given.size() < 2 ? null : given.get(1);
         String of = NetTypes.plain(type);
@@ -48,14 +47,13 @@ public final class Statics {
                 NetFormat.of(Cells.text(first), second instanceof Collection<?> ? Objects.list(second) : rest(given));
             case "string.compare" -> (long) Integer.signum(Cells.text(first).compareToIgnoreCase(Cells.text(second)));
             case "array.indexof" -> Lists.method(Objects.list(first), "indexof", rest(given), at);
-            case "regex.ismatch" -> new Patterns(budget, true).matches(first, second);
+            case "regex.ismatch" -> new Patterns(true).matches(first, second);
             case "regex.match" ->
-                new Patterns(budget, true)
-                        .all(first, second, 1).stream().findFirst().orElseGet(Statics::nothing);
-            case "regex.matches" -> new Patterns(budget, true).all(first, second, Integer.MAX_VALUE);
-            case "regex.replace" -> new Patterns(budget, true).replace(first, rest(given));
-            case "regex.split" -> new Patterns(budget, true).split(first, second);
-            case "regex.escape" -> Cells.text(first).replaceAll("[\\\\*+?|{\\[()^$.# ]", "\\\\$0");
+                new Patterns(true).all(first, second, 1).stream().findFirst().orElseGet(Statics::nothing);
+            case "regex.matches" -> new Patterns(true).all(first, second, Integer.MAX_VALUE);
+            case "regex.replace" -> new Patterns(true).replace(first, rest(given));
+            case "regex.split" -> new Patterns(true).split(first, second);
+            case "regex.escape" -> Texts.scanned(Cells.text(first)).replaceAll("[\\\\*+?|{\\[()^$.# ]", "\\\\$0");
             case "timespan.fromdays" -> span(first, 86_400);
             case "timespan.fromhours" -> span(first, 3_600);
             case "timespan.fromminutes" -> span(first, 60);

@@ -14,6 +14,7 @@ public final class Texts {
 
     static Object method(String text, String name, List<@Nullable Object> given, Span at) {
         String first = given.isEmpty() ? "" : Cells.text(given.getFirst());
+        Budget.read(cost(text, name, first));
         return switch (name) {
             case "toupper", "toupperinvariant" -> text.toUpperCase(Locale.ROOT);
             case "tolower", "tolowerinvariant" -> text.toLowerCase(Locale.ROOT);
@@ -31,10 +32,12 @@ public final class Texts {
             case "compareto" -> (long) Integer.signum(text.compareToIgnoreCase(first));
             case "chars" -> text.substring(place(given, 0, text.length() - 1), place(given, 0, text.length()) + 1);
             case "tochararray", "getenumerator" ->
-                text.chars().mapToObj(Character::toString).toList();
+                text.chars().mapToObj(c -> Budget.track(Character.toString(c))).toList();
             case "insert" -> {
                 int place = place(given, 0, text.length());
-                yield text.substring(0, place) + Cells.text(given.getLast()) + text.substring(place);
+                yield text.substring(0, place)
+                        + Cells.text(given.isEmpty() ? null : given.getLast())
+                        + text.substring(place);
             }
             case "replace" -> {
                 Budget.replace(text, Cells.text(given.isEmpty() ? null : given.getLast()));
@@ -52,6 +55,22 @@ public final class Texts {
             }
             default -> throw Faults.notModelled("The method " + name, at);
         };
+    }
+
+    /// Returns the characters that a method compares at most. A search may compare its argument at every position.
+    private static long cost(String text, String name, String argument) {
+        return switch (name) {
+            case "substring", "chars", "startswith", "endswith" -> 0;
+            case "contains", "indexof", "lastindexof", "replace" ->
+                text.length() + Math.max(0L, text.length() - argument.length()) * (argument.length() / 8);
+            default -> text.length();
+        };
+    }
+
+    /// Pays for a text that is processed character by character.
+    public static String scanned(String text) {
+        Budget.work(text.length());
+        return text;
     }
 
     /// A number that has to be within a text.
@@ -86,8 +105,9 @@ public final class Texts {
 
     private static int end(String text, List<@Nullable Object> given) {
         IntPredicate goes = goes(given);
+        int begin = begin(text, given);
         int end = text.length();
-        while (end > begin(text, given) && goes.test(text.charAt(end - 1))) {
+        while (end > begin && goes.test(text.charAt(end - 1))) {
             end--;
         }
         return end;
@@ -96,13 +116,20 @@ public final class Texts {
     /// What is cut off: blanks unless said.
     private static IntPredicate goes(List<@Nullable Object> given) {
         String those = Operation.joined(given.size() == 1 ? given.getFirst() : given, "");
-        return those.isEmpty() ? Character::isWhitespace : c -> those.indexOf(c) >= 0;
+        return those.isEmpty() ? Character::isWhitespace : c -> contains(those, c);
+    }
+
+    private static boolean contains(String characters, int c) {
+        Budget.work(1 + characters.length() / 64);
+        return characters.indexOf(c) >= 0;
     }
 
     private static String padding(String text, List<@Nullable Object> given) {
         int width = given.isEmpty() ? 0 : Budget.length((long) Numeric.number(given.getFirst()));
         String with = given.size() < 2 ? " " : Cells.text(given.get(1));
-        return with.repeat(Math.max(0, width - text.length()));
+        int missing = Math.max(0, width - text.length());
+        Budget.length((long) missing * with.length());
+        return with.repeat(missing);
     }
 
     /// At each of the characters, as Windows PowerShell does it; a number says into how many parts at most.
@@ -115,12 +142,12 @@ public final class Texts {
         int from = 0;
         for (int i = 0; i < text.length() && parts.size() < most - 1; i++) {
             char c = text.charAt(i);
-            if (at.isEmpty() ? Character.isWhitespace(c) : at.indexOf(c) >= 0) {
-                parts.add(text.substring(from, i));
+            if (at.isEmpty() ? Character.isWhitespace(c) : contains(at, c)) {
+                parts.add(Budget.track(text.substring(from, i)));
                 from = i + 1;
             }
         }
-        parts.add(text.substring(from));
+        parts.add(Budget.track(text.substring(from)));
         parts.removeIf(part -> full && part.isEmpty());
         return parts;
     }

@@ -9,6 +9,7 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
+import io.faultline.console.values.Budget;
 import io.faultline.console.values.NetFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ record Chosen(
         List<Chosen> all = new ArrayList<>();
         for (Object one : Objects.list(call.value(parameter))) {
             for (Chosen chosen : of(one, input)) {
+                Budget.work(1 + all.size() * (1L + chosen.label().length() / 32) / 2);
                 if (chosen.block() != null || !all.contains(chosen)) {
                     all.add(chosen);
                 }
@@ -68,6 +70,7 @@ record Chosen(
 
     /// By the beginning of its name.
     private static @Nullable Object entry(Map<?, ?> map, String name) {
+        Budget.work(2L * map.size());
         return map.entrySet().stream()
                 .filter(entry -> !Cells.text(entry.getKey()).isEmpty()
                         && name.startsWith(Cells.text(entry.getKey()).toLowerCase(Locale.ROOT)))

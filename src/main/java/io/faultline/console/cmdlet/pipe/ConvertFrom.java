@@ -11,11 +11,11 @@ import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
+import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// Texts of other programs as objects.
 final class ConvertFrom {
@@ -64,7 +64,9 @@ final class ConvertFrom {
                 .matcher(text);
         int end = 0;
         while (end < text.length() && cell.find()) {
-            line.add(cell.group(1) == null ? cell.group(2) : cell.group(1).replace("\"\"", "\""));
+            Budget.work(10L + cell.end() - end);
+            line.add(Budget.track(
+                    cell.group(1) == null ? cell.group(2) : cell.group(1).replace("\"\"", "\"")));
             end = cell.end();
             if (!cell.group(3).equals(between)) {
                 boolean says = !line.equals(List.of("")) && !line.getFirst().startsWith("#");
@@ -81,6 +83,6 @@ final class ConvertFrom {
     private static String text(Call call, Listing input) {
         List<Object> all = new ArrayList<>(Objects.list(call.value("InputObject")));
         input.rows().forEach(row -> all.add(Objects.value(row)));
-        return all.stream().map(Cells::text).collect(Collectors.joining("\n"));
+        return Cells.joined(all, "\n", Cells::text);
     }
 }

@@ -11,9 +11,9 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
+import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Objects as texts that other programs read.
@@ -56,8 +56,10 @@ final class ConvertTo {
                 Module.UTILITY,
                 "Saves objects as a file with commas, which your browser downloads.",
                 "Get-VM | Export-Csv -Path VMs.csv -NoTypeInformation",
-                (Body.Filter) (call, input) ->
-                        file(call.text("Path").orElse(""), String.join("\r\n", lines(call, input)) + "\r\n", input),
+                (Body.Filter) (call, input) -> file(
+                        call.text("Path").orElse(""),
+                        Cells.joined(lines(call, input), "\r\n", line -> line) + "\r\n",
+                        input),
                 Parameter.of("Path", Names.OTHER, "Its name.").at(0).required(),
                 Delimiter.parameter(),
                 encoding(),
@@ -93,8 +95,7 @@ final class ConvertTo {
     }
 
     private static String line(List<? extends @Nullable Object> cells, String between) {
-        return cells.stream()
-                .map(cell -> "\"" + Cells.text(cell).replace("\"", "\"\"") + "\"")
-                .collect(Collectors.joining(between));
+        return Budget.scoped(() ->
+                Cells.joined(cells, between, cell -> "\"" + Cells.text(cell).replace("\"", "\"\"") + "\""));
     }
 }

@@ -11,6 +11,7 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import io.faultline.console.values.Members;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,7 @@ final class ForEachObject {
     }
 
     private static List<@Nullable Object> run(@Nullable Object what, @Nullable Object item) {
+        Budget.work(1);
         return what == null
                 ? List.of()
                 : what instanceof ScriptBlock block

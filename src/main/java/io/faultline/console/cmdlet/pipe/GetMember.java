@@ -12,6 +12,7 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
+import io.faultline.console.values.Budget;
 import io.faultline.console.values.Numeric;
 import java.util.List;
 import java.util.Locale;
@@ -47,6 +48,7 @@ final class GetMember {
             if (Objects.value(row) instanceof Row object) {
                 for (Map.Entry<String, ?> property : object.values().entrySet()) {
                     String name = property.getKey();
+                    Budget.work(4 + name.length() / 4);
                     if (wanted.isEmpty() || wanted.stream().anyMatch(w -> Wildcard.matches(w, name))) {
                         members.computeIfAbsent(name, _ -> member(name, property.getValue()));
                     }

@@ -10,12 +10,12 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
+import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /// `Get-VM | Group-Object State`: what is alike, and how many there are.
 final class GroupObject {
@@ -40,7 +40,8 @@ final class GroupObject {
         for (Row row : input.rows()) {
             String name = chosen.isEmpty()
                     ? row.handle()
-                    : chosen.stream().map(one -> Cells.text(one.value(row))).collect(Collectors.joining(", "));
+                    : Budget.scoped(() -> Cells.joined(chosen, ", ", one -> Cells.text(one.value(row))));
+            Budget.work(10L + name.length());
             groups.computeIfAbsent(name, _ -> new ArrayList<>()).add(Objects.value(row));
         }
         if (call.has("AsHashTable")) {

@@ -1,30 +1,38 @@
 package io.faultline.console.cmdlet.pipe;
 
+import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Row;
+import io.faultline.console.values.Budget;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Values as JSON, two blanks a step as PowerShell 7 does it.
-final class Json {
+final class Json implements ValueHolder {
     private final StringBuilder text = new StringBuilder();
     private final boolean compress;
+    private final List<String> finished = new ArrayList<>();
 
     private Json(boolean compress) {
         this.compress = compress;
     }
 
     static String of(@Nullable Object value, boolean compress) {
-        Json json = new Json(compress);
+        Json json = Budget.hold(new Json(compress));
         json.write(value, 1);
-        return json.text.toString();
+        json.finished.add(json.text.toString());
+        return Cells.joined(json.finished, "", part -> part);
     }
 
     private void write(@Nullable Object value, int depth) {
+        payForText();
         switch (value) {
             case null -> text.append("null");
             case Boolean b -> text.append(b);
@@ -34,14 +42,29 @@ final class Json {
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> entries = new LinkedHashMap<>();
                 map.forEach((name, one) -> entries.put(Cells.text(name), one));
-                around('{', '}', entries.entrySet().iterator(), depth);
+                Budget.work(2L * entries.size());
+                Budget.recursive(() -> around('{', '}', entries.entrySet().iterator(), depth));
             }
-            case Collection<?> many -> around('[', ']', many.iterator(), depth);
+            case Collection<?> many -> Budget.recursive(() -> around('[', ']', many.iterator(), depth));
             default -> quote(Cells.text(value));
         }
     }
 
-    private void around(char open, char close, Iterator<?> parts, int depth) {
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(finished);
+    }
+
+    /// Moves a full buffer to the finished parts, where its memory is accounted for.
+    private void payForText() {
+        Budget.work(2);
+        if (text.length() > 4_096) {
+            finished.add(Budget.track(text.toString()));
+            text.setLength(0);
+        }
+    }
+
+    private StringBuilder around(char open, char close, Iterator<?> parts, int depth) {
         text.append(open);
         boolean any = parts.hasNext();
         while (parts.hasNext()) {
@@ -59,7 +82,7 @@ final class Json {
         if (any) {
             line(depth - 1);
         }
-        text.append(close);
+        return text.append(close);
     }
 
     private void line(int depth) {
@@ -70,13 +93,14 @@ final class Json {
 
     private void quote(String value) {
         text.append('"');
+        Budget.work(value.length() / 2);
         for (char c : value.toCharArray()) {
             switch (c) {
                 case '"', '\\' -> text.append('\\').append(c);
                 case '\n' -> text.append("\\n");
                 case '\r' -> text.append("\\r");
                 case '\t' -> text.append("\\t");
-                default -> text.append(c < ' ' ? String.format(Locale.ROOT, "\\u%04x", (int) c) : String.valueOf(c));
+                default -> text.append(c < ' ' ? "\\u" + HexFormat.of().toHexDigits(c) : String.valueOf(c));
             }
         }
         text.append('"');

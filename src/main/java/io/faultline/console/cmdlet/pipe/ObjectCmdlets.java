@@ -7,17 +7,20 @@ import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.rows.Cells;
-import io.faultline.console.rows.Compare;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Budget;
 import io.faultline.console.values.Members;
 import io.faultline.console.values.Statics;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Objects that a script makes, changes and holds against each other.
@@ -103,13 +106,18 @@ public final class ObjectCmdlets {
 
     private static Listing compared(Call call) {
         List<@Nullable Object> first = Objects.list(call.value("ReferenceObject"));
-        List<@Nullable Object> left = new ArrayList<>(first);
+        Map<String, Deque<Integer>> unmatched = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (int i = 0; i < first.size(); i++) {
+            unmatched
+                    .computeIfAbsent(key(call, first.get(i)), _ -> new ArrayDeque<>(1))
+                    .add(i);
+        }
         List<Row> rows = new ArrayList<>();
         List<Row> added = new ArrayList<>();
         for (Object one : Objects.list(call.value("DifferenceObject"))) {
-            int place = place(call, left, one);
-            if (place >= 0) {
-                left.remove(place);
+            Deque<Integer> places = unmatched.get(key(call, one));
+            if (places != null && !places.isEmpty()) {
+                places.remove();
                 if (call.has("IncludeEqual") || call.has("ExcludeDifferent")) {
                     rows.add(side(call, one, "=="));
                 }
@@ -119,26 +127,25 @@ public final class ObjectCmdlets {
         }
         if (!call.has("ExcludeDifferent")) {
             rows.addAll(added);
-            left.forEach(one -> rows.add(side(call, one, "<=")));
+            unmatched.values().stream()
+                    .flatMap(Deque::stream)
+                    .sorted()
+                    .forEach(i -> rows.add(side(call, first.get(i), "<=")));
         }
         return Listing.of(rows);
     }
 
-    private static int place(Call call, List<@Nullable Object> all, @Nullable Object one) {
-        for (int i = 0; i < all.size(); i++) {
-            if (Compare.test(key(call, all.get(i)), "eq", key(call, one), false)) {
-                return i;
-            }
-        }
-        return -1;
-    }
-
     /// What it is known by.
     private static String key(Call call, @Nullable Object one) {
-        List<String> parts = Objects.list(call.value("Property")).stream()
-                .map(name -> Cells.text(Members.property(one, Cells.text(name), false, new Span("", 0, 0))))
-                .toList();
-        return parts.isEmpty() ? Cells.text(one) : String.join("\n", parts);
+        List<@Nullable Object> properties = Objects.list(call.value("Property"));
+        String key = properties.isEmpty()
+                ? Budget.track(Cells.text(one))
+                : Budget.scoped(() -> Cells.joined(
+                        properties,
+                        "\n",
+                        name -> Cells.text(Members.property(one, Cells.text(name), false, new Span("", 0, 0)))));
+        Budget.work(10L + key.length());
+        return key;
     }
 
     private static Row side(Call call, @Nullable Object one, String side) {

@@ -12,7 +12,9 @@ import io.faultline.console.rows.Compare;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
+import io.faultline.console.values.Budget;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,7 +84,7 @@ public final class PipeCmdlets {
                     ? ""
                     : "\n   " + by.getFirst().label() + ": "
                             + Cells.text(by.getFirst().value(row)) + "\n\n";
-            groups.computeIfAbsent(name, _ -> new ArrayList<>()).add(row);
+            groups.computeIfAbsent(Budget.track(name), _ -> new ArrayList<>()).add(row);
         }
         List<Row> texts = new ArrayList<>();
         groups.forEach((name, rows) -> {
@@ -115,23 +117,49 @@ public final class PipeCmdlets {
 
     private static Listing sorted(Call call, Listing input) {
         List<Chosen> chosen = Chosen.of(call, "Property", input);
-        Comparator<Row> order = chosen.stream()
-                .map(one -> directed(one, call.has("Descending")))
-                .reduce(Comparator::thenComparing)
-                .orElse(Comparator.<Row, @Nullable Object>comparing(PipeCmdlets::whole, Compare.ORDER));
-        Comparator<Row> wanted = chosen.isEmpty() && call.has("Descending") ? order.reversed() : order;
+        List<Keyed> keyed = input.rows().stream()
+                .map(row -> new Keyed(row, keys(row, chosen)))
+                .toList();
+        List<Boolean> descending = chosen.isEmpty()
+                ? List.of(call.has("Descending"))
+                : chosen.stream()
+                        .map(one -> java.util.Objects.requireNonNullElse(one.descending(), call.has("Descending")))
+                        .toList();
+        Comparator<Keyed> order = (left, right) -> compare(left, right, descending);
         List<Row> rows = new ArrayList<>();
-        for (Row row : input.rows().stream().sorted(wanted).toList()) {
-            if (!call.has("Unique") || rows.isEmpty() || wanted.compare(rows.getLast(), row) != 0) {
-                rows.add(row);
+        Keyed previous = null;
+        for (Keyed next : keyed.stream().sorted(order).toList()) {
+            if (!call.has("Unique") || previous == null || order.compare(previous, next) != 0) {
+                rows.add(next.row());
+                previous = next;
             }
         }
         return input.with(rows);
     }
 
-    private static Comparator<Row> directed(Chosen one, boolean descending) {
-        Comparator<Row> order = Comparator.<Row, @Nullable Object>comparing(one::value, Compare.ORDER);
-        return (one.descending() == null ? descending : one.descending()) ? order.reversed() : order;
+    /// An object with its sort keys, which are evaluated once.
+    private record Keyed(Row row, List<@Nullable Object> keys) {}
+
+    private static List<@Nullable Object> keys(Row row, List<Chosen> chosen) {
+        return Budget.track(
+                chosen.isEmpty()
+                        ? Collections.singletonList(whole(row))
+                        : chosen.stream()
+                                .<@Nullable Object>map(one -> one.value(row))
+                                .toList());
+    }
+
+    private static int compare(Keyed left, Keyed right, List<Boolean> descending) {
+        Budget.work(2);
+        for (int i = 0; i < descending.size(); i++) {
+            int order = descending.get(i)
+                    ? Compare.ORDER.compare(right.keys().get(i), left.keys().get(i))
+                    : Compare.ORDER.compare(left.keys().get(i), right.keys().get(i));
+            if (order != 0) {
+                return order;
+            }
+        }
+        return 0;
     }
 
     /// A value itself, an object by its name.

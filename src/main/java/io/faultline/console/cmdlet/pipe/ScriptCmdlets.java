@@ -16,7 +16,6 @@ import io.faultline.fabric.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -125,9 +124,7 @@ public final class ScriptCmdlets {
         Listing input = given.opened();
         boolean plain = input.rows().stream().noneMatch(row -> Objects.value(row) instanceof Row);
         return plain
-                ? input.rows().stream()
-                        .map(row -> Cells.text(Objects.value(row)))
-                        .collect(Collectors.joining("\n"))
+                ? Cells.joined(input.rows(), "\n", row -> Cells.text(Objects.value(row)))
                 : input.show().text();
     }
 
@@ -180,7 +177,7 @@ public final class ScriptCmdlets {
     }
 
     private static String text(List<@Nullable Object> parts) {
-        return parts.stream().map(Cells::text).collect(Collectors.joining(" "));
+        return Cells.joined(parts, " ", Cells::text);
     }
 
     private static Parameter objects(String name) {

@@ -13,7 +13,9 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
+import io.faultline.console.values.Budget;
 import io.faultline.console.values.Numeric;
+import io.faultline.console.values.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,8 +80,8 @@ final class SelectObject {
         Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         return call.has("Unique")
                 ? rows.stream()
-                        .filter(row -> seen.add(Cells.text(List.copyOf(
-                                row.values().values().stream().map(Cells::text).toList()))))
+                        .filter(row -> seen.add(Texts.scanned(
+                                Budget.scoped(() -> Cells.joined(row.values().values(), ", ", Cells::text)))))
                         .toList()
                 : rows;
     }

@@ -11,7 +11,6 @@ import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Operators;
 import io.faultline.console.syntax.Span;
-import io.faultline.console.values.Budget;
 import io.faultline.console.values.Members;
 import io.faultline.console.values.Operation;
 import java.util.ArrayList;
@@ -57,7 +56,7 @@ final class WhereObject {
         if (operators.size() > 1) {
             throw call.oneSet();
         }
-        Operation operation = new Operation(new Budget());
+        Operation operation = new Operation();
         return row -> {
             Object left = Members.property(Objects.value(row), property, false, NOWHERE);
             return Objects.isTrue(

@@ -166,7 +166,7 @@ public final class ScriptForm extends FormDialog {
     /// What no time will put right. A VM that is not there now may be there then.
     private Optional<String> wrong(String line) {
         return ScheduledTask.sleep(line).isEmpty()
-                        && Shell.interpret(view.state(), view.now(), line) instanceof Reply.Failed(ShellError error)
+                        && Shell.preview(view.state(), view.now(), line) instanceof Reply.Failed(ShellError error)
                         && NEVER_RIGHT.contains(error.kind())
                 ? Optional.of((error.text() + " " + error.maybe()).strip())
                 : Optional.empty();
