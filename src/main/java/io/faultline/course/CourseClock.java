@@ -45,7 +45,7 @@ final class CourseClock implements SmartLifecycle {
     private void round() {
         try {
             deadlines.collect();
-        } catch (RuntimeException fault) {
+        } catch (Throwable fault) {
             LOG.error("The course's clock stumbled and goes on", fault);
         }
     }

@@ -51,7 +51,7 @@ final class Deadlines {
     private void collect(AttemptId id) {
         try {
             collector.handIn(id).ifPresentOrElse(receipt -> receipt.thenRun(() -> done(id)), () -> done(id));
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException | Error fault) {
             LOG.warn("Attempt {} could not be handed in when its assignment closed", id, fault);
         }
     }

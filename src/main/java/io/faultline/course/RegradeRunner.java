@@ -43,7 +43,7 @@ final class RegradeRunner {
         background.execute(() -> {
             try {
                 run(job);
-            } catch (RuntimeException fault) {
+            } catch (RuntimeException | Error fault) {
                 LOG.error("Regrade {} stopped; it goes on after the next start", job.id(), fault);
             } catch (InterruptedException goingDown) {
                 Thread.currentThread().interrupt();

@@ -85,7 +85,7 @@ public final class Advisors extends BeforeVisitors {
             findings = unreadable.problems().stream()
                     .map(problem -> new RuleFinding("R001", problem))
                     .toList();
-        } catch (RuntimeException odd) {
+        } catch (RuntimeException | Error odd) {
             LOG.error("The rules in {} cannot be tried", own, odd);
             findings = List.of(new RuleFinding(
                     "R001",

@@ -28,6 +28,11 @@ final class AttemptTables {
             from attempt
             """;
 
+    static final int LONGEST_ID = 100;
+    static final int LONGEST_TITLE = 200;
+    private static final int LONGEST_REASON = 2_000;
+    private static final int LONGEST_BLUEPRINT = 1_000_000;
+
     private final JdbcClient sql;
     private final LabRevisions revisions;
 
@@ -37,6 +42,7 @@ final class AttemptTables {
     }
 
     AttemptId add(PersonId owner, Beginning from, Optional<AttemptId> continues, Instant now) {
+        StorableText.require("blueprint", "The blueprint", from.blueprint(), LONGEST_BLUEPRINT);
         from.play().ifPresent(play -> revisions.keep(play.lab(), now));
         var keys = new GeneratedKeyHolder();
         sql.sql("""
@@ -47,7 +53,7 @@ final class AttemptTables {
                 .param("lab", from.task() instanceof Task.OfLab(var id) ? id : null)
                 .param("name", from.task() instanceof Task.FreeBench(var name) ? name : null)
                 .param("hash", from.hash())
-                .param("title", from.title())
+                .param("title", StorableText.clean(from.title(), LONGEST_TITLE))
                 .param("blueprint", from.blueprint())
                 .param("seed", from.seed())
                 .param("model", ModelVersion.CURRENT)
@@ -101,7 +107,7 @@ final class AttemptTables {
     void close(AttemptId id, Closure closure) {
         sql.sql("update attempt set closed_at = :at, closed_why = :why where id = :id and closed_at is null")
                 .param("at", utc(closure.at()))
-                .param("why", closure.why())
+                .param("why", StorableText.clean(closure.why(), LONGEST_REASON))
                 .param("id", id.value())
                 .update();
     }

@@ -67,6 +67,9 @@ final class Audience {
                 deliver(w, view(w, id, run, pace, notices, console));
             }
         }
+        if (!onlyFresh) {
+            console.sent();
+        }
     }
 
     private BenchView view(Watcher w, AttemptId id, Run run, Pace pace, List<Notice> notices, ConsoleLog console) {
@@ -98,7 +101,7 @@ final class Audience {
     private static void deliver(Watcher w, BenchView view) {
         try {
             w.screen.accept(view);
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException | Error fault) {
             LOG.warn("A screen could not take a view of attempt {}", view.attempt(), fault);
         }
     }

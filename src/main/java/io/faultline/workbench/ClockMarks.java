@@ -37,6 +37,11 @@ final class ClockMarks {
         return sameMinute ? new Write.MoveMark(attempt, mark) : new Write.AddMark(attempt, mark);
     }
 
+    /// Leaves out the mark that is due.
+    void postpone(long wallNanos) {
+        dueAt = wallNanos + Slots.SECOND;
+    }
+
     /// The rows of before are gone: the next mark is a new row.
     void forget() {
         last = null;

@@ -25,14 +25,14 @@ record ConsoleSide(
     void begin(Run run, List<ConsoleEntry> typed) {
         if (typed.stream().map(ConsoleEntry::typed).anyMatch(Shell::remembers)) {
             String told = "This is a new session of the console: the variables of the last one are gone.";
-            log.committed(log.add(run.now(), "", new Outcome.Told(told)));
+            log.committed(log.add(run.now(), "", new Outcome.Told(told)).number());
         }
     }
 
     /// Answers a line without carrying it out.
     void tell(Run run, String typed, String text, CompletableFuture<Outcome> result) {
         Outcome told = new Outcome.Told(text);
-        log.committed(log.add(run.now(), typed, told));
+        log.committed(log.add(run.now(), typed, told).number());
         showing.changed();
         result.complete(told);
     }
@@ -44,13 +44,14 @@ record ConsoleSide(
         ConsoleEntry entry = log.add(run.now(), typed, outcome);
         boolean waits = !writes.isEmpty();
         writes.add(new Write.AddTyped(attempt, entry, given.isRunning()));
-        write.accept(writes, () -> {
-            if (waits) {
+        long number = entry.number();
+        if (waits) {
+            write.accept(writes, () -> {
                 result.complete(outcome);
-            }
-            committed(entry);
-        });
-        if (!waits) {
+                committed(number);
+            });
+        } else {
+            write.accept(writes, () -> committed(number));
             result.complete(outcome);
         }
     }
@@ -81,17 +82,18 @@ record ConsoleSide(
     /// Ends the line that has not come back yet; what it has told the fabric is done all the same.
     void interrupt(Run run) {
         if (given.interrupt(run)) {
-            typed(List.of(new Write.EndTyped(attempt)), log.add(run.now(), "", new Outcome.Told("^C")));
+            typed(List.of(new Write.EndTyped(attempt)), log.add(run.now(), "", TypedLine.STOPPED));
         }
     }
 
     /// A script or a scheduled task has typed something.
     void typed(List<Write> writes, ConsoleEntry entry) {
         showing.changed();
-        write.accept(writes, () -> committed(entry));
+        long number = entry.number();
+        write.accept(writes, () -> committed(number));
     }
 
-    private void committed(ConsoleEntry entry) {
+    private void committed(long entry) {
         post.accept(() -> {
             log.committed(entry);
             showing.answered();

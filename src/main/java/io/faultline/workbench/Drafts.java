@@ -41,11 +41,14 @@ public class Drafts {
     /// Keeps what stands in the field now; an empty text forgets it. What is not the caller's stays as it is.
     @ForSignedIn
     public void keep(AttemptId attempt, String check, String typed) {
+        if (StorableText.problem(check, AttemptTables.LONGEST_ID).isPresent()) {
+            return; // no lab has such a check
+        }
         if (typed.isEmpty()) {
             on("delete from answer_draft", attempt, check).update();
             return;
         }
-        String text = typed.substring(0, Math.min(typed.length(), LONGEST));
+        String text = StorableText.clean(typed, LONGEST);
         if (change(attempt, check, text) == 0) {
             try {
                 add(attempt, check, text);

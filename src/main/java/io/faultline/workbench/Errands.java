@@ -69,8 +69,8 @@ public final class Errands {
         private boolean step() {
             try {
                 return steps.next();
-            } catch (RuntimeException fault) {
-                LOG.error("An errand broke off", fault);
+            } catch (Throwable fault) {
+                LOG.error("A background job failed", fault);
                 return false;
             }
         }

@@ -1,13 +1,19 @@
 package io.faultline.workbench;
 
+import io.faultline.console.ScriptHost;
+import io.faultline.console.ScriptLimits;
+import io.faultline.console.ScriptStep;
+import io.faultline.console.Shell;
 import io.faultline.console.Variables;
 import io.faultline.fabric.Command;
+import io.faultline.fabric.DirectoryCommand;
 import io.faultline.fabric.Event;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,14 +25,24 @@ final class GivenLines {
     private final AttemptId attempt;
     private final List<JournalLine> lines;
     private final Notices notices;
-    private final Variables variables = new Variables();
+    private final ScriptHost host;
+    private final CommandHistoryLimit limit;
+    private final Variables variables;
     private final LateAnswers answers = new LateAnswers();
     private TypedLine line = TypedLine.none();
 
-    GivenLines(AttemptId attempt, List<JournalLine> before, Notices notices) {
+    GivenLines(AttemptId attempt, List<JournalLine> before, Notices notices, ScriptHost host) {
+        this.host = host;
+        this.limit = new CommandHistoryLimit(host, before);
+        this.variables = newVariables();
         this.attempt = attempt;
         this.lines = new ArrayList<>(before);
         this.notices = notices;
+    }
+
+    /// Returns a console that shares the processor time and memory of this attempt.
+    Variables newVariables() {
+        return new Variables(host, ScriptLimits.STANDARD);
     }
 
     List<JournalLine> all() {
@@ -51,7 +67,7 @@ final class GivenLines {
 
     /// The next step of the line that is not over.
     Outcome goOn(Run run, List<Write> writes) {
-        return next(line, run, "", writes);
+        return next(line, run, "", step -> give(line, step, run, "", writes));
     }
 
     /// Ends the line that is not over.
@@ -68,9 +84,29 @@ final class GivenLines {
     /// @param by a comment that names the scheduled task that typed it; empty for a person
     Outcome whole(Run run, String typed, String by, Variables known, List<Write> writes) {
         TypedLine whole = new TypedLine(known, typed);
+        return toEnd(whole, run, by, step -> give(whole, step, run, by, writes));
+    }
+
+    /// Gives a command that moves a scheduled task on. It cannot be refused or stopped, or the task would stay due.
+    Outcome control(Run run, Command command, String by, List<Write> writes) {
+        return toEnd(
+                new TypedLine(new Variables(), Shell.print(command)),
+                run,
+                by,
+                step -> carryOut(
+                        run,
+                        step.commands(),
+                        step.commands().stream()
+                                .map(one -> step.print(one) + by)
+                                .toList(),
+                        ScriptHost.STANDALONE,
+                        writes));
+    }
+
+    private Outcome toEnd(TypedLine whole, Run run, String by, Function<ScriptStep, TypedLine.Given> give) {
         List<Outcome> outcomes = new ArrayList<>();
         while (!whole.isOver()) {
-            outcomes.addAll(next(whole, run, by, writes).all());
+            outcomes.addAll(next(whole, run, by, give).all());
             if (whole.awaited().begun().isEmpty() && !whole.awaited().isOver(run)) {
                 whole.end(); // it sleeps
             }
@@ -78,13 +114,28 @@ final class GivenLines {
         return outcomes.size() == 1 ? outcomes.getFirst() : new Outcome.Several(outcomes);
     }
 
-    private Outcome next(TypedLine typed, Run run, String by, List<Write> writes) {
+    /// Gives the commands of a step, unless one of them could not be stored.
+    private TypedLine.Given give(TypedLine typed, ScriptStep step, Run run, String by, List<Write> writes) {
+        List<String> canonical = new ArrayList<>();
+        long characters = 0;
+        for (Command command : step.commands()) {
+            String text = step.print(command) + by;
+            canonical.add(text);
+            characters += text.length();
+            Optional<Outcome> refusal = !host.checkpoint()
+                    ? Optional.of(TypedLine.STOPPED)
+                    : limit.refusal(text, canonical.size(), characters).map(Outcome.Failed::new);
+            if (refusal.isPresent()) {
+                typed.end();
+                return new TypedLine.Given(refusal.get(), step.commands());
+            }
+        }
+        return carryOut(run, step.commands(), canonical, host, writes);
+    }
+
+    private Outcome next(TypedLine typed, Run run, String by, Function<ScriptStep, TypedLine.Given> give) {
         try {
-            Outcome outcome = typed.next(run, (told, now) -> {
-                List<String> canonical =
-                        told.canonical().stream().map(text -> text + by).toList();
-                return carryOut(now, told.commands(), canonical, writes);
-            });
+            Outcome outcome = typed.next(run, give);
             if (by.isEmpty()) {
                 answers.expect(typed.text(), typed.answers(), run.now());
             }
@@ -132,11 +183,20 @@ final class GivenLines {
         return new Write.Spoil(attempt, line);
     }
 
-    private TypedLine.Given carryOut(Run run, List<Command> commands, List<String> canonical, List<Write> writes) {
+    private TypedLine.Given carryOut(
+            Run run, List<Command> commands, List<String> canonical, ScriptHost pace, List<Write> writes) {
+        List<String> given = new ArrayList<>();
+        boolean stopped = false;
         List<Recorded<Event>> events = new ArrayList<>();
         List<Command> refused = new ArrayList<>();
         List<Outcome> faults = new ArrayList<>();
         for (int i = 0; i < commands.size(); i++) {
+            stopped = stopped || !pace.checkpoint();
+            if (stopped && i > 0 && !isSessionCommand(commands.get(i))) {
+                refused.add(commands.get(i));
+                continue;
+            }
+            given.add(canonical.get(i));
             JournalLine line = next(run, JournalLine.Kind.COMMAND, canonical.get(i));
             try {
                 List<Recorded<Event>> next = run.submit(commands.get(i), line.text());
@@ -152,12 +212,17 @@ final class GivenLines {
             }
             writes.add(new Write.AddLine(attempt, line));
         }
-        return new TypedLine.Given(
-                faults.isEmpty() ? new Outcome.Accepted(canonical, events) : faults.getLast(), refused);
+        return new TypedLine.Given(faults.isEmpty() ? new Outcome.Accepted(given, events) : faults.getLast(), refused);
+    }
+
+    /// These come in pairs, so Ctrl+C does not skip them.
+    private static boolean isSessionCommand(Command command) {
+        return command instanceof DirectoryCommand.EnterSession || command instanceof DirectoryCommand.LeaveSession;
     }
 
     private JournalLine next(Run run, JournalLine.Kind kind, String text) {
         JournalLine line = JournalLine.of(lines.size() + 1, run.now(), kind, text);
+        limit.added(text);
         lines.add(line);
         return line;
     }

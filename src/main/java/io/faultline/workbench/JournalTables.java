@@ -15,6 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// The tables `attempt_line`, `attempt_mark` and `attempt_typed`.
 final class JournalTables {
     private static final int LONGEST_FAULT = 2_000;
+    private static final int LONGEST_TYPED = 100_000;
     private static final Outcome INTERRUPTED =
             new Outcome.Told("Interrupted: the server was restarted, and a script does not go on by itself.");
 
@@ -80,7 +81,7 @@ final class JournalTables {
                     lines.add(
                             new Object[] {id, l.seq(), l.at().micros(), l.kind().name(), l.text(), cut(l.spoiled())});
                 case Write.AddTyped(var _, var e, boolean unfinished) ->
-                    typed.add(new Object[] {id, e.number(), e.at().micros(), e.typed(), unfinished});
+                    typed.add(new Object[] {id, e.number(), e.at().micros(), typed(e), unfinished});
                 case Write.EndTyped _ -> {
                     flush(lines, typed, added, moved);
                     batches.update(
@@ -105,6 +106,52 @@ final class JournalTables {
         if (!sheets.isEmpty()) {
             SheetTables.write(batches, sheets);
         }
+    }
+
+    /// Writes what a commit with an unknown outcome may have stored already. A row with the same key and other content
+    /// is still a duplicate.
+    void writeAgain(List<Write> writes) {
+        write(writes.stream()
+                .filter(write -> !isStored(write))
+                .map(write -> write instanceof Write.AddMark(var attempt, var mark)
+                                && exists("attempt_mark", attempt, "mark_no = ?", mark.number())
+                        ? new Write.MoveMark(attempt, mark)
+                        : write)
+                .toList());
+    }
+
+    private boolean isStored(Write write) {
+        if (write instanceof Write.AddLine(var attempt, var line)) {
+            return exists(
+                    "attempt_line",
+                    attempt,
+                    "seq = ? and at_micros = ? and kind = ? and line = ?",
+                    line.seq(),
+                    line.at().micros(),
+                    line.kind().name(),
+                    line.text());
+        }
+        return write instanceof Write.AddTyped(var attempt, var entry, var _)
+                && exists(
+                        "attempt_typed",
+                        attempt,
+                        "typed_no = ? and at_micros = ? and typed = ?",
+                        entry.number(),
+                        entry.at().micros(),
+                        typed(entry));
+    }
+
+    private boolean exists(String table, AttemptId attempt, String condition, Object... values) {
+        return sql.sql("select count(*) from " + table + " where attempt_id = ? and " + condition)
+                        .param(attempt.value())
+                        .params(values)
+                        .query(Integer.class)
+                        .single()
+                > 0;
+    }
+
+    private static String typed(ConsoleEntry entry) {
+        return StorableText.clean(entry.typed(), LONGEST_TYPED);
     }
 
     private void handIn(long id, Receipt receipt) {
@@ -168,7 +215,7 @@ final class JournalTables {
     }
 
     private static String cut(String fault) {
-        return fault.length() <= LONGEST_FAULT ? fault : fault.substring(0, LONGEST_FAULT);
+        return StorableText.clean(fault, LONGEST_FAULT);
     }
 
     private static JournalLine line(ResultSet row, int number) throws SQLException {

@@ -16,6 +16,8 @@ import java.util.List;
 public record Keepsake(SimTime at, List<List<String>> view, List<List<String>> log) {
     static final Keepsake NOTHING = new Keepsake(SimTime.ZERO, List.of(), List.of());
     private static final String CELL = "\t";
+    private static final int LONGEST = 10_000_000;
+    private static final int LONGEST_EVENT = 4_000;
 
     static Keepsake of(Run run) {
         FabricState state = run.state();
@@ -34,12 +36,12 @@ public record Keepsake(SimTime at, List<List<String>> view, List<List<String>> l
 
     private static List<String> row(Recorded<Event> entry) {
         String said = entry.event().toString().replaceAll("\\s+", " ");
-        return List.of(entry.at().toString(), entry.event().name(), said);
+        return List.of(entry.at().toString(), entry.event().name(), StorableText.clean(said, LONGEST_EVENT));
     }
 
     /// One row a line; the view, an empty line, the log.
     String text() {
-        return rows(view) + "\n" + rows(log);
+        return StorableText.cleanList(rows(view) + "\n" + rows(log), '\n', LONGEST);
     }
 
     static Keepsake of(SimTime at, String text) {

@@ -3,6 +3,7 @@ package io.faultline.workbench;
 import io.faultline.lab.LabLibrary;
 import io.faultline.rehearsal.Finding;
 import io.faultline.rehearsal.LabLint;
+import io.faultline.source.Problem;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -45,7 +46,18 @@ public final class LabProofs {
     /// Proves a lab again; [#all] tells when it is done.
     public void check(String id) {
         proved.merge(id, Proved.NOT_YET.checking(), (before, now) -> before.checking());
-        worker.execute(() -> proved.put(id, prove(id)));
+        worker.execute(() -> proved.put(id, proveOrFail(id)));
+    }
+
+    private Proved proveOrFail(String id) {
+        try {
+            return prove(id);
+        } catch (RuntimeException | Error fault) {
+            LOG.error("The lab {} could not be checked", id, fault);
+            Problem problem = Problem.at(id, 0, "", "The check stopped with an internal error: " + fault)
+                    .maybe("the server log has details.");
+            return new Proved(LabProof.Phase.BAD, List.of(new Finding("L001", problem)), Optional.of(clock.instant()));
+        }
     }
 
     private Proved prove(String id) {

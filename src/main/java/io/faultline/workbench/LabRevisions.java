@@ -19,6 +19,8 @@ public final class LabRevisions {
     private static final JsonMapper JSON = new JsonMapper();
     private static final TypeReference<TreeMap<String, String>> FILES = new TypeReference<>() {};
 
+    private static final int LONGEST_FILES = 4_000_000;
+
     private final JdbcClient sql;
 
     LabRevisions(JdbcClient sql) {
@@ -38,6 +40,11 @@ public final class LabRevisions {
         if (known) {
             return;
         }
+        String files = JSON.writeValueAsString(lab.source().files());
+        StorableText.require(lab.id(), "The lab folder", files, LONGEST_FILES);
+        StorableText.require(lab.id(), "The lab ID", lab.id(), AttemptTables.LONGEST_ID);
+        lab.checks()
+                .forEach(check -> StorableText.require(lab.id(), "A check ID", check.id(), AttemptTables.LONGEST_ID));
         try {
             sql.sql("""
                             insert into lab_revision (hash, lab_id, revision, title, files, added_at)
@@ -45,8 +52,8 @@ public final class LabRevisions {
                     .param("hash", lab.hash())
                     .param("lab", lab.id())
                     .param("revision", lab.revision())
-                    .param("title", lab.title())
-                    .param("files", JSON.writeValueAsString(lab.source().files()))
+                    .param("title", StorableText.clean(lab.title(), AttemptTables.LONGEST_TITLE))
+                    .param("files", files)
                     .param("now", now.atOffset(ZoneOffset.UTC))
                     .update();
         } catch (DuplicateKeyException somebodyWasQuicker) {

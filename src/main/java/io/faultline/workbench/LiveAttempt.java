@@ -3,13 +3,19 @@ package io.faultline.workbench;
 import io.faultline.fabric.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
+import io.faultline.workbench.AttemptRecovery.Cause;
 import io.faultline.workbench.Audience.Watcher;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// An attempt in memory, as others see it. All that changes it goes through its mailbox, so there is one writer at a
 /// time:
@@ -20,9 +26,12 @@ import java.util.function.UnaryOperator;
 ///                           └──────► view, when a slot is free ──► screens
 /// ```
 ///
+/// When a row is rejected or a turn throws, what is in memory is discarded and the attempt is reloaded; see
+/// [AttemptRecovery].
+///
 /// Its clock stands until the owner is in front of it, and again a minute after nobody is.
 final class LiveAttempt {
-    private static final int LONGEST_LINE = 40_000;
+    private static final Logger LOG = LoggerFactory.getLogger(LiveAttempt.class);
     private static final int LONGEST_ANSWER = 20_000;
 
     private final Opening opening;
@@ -32,7 +41,13 @@ final class LiveAttempt {
     private final AtomicBoolean turning = new AtomicBoolean();
     private final Showing showing;
     private final Presence presence;
-    private final Turns turns;
+    private final AttemptScriptHost host;
+    private final AttemptRecovery recovery = new AttemptRecovery();
+    /// Changes of the audience, which do not wait for a script that is computing.
+    private final Queue<Runnable> arrivals = new ConcurrentLinkedQueue<>();
+
+    private Journal.Writer journal;
+    private volatile Turns turns;
 
     LiveAttempt(Opening opening, Beginning beginning, Surroundings around, Turns.Loaded loaded) {
         this.opening = opening;
@@ -41,7 +56,17 @@ final class LiveAttempt {
         this.mailbox = new Mailbox(around.workers());
         this.showing = new Showing(opening.id(), around);
         this.presence = new Presence(around.wall());
-        this.turns = new Turns(opening, beginning, around, loaded, showing, presence, this::post);
+        this.host = new AttemptScriptHost(around, this::showProgress);
+        this.journal = newWriter(opening);
+        this.turns = new Turns(opening, beginning, around, loaded, showing, presence, host, journal, this::post);
+    }
+
+    private Journal.Writer newWriter(Opening of) {
+        return around.journal()
+                .writer(
+                        of.id(),
+                        failure -> mailbox.post(() -> suspend(
+                                failure == Journal.Failure.QUEUE_FULL ? Cause.QUEUE_FULL : Cause.ROW_REJECTED)));
     }
 
     Opening opening() {
@@ -63,11 +88,16 @@ final class LiveAttempt {
 
     /// Called often; does nothing until there is something to do.
     void tick(long wallNanos) {
-        if (wallNanos >= turns.dueAt() && turning.compareAndSet(false, true)) {
+        boolean due = recovery.cause() == null ? wallNanos >= turns.dueAt() : recovery.isDue(wallNanos);
+        long pauses = host.pauses();
+        if (due && !host.isComputing() && turning.compareAndSet(false, true)) {
             mailbox.post(() -> {
                 turning.set(false);
-                around.overload().waited(wallNanos, around.wall().nanos());
-                turns.turn(() -> {});
+                if (host.pauses() == pauses) { // waiting for the attempt's own script says nothing about the server
+                    around.overload().waited(wallNanos, around.wall().nanos());
+                }
+                reloadIfDue();
+                turn(() -> {});
             });
         }
     }
@@ -79,26 +109,24 @@ final class LiveAttempt {
 
     /// @return completed once what the line did is in the journal; at once when it did nothing
     CompletableFuture<Outcome> submit(String typed) {
-        CompletableFuture<Outcome> result = new CompletableFuture<>();
-        if (typed.length() > LONGEST_LINE) {
-            result.complete(new Outcome.Told("A line has at most " + LONGEST_LINE + " characters."));
-        } else {
-            post(() -> turns.submit(typed, result));
-        }
-        return result;
+        return this.<Outcome>asked(result -> turns.submit(typed, result))
+                .exceptionally(notSaved -> new Outcome.Told(String.valueOf(notSaved.getMessage())));
     }
 
     CompletableFuture<Void> answer(String check, String value) {
-        String text = value.length() > LONGEST_ANSWER ? value.substring(0, LONGEST_ANSWER) : value;
-        return say(JournalLine.Kind.ANSWER, check + "=" + text);
+        return say(JournalLine.Kind.ANSWER, id(check) + "=" + StorableText.clean(value, LONGEST_ANSWER));
     }
 
     CompletableFuture<Void> hint(String step, int number) {
-        return say(JournalLine.Kind.HINT, step + "#" + number);
+        return say(JournalLine.Kind.HINT, id(step) + "#" + number);
     }
 
     CompletableFuture<Void> pass(String check) {
-        return say(JournalLine.Kind.PASS, check);
+        return say(JournalLine.Kind.PASS, id(check));
+    }
+
+    private static String id(String text) {
+        return StorableText.clean(text, LONGEST_ANSWER);
     }
 
     private CompletableFuture<Void> say(JournalLine.Kind kind, String text) {
@@ -110,7 +138,7 @@ final class LiveAttempt {
     }
 
     CompletableFuture<Receipt> handIn() {
-        return asked(result -> turns.handIn(result::complete));
+        return stopping(() -> asked(result -> turns.handIn(result::complete)));
     }
 
     CompletableFuture<Void> change(UnaryOperator<Pace> pace) {
@@ -119,43 +147,72 @@ final class LiveAttempt {
 
     /// Stops the clock and moves to the next event.
     CompletableFuture<Void> step() {
-        return done(turns::step);
+        return done(committed -> turns.step(committed));
     }
 
     /// Ends the line that has not come back yet; what it has told the fabric is done all the same.
     CompletableFuture<Void> interrupt() {
-        return done(ended -> {
+        return stopping(() -> done(ended -> {
             turns.interrupt();
             ended.run();
-        });
+        }));
+    }
+
+    /// Makes a request that must not wait for a script that is computing.
+    private <T> CompletableFuture<T> stopping(Supplier<CompletableFuture<T>> request) {
+        host.requestStop();
+        CompletableFuture<T> result = request.get();
+        mailbox.post(host::stopHandled);
+        return result;
     }
 
     /// To be called when it comes back from its journal.
     void interruptTasks() {
         if (turns.isTyping()) {
-            post(turns::interruptTasks);
+            post(() -> turns.interruptTasks());
         }
     }
 
     Subscription subscribe(boolean owner, Consumer<BenchView> screen) {
         Watcher watcher = new Watcher(owner, screen);
         presence.arrives(owner);
-        post(() -> {
+        changeAudience(() -> {
             showing.audience().add(watcher);
             lookAround();
             if (owner) {
                 turns.release();
             }
         });
-        return () -> post(() -> {
+        return () -> changeAudience(() -> {
             showing.audience().remove(watcher);
             lookAround();
         });
     }
 
+    private void changeAudience(Runnable change) {
+        arrivals.add(change);
+        post(this::admitArrival);
+    }
+
+    /// One at a time, so that a page that leaves at once has still received its first view.
+    private boolean admitArrival() {
+        Runnable change = arrivals.poll();
+        if (change != null) {
+            change.run();
+        }
+        return change != null;
+    }
+
+    private void showProgress(boolean announce) {
+        do {
+            turns.showProgress(announce);
+        } while (admitArrival());
+    }
+
     private void lookAround() {
         if (presence.lookAround(showing.audience())) {
-            around.attempts().seen(opening.id(), around.wall().instant());
+            around.writeIfPossible(
+                    () -> around.attempts().seen(opening.id(), around.wall().instant()));
         }
     }
 
@@ -163,7 +220,12 @@ final class LiveAttempt {
     CompletableFuture<BenchView> viewAt(SimTime time) {
         return asked(result -> {
             Run run = turns.run();
-            result.complete(PastView.of(opening.id(), run, time.isAfter(run.now()) ? run.now() : time));
+            try {
+                result.complete(PastView.of(opening.id(), run, time.isAfter(run.now()) ? run.now() : time));
+            } catch (RuntimeException fault) { // the attempt itself is untouched
+                LOG.error("Attempt {} cannot be shown at {}", opening.id(), time, fault);
+                result.completeExceptionally(fault);
+            }
         });
     }
 
@@ -173,7 +235,12 @@ final class LiveAttempt {
 
     /// Leaves a last mark and what can be read without a model.
     CompletableFuture<Void> rest() {
-        return done(turns::rest);
+        return stopping(() -> done(committed -> turns.rest(committed))).exceptionally(notSaved -> null);
+    }
+
+    /// Returns the memory of its scripts to the server, once it has left memory itself.
+    void releaseMemory() {
+        mailbox.post(host::releaseMemory);
     }
 
     /// @param letter runs what it is given once it is done
@@ -183,11 +250,72 @@ final class LiveAttempt {
 
     private <T> CompletableFuture<T> asked(Consumer<CompletableFuture<T>> letter) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        post(() -> letter.accept(result));
+        mailbox.post(() -> {
+            if (recovery.admit(result)) {
+                turn(() -> letter.accept(result));
+            }
+        });
         return result;
     }
 
     private void post(Runnable letter) {
-        mailbox.post(() -> turns.turn(letter));
+        mailbox.post(() -> turn(letter));
+    }
+
+    private void turn(Runnable letter) {
+        if (recovery.cause() != null) {
+            admitArrival();
+            return;
+        }
+        host.beginTurn();
+        try {
+            turns.turn(letter);
+        } catch (Throwable fault) {
+            suspend(Cause.INTERNAL_ERROR);
+            LOG.error("A task of attempt {} failed; the attempt is reloaded", opening.id(), fault);
+        } finally {
+            host.endTurn();
+        }
+    }
+
+    private void suspend(Cause cause) {
+        if (recovery.cause() == null) {
+            recovery.suspend(cause);
+            journal.close(() -> mailbox.post(() -> {
+                recovery.drained(cause, around.wall().nanos());
+                reloadIfDue();
+            }));
+        }
+    }
+
+    private void reloadIfDue() {
+        long now = around.wall().nanos();
+        Cause cause = recovery.cause();
+        if (cause == null || !recovery.isDue(now)) {
+            return;
+        }
+        recovery.reloading(now);
+        try {
+            Opening stored = around.attempts().find(opening.id()).orElseThrow();
+            Turns.Loaded loaded = new Reopening(around).load(stored, beginning);
+            host.releaseMemory();
+            journal = newWriter(stored);
+            turns = new Turns(stored, beginning, around, loaded, showing, presence, host, journal, this::post);
+        } catch (Throwable fault) {
+            recovery.plan(now);
+            LOG.warn("Attempt {} could not be reloaded yet: {}", opening.id(), fault.toString());
+            return;
+        }
+        recovery.recovered();
+        turn(() -> {
+            turns.reloaded(cause.message());
+            turns.interruptTasks();
+            if (cause == Cause.INTERNAL_ERROR) {
+                turns.change(Pace::paused, () -> {});
+            }
+            if (presence.isOwnerThere()) {
+                turns.release();
+            }
+        });
     }
 }

@@ -3,43 +3,79 @@ package io.faultline.workbench;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One writer at a time, on whatever thread is free. What is posted from within runs afterwards.
+/// One writer at a time, on whatever thread is free. What is posted from within runs afterwards. A task that throws
+/// does not stop the later ones, and a busy mailbox lets the others take turns.
 final class Mailbox {
     private static final Logger LOG = LoggerFactory.getLogger(Mailbox.class);
+    private static final int TASKS_PER_TURN = 4;
 
     private final Executor workers;
     private final Queue<Runnable> letters = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
 
     Mailbox(Executor workers) {
         this.workers = workers;
     }
 
+    /// Does nothing once the workers have been shut down.
     void post(Runnable letter) {
         letters.add(letter);
-        if (waiting.getAndIncrement() == 0) {
-            workers.execute(this::drain);
+        if (scheduled.compareAndSet(false, true) && !schedule(this::drain)) {
+            scheduled.set(false);
         }
     }
 
     private void drain() {
         do {
-            Runnable letter = letters.poll();
-            if (letter != null) {
+            for (int count = 1; letters.poll() instanceof Runnable letter; count++) {
                 run(letter);
+                if (count % TASKS_PER_TURN == 0 && !letters.isEmpty() && handOver()) {
+                    return;
+                }
             }
-        } while (waiting.decrementAndGet() > 0);
+            scheduled.set(false);
+        } while (!letters.isEmpty() && scheduled.compareAndSet(false, true));
+    }
+
+    /// Goes to the back of the workers' queue. An executor that runs tasks at once has none, and recursing into it
+    /// would overflow the stack.
+    private boolean handOver() {
+        Thread caller = Thread.currentThread();
+        AtomicBoolean submitting = new AtomicBoolean(true);
+        AtomicBoolean inline = new AtomicBoolean();
+        boolean accepted = schedule(() -> {
+            if (Thread.currentThread().equals(caller) && submitting.get()) {
+                inline.set(true);
+            } else {
+                drain();
+            }
+        });
+        submitting.set(false);
+        return accepted && !inline.get();
+    }
+
+    private boolean schedule(Runnable task) {
+        try {
+            workers.execute(task);
+            return true;
+        } catch (RejectedExecutionException stopping) {
+            return false;
+        } catch (OutOfMemoryError noThread) {
+            LOG.error("No thread is available for an attempt; its tasks wait for the next one", noThread);
+            return false;
+        }
     }
 
     private static void run(Runnable letter) {
         try {
             letter.run();
-        } catch (RuntimeException fault) {
-            LOG.error("A letter to an attempt was lost", fault);
+        } catch (Throwable fault) {
+            LOG.error("A task of an attempt failed", fault);
         }
     }
 }

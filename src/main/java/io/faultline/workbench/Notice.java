@@ -17,6 +17,10 @@ public record Notice(Kind kind, SimTime at, String text) {
         /// An upgrade led it elsewhere, and it went on from there.
         UPGRADED,
         /// A line with `-Wait` has not come back yet.
-        WAITING
+        WAITING,
+        /// A script has been computing for a while.
+        RUNNING,
+        /// The attempt was reloaded from the database, without its unsaved changes.
+        RELOADED
     }
 }

@@ -61,9 +61,12 @@ final class OpenAttempts {
     void tidy(long wallNanos) {
         live.forEach((id, attempt) -> {
             if (attempt.presence().isIdle(wallNanos, IDLE)) {
-                attempt.rest()
-                        .thenRun(() -> live.computeIfPresent(
-                                id, (key, same) -> same.presence().isIdle(wallNanos, IDLE) ? null : same));
+                attempt.rest().thenRun(() -> {
+                    if (live.computeIfPresent(id, (key, same) -> same.presence().isIdle(wallNanos, IDLE) ? null : same)
+                            == null) {
+                        attempt.releaseMemory();
+                    }
+                });
             }
         });
     }

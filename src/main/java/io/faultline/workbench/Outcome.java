@@ -47,6 +47,30 @@ public sealed interface Outcome {
         return this instanceof Several(var parts) ? parts : List.of(this);
     }
 
+    /// Returns about how many characters it takes to show.
+    default long characters() {
+        return switch (this) {
+            case Accepted accepted ->
+                accepted.canonical().stream().mapToLong(String::length).sum()
+                        + 100L * accepted.events().size();
+            case Answered(var rows) ->
+                rows.characters()
+                        + rows.errors().stream()
+                                .mapToLong(Outcome::reportLength)
+                                .sum();
+            case Told(var text) -> text.length();
+            case Saved(var _, var text) -> text.length();
+            case Several(var parts) ->
+                parts.stream().mapToLong(Outcome::characters).sum();
+            case Failed(var error) -> reportLength(error);
+            case OurFault(var report) -> report.length();
+        };
+    }
+
+    private static long reportLength(ShellError error) {
+        return error.text().length() + 2L * error.where().line().length();
+    }
+
     /// Nothing was done: the line cannot be read, or names what is not there or not modelled.
     record Failed(ShellError error) implements Outcome {}
 

@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import io.faultline.account.PersonId;
 import io.faultline.blueprint.Blueprint;
+import io.faultline.console.ScriptHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ final class Preparation {
         AttemptId id = around.attempts()
                 .add(owner, beginning, Optional.empty(), around.wall().instant());
         Run run = around.replay().fresh(beginning);
-        GivenLines given = new GivenLines(id, List.of(), new Notices());
+        GivenLines given = new GivenLines(id, List.of(), new Notices(), ScriptHost.STANDALONE);
         ConsoleLog console = new ConsoleLog(List.of());
         List<Write> writes = new ArrayList<>();
         for (Prepared.Line line : prepared.lines()) {

@@ -17,13 +17,20 @@ final class Reopening {
     }
 
     LiveAttempt of(Opening opening, Beginning beginning) {
+        LiveAttempt attempt = new LiveAttempt(opening, beginning, around, load(opening, beginning));
+        attempt.interruptTasks();
+        return attempt;
+    }
+
+    /// Replays what is stored of an attempt.
+    Turns.Loaded load(Opening opening, Beginning beginning) {
         AttemptId id = opening.id();
         Written written = around.lines().written(id);
         Replay.Result result = around.replay().of(beginning, written);
         if (result instanceof Replay.Result.Equal(var run)) {
             Kept kept = around.attempts().kept(id, beginning, run, run.now());
             if (kept.isNothing()) {
-                return live(opening, beginning, reckoned(id, beginning, written, run), run);
+                return loaded(opening, reckoned(id, beginning, written, run), run);
             }
             LOG.info("Attempt {} of model {} is judged otherwise now and keeps what it had", id, opening.model());
             return upgraded(opening, beginning, written, new Upgrade.Done(run, written.lines(), List.of()), kept);
@@ -34,8 +41,8 @@ final class Reopening {
                 opening, beginning, written, done, around.attempts().kept(id, beginning, done.run(), Upgrade.WHENEVER));
     }
 
-    private LiveAttempt upgraded(Opening opening, Beginning beginning, Written written, Upgrade.Done done, Kept kept) {
-        return live(opening, beginning, Upgrade.begin(opening, beginning, written, done, kept, around), done.run());
+    private Turns.Loaded upgraded(Opening opening, Beginning beginning, Written written, Upgrade.Done done, Kept kept) {
+        return loaded(opening, Upgrade.begin(opening, beginning, written, done, kept, around), done.run());
     }
 
     /// A mark by today's way of reckoning covers those of an older one.
@@ -53,16 +60,10 @@ final class Reopening {
         return around.lines().written(id);
     }
 
-    private LiveAttempt live(Opening opening, Beginning beginning, Written written, Run run) {
+    private Turns.Loaded loaded(Opening opening, Written written, Run run) {
         if (opening.model() != ModelVersion.CURRENT) {
             around.attempts().replayedBy(opening.id(), ModelVersion.CURRENT);
         }
-        LiveAttempt attempt = new LiveAttempt(
-                opening,
-                beginning,
-                around,
-                new Turns.Loaded(run, written, around.lines().typed(opening.id(), ConsoleLog.KEPT)));
-        attempt.interruptTasks();
-        return attempt;
+        return new Turns.Loaded(run, written, around.lines().typed(opening.id(), ConsoleLog.KEPT));
     }
 }

@@ -21,8 +21,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The tables `attempt_sheet` and `attempt_check`.
 final class SheetTables {
-    private static final int LONGEST_SAID = 2_000;
-    private static final int LONGEST_ANSWER = 20_000;
+    static final int LONGEST_SAID = 2_000;
+    static final int LONGEST_ANSWER = 20_000;
 
     private SheetTables() {}
 
@@ -75,8 +75,9 @@ final class SheetTables {
                     verdict.state().name(),
                     verdict.points(),
                     verdict.at() == null ? null : verdict.at().micros(),
-                    cut(verdict.seen(), LONGEST_SAID),
-                    cut(sheet.answer(verdict.checkId()).map(Answered::given).orElse(""), LONGEST_ANSWER),
+                    StorableText.clean(verdict.seen(), LONGEST_SAID),
+                    StorableText.clean(
+                            sheet.answer(verdict.checkId()).map(Answered::given).orElse(""), LONGEST_ANSWER),
                     id,
                     i + 1
                 });
@@ -142,10 +143,6 @@ final class SheetTables {
                 .findFirst()
                 .orElse(lab.steps().getLast())
                 .title();
-        return cut(title, 200);
-    }
-
-    private static String cut(String text, int most) {
-        return text.length() <= most ? text : text.substring(0, most);
+        return StorableText.clean(title, 200);
     }
 }

@@ -8,12 +8,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The tables `attempt_stretch` and `attempt_kept_check`.
 final class StretchTables {
+    private static final int LONGEST_CHECKS = 4_000;
+
     private final JdbcClient sql;
 
     StretchTables(JdbcClient sql) {
@@ -44,8 +47,8 @@ final class StretchTables {
                 .param("mark", stretch.firstMark())
                 .param("model", stretch.model())
                 .param("begun", stretch.begunAt().atOffset(ZoneOffset.UTC))
-                .param("pardoned", String.join(" ", stretch.kept().pardoned()))
-                .param("stuck", String.join(" ", stretch.kept().stuck()))
+                .param("pardoned", joined(stretch.kept().pardoned()))
+                .param("stuck", joined(stretch.kept().stuck()))
                 .param("kept", stretch.before().at().micros())
                 .param("text", stretch.before().text())
                 .update();
@@ -65,8 +68,8 @@ final class StretchTables {
                 .param("state", was.state().name())
                 .param("points", was.points())
                 .param("at", at == null ? null : at.micros(), java.sql.Types.BIGINT)
-                .param("seen", was.seen())
-                .param("answer", was.answer())
+                .param("seen", StorableText.clean(was.seen(), SheetTables.LONGEST_SAID))
+                .param("answer", StorableText.clean(was.answer(), SheetTables.LONGEST_ANSWER))
                 .update();
     }
 
@@ -86,6 +89,10 @@ final class StretchTables {
                         words(row.getString("pardoned")),
                         words(row.getString("stuck"))),
                 Keepsake.of(new SimTime(row.getLong("kept_micros")), row.getString("keepsake")));
+    }
+
+    private static String joined(Collection<String> checks) {
+        return StorableText.cleanList(String.join(" ", checks), ' ', LONGEST_CHECKS);
     }
 
     private static List<String> words(String text) {

@@ -1,6 +1,9 @@
 package io.faultline.workbench;
 
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 
 /// What every attempt shares with the others.
 record Surroundings(
@@ -11,4 +14,21 @@ record Surroundings(
         AttemptTables attempts,
         Tasks tasks,
         Replay replay,
-        Overload overload) {}
+        Overload overload,
+        ScriptScheduler scheduler,
+        ScriptMemoryPool scriptMemory) {
+    private static final Logger LOG = LoggerFactory.getLogger(Surroundings.class);
+
+    /// Runs a write outside the journal that an attempt can do without. It is skipped during an outage.
+    void writeIfPossible(Runnable write) {
+        try {
+            if (!journal.isLate()) {
+                write.run();
+            }
+        } catch (DataAccessException failure) {
+            LOG.warn(
+                    "The last visit or view of an attempt was not saved: {}",
+                    failure.getMostSpecificCause().toString());
+        }
+    }
+}

@@ -8,6 +8,7 @@ import io.faultline.fabric.TaskRun;
 import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -15,6 +16,8 @@ import java.util.function.BiConsumer;
 /// Types the lines of scheduled tasks as a person would: the journal has each of them, with the name of its task. What
 /// a restart has cut off stays so.
 final class TaskTyping {
+    private static final int LONGEST_NAME = 1_000;
+
     private final AttemptId attempt;
     private final GivenLines given;
     private final LabSide lab;
@@ -40,27 +43,39 @@ final class TaskTyping {
     void type(Run run) {
         for (Optional<TaskRun> due = run.task(); due.isPresent() && !run.isHandedIn(); due = run.task()) {
             TaskRun task = due.get();
-            String by = CommandLine.BY_TASK + task.task();
+            String by = CommandLine.BY_TASK
+                    + StorableText.clean(task.task(), LONGEST_NAME).replaceAll("\\R", " ");
             List<Write> writes = new ArrayList<>();
             Optional<String> refusal = lab.refusal(run, task.text());
             Outcome outcome = refusal.<Outcome>map(Outcome.Told::new)
                     .orElseGet(() -> given.whole(run, task.text(), by, known(task), writes));
             boolean refused = refusal.isPresent() || outcome.all().stream().anyMatch(TaskTyping::isRefused);
-            given.whole(run, Shell.print(new GoOnWithTask(task.id(), refused)), by, known(task), writes);
+            given.control(run, new GoOnWithTask(task.id(), refused), by, writes);
             tell(run, task.text() + by, outcome, writes);
+        }
+        releaseFinished(run);
+    }
+
+    private void releaseFinished(Run run) {
+        for (int id : List.copyOf(variables.keySet())) {
+            if (run.state().maintenance().tasks().runs().stream()
+                    .noneMatch(task -> task.id() == id && task.isRunning())) {
+                Objects.requireNonNull(variables.remove(id)).close();
+            }
         }
     }
 
     /// The lines of one run of a task know each other's variables.
     private Variables known(TaskRun task) {
-        return variables.computeIfAbsent(task.id(), _ -> new Variables());
+        return variables.computeIfAbsent(task.id(), _ -> given.newVariables());
     }
 
     private static boolean isRefused(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Accepted accepted -> !accepted.refusals().isEmpty();
             case Outcome.Failed _, Outcome.OurFault _, Outcome.Several _ -> true;
-            case Outcome.Answered _, Outcome.Told _, Outcome.Saved _ -> false;
+            case Outcome.Told told -> told.equals(TypedLine.STOPPED);
+            case Outcome.Answered _, Outcome.Saved _ -> false;
         };
     }
 
@@ -80,8 +95,8 @@ final class TaskTyping {
         for (TaskRun task : run.state().maintenance().tasks().runs()) {
             if (task.isRunning() && !run.isHandedIn()) {
                 List<Write> writes = new ArrayList<>();
-                String line = Shell.print(new StopTask(task.task(), true));
-                tell(run, line, given.whole(run, line, "", known(task), writes), writes);
+                StopTask stop = new StopTask(task.task(), true);
+                tell(run, Shell.print(stop), given.control(run, stop, "", writes), writes);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.faultline.workbench;
 
+import io.faultline.console.ScriptHost;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.Notice.Kind;
 import java.util.List;
@@ -22,6 +23,7 @@ final class Turns {
     private final Beginning beginning;
     private final Surroundings around;
     private final Consumer<Runnable> post;
+    private final Journal.Writer journal;
     private final Showing showing;
     private final Presence presence;
     private final Notices notices = new Notices();
@@ -43,7 +45,10 @@ final class Turns {
             Loaded loaded,
             Showing showing,
             Presence presence,
+            ScriptHost host,
+            Journal.Writer journal,
             Consumer<Runnable> post) {
+        this.journal = journal;
         this.opening = opening;
         this.beginning = beginning;
         this.around = around;
@@ -52,7 +57,7 @@ final class Turns {
         this.presence = presence;
         this.run = loaded.run();
         this.written = loaded.written();
-        this.given = new GivenLines(opening.id(), written.lines(), notices);
+        this.given = new GivenLines(opening.id(), written.lines(), notices, host);
         ConsoleLog log = new ConsoleLog(loaded.typed());
         this.console = new ConsoleSide(opening.id(), given, log, showing, this::write, post);
         this.lab = new LabSide(opening, beginning, given, around.wall());
@@ -93,9 +98,11 @@ final class Turns {
 
     void submit(String typed, CompletableFuture<Outcome> result) {
         act();
-        Optional<String> refusal = lab.refusal(run, typed);
+        Optional<String> refusal = StorableText.problem(typed, CommandHistoryLimit.LONGEST_COMMAND)
+                .map(problem -> "The line was not run. It " + problem + ".")
+                .or(() -> lab.refusal(run, typed));
         if (refusal.isPresent()) {
-            console.tell(run, typed, refusal.get(), result);
+            console.tell(run, StorableText.clean(typed, CommandHistoryLimit.LONGEST_COMMAND), refusal.get(), result);
         } else {
             console.carryOut(run, typed, result);
         }
@@ -158,10 +165,31 @@ final class Turns {
             mark(pacer.pace(), Mark.Why.CLOCK, () -> {});
         }
         pacer.hold();
-        try {
-            around.attempts().keep(opening.id(), Keepsake.of(run));
-        } finally {
-            around.journal().append(List.of(), committed);
+        keepLastView();
+        journal.append(List.of(), committed);
+    }
+
+    private void keepLastView() {
+        around.writeIfPossible(() -> around.attempts().keep(opening.id(), Keepsake.of(run)));
+    }
+
+    /// Says that the attempt was reloaded, and why.
+    void reloaded(String message) {
+        notices.add(Notice.Kind.RELOADED, run.now(), message);
+        showing.audience().refresh();
+        showing.answered();
+    }
+
+    /// Updates the screens in the middle of a turn, while a script computes.
+    ///
+    /// @param announce whether to say that a script is running, which offers Ctrl+C
+    void showProgress(boolean announce) {
+        if (announce && !notices.has(Kind.RUNNING)) {
+            notices.add(Kind.RUNNING, run.now(), "A script is running.");
+            showing.answered();
+        }
+        if (announce || showing.audience().hasFresh()) {
+            showing.publish(around.wall().nanos(), run, pacer, notices, console.log());
         }
     }
 
@@ -185,6 +213,10 @@ final class Turns {
         }
         console.answer(run);
         await();
+        if (notices.has(Kind.RUNNING)) {
+            notices.drop(Kind.RUNNING);
+            showing.answered();
+        }
         lab.sheet(run).ifPresent(write -> write(List.of(write), () -> {}));
         if (pacer.isMoving()) {
             keepTime(wall);
@@ -225,7 +257,9 @@ final class Turns {
         if (presence.isOwnerGoneFor(wall, UNWATCHED)) {
             notices.unwatched(run.now());
             setPace(pacer.pace().paused(), Mark.Why.UNWATCHED, () -> {});
-            around.attempts().keep(opening.id(), Keepsake.of(run));
+            keepLastView();
+        } else if (wall >= marks.dueAt() && around.journal().isLate()) {
+            marks.postpone(wall); // they would only fill the queue
         } else if (wall >= marks.dueAt()) {
             run.keepSnapshot();
             mark(pacer.pace(), Mark.Why.CLOCK, () -> {});
@@ -255,7 +289,7 @@ final class Turns {
         if (writes.isEmpty()) {
             committed.run();
         } else {
-            around.journal().append(writes, committed);
+            journal.append(writes, committed);
         }
     }
 

@@ -12,15 +12,19 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /// A line that is being carried out, step by step. Each command goes to the journal as the step gives it, so that a
 /// replay needs neither the script nor its variables.
 final class TypedLine {
+    /// What a line shows when Ctrl+C has ended it.
+    static final Outcome STOPPED = new Outcome.Told("^C");
+
     private final ScriptRun script;
     private final String text;
     private Awaited awaited = Awaited.NOTHING;
     private List<Answer> answers = List.of();
+    private boolean ended;
 
     TypedLine(Variables variables, String typed) {
         this.script = new ScriptRun(variables, typed);
@@ -53,6 +57,7 @@ final class TypedLine {
     }
 
     void end() {
+        ended = true;
         script.end();
         awaited = Awaited.NOTHING;
     }
@@ -61,13 +66,13 @@ final class TypedLine {
     record Given(Outcome outcome, List<Command> refused) {}
 
     /// @param give gives commands to the fabric
-    Outcome next(Run run, BiFunction<Reply.Commands, Run, Given> give) {
+    Outcome next(Run run, Function<ScriptStep, Given> give) {
         ScriptStep step = script.next(run.stage().moment());
         List<Outcome> outcomes = new ArrayList<>();
         answers = List.of();
         step.shown().forEach(reply -> outcomes.add(shown(reply)));
         if (!step.commands().isEmpty()) {
-            Given done = give.apply(step.told(), run);
+            Given done = give.apply(step);
             outcomes.add(done.outcome());
             Set<Command> refused = new HashSet<>(done.refused());
             answers = step.answers().stream()
@@ -80,7 +85,7 @@ final class TypedLine {
                         .toList());
             }
         }
-        awaited = Awaited.by(step, run.now());
+        awaited = ended ? Awaited.NOTHING : Awaited.by(step, run.now());
         return outcomes.size() == 1
                 ? outcomes.getFirst()
                 : outcomes.isEmpty() ? new Outcome.Told("") : new Outcome.Several(outcomes);
@@ -92,6 +97,7 @@ final class TypedLine {
             case Rows rows -> new Outcome.Answered(rows);
             case Reply.Text(var text) -> new Outcome.Told(text);
             case Reply.Saved(var name, var text) -> new Outcome.Saved(name, text);
+            case Reply.Failed(var error) when error.isStopped() -> STOPPED;
             case Reply.Failed(var error) -> new Outcome.Failed(error);
             case Reply.Commands _ -> throw new IllegalStateException("Commands are given, and not shown");
         };

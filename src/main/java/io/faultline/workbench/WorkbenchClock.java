@@ -64,7 +64,7 @@ final class WorkbenchClock implements SmartLifecycle {
         } catch (InterruptedException goingDown) {
             Thread.currentThread().interrupt();
         }
-        around.journal().commit();
+        around.journal().flush();
     }
 
     @Override
@@ -86,8 +86,8 @@ final class WorkbenchClock implements SmartLifecycle {
         return () -> {
             try {
                 work.run();
-            } catch (RuntimeException fault) {
-                LOG.error("The workbench's clock stumbled and goes on", fault);
+            } catch (Throwable fault) {
+                LOG.error("A scheduled task of the workbench failed; it will run again", fault);
             }
         };
     }

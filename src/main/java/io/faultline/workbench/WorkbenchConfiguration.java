@@ -84,7 +84,10 @@ class WorkbenchConfiguration {
                 new AttemptTables(JdbcClient.create(batches)),
                 new Tasks(labs),
                 new Replay(FabricSimulation::from),
-                new Overload());
+                new Overload(),
+                new ScriptScheduler(
+                        attemptWorkers.pool(), Math.max(1, Runtime.getRuntime().availableProcessors() / 2)),
+                ScriptMemoryPool.forHeap());
     }
 
     @Bean

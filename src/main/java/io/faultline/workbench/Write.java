@@ -10,10 +10,21 @@ import java.util.List;
 sealed interface Write {
     AttemptId attempt();
 
+    /// Returns the length of the text that it stores, where that can be long.
+    default int characters() {
+        return this instanceof AddLine add
+                ? add.line().text().length()
+                : this instanceof AddTyped add ? add.entry().typed().length() : 0;
+    }
+
     record AddLine(AttemptId attempt, JournalLine line) implements Write {}
 
     /// @param unfinished it is a script that takes its time
     record AddTyped(AttemptId attempt, ConsoleEntry entry, boolean unfinished) implements Write {
+        public AddTyped {
+            entry = entry.withoutOutcome(); // it is not stored, and may be large
+        }
+
         AddTyped(AttemptId attempt, ConsoleEntry entry) {
             this(attempt, entry, false);
         }

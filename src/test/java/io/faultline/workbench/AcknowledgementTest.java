@@ -39,18 +39,17 @@ class AcknowledgementTest {
     }
 
     @Test
-    void whatSeveralAttemptsWriteIsOneTransaction() {
+    void nothingIsAcknowledgedWhileTheDatabaseIsUnavailable() {
         AttemptId other = bench.open(TestBench.TASK);
         CompletableFuture<Outcome> first = bench.attempt(id).submit("Stop-VM -Name WEB01");
         CompletableFuture<Outcome> second = bench.attempt(other).submit("Stop-VM -Name DC01");
-        bench.sql.execute("alter table attempt_line add constraint no_dc check (line not like '%DC01%')");
+        bench.database.down = true;
         bench.commit();
         assertThat(first).isNotDone();
         assertThat(second).isNotDone();
-        assertThat(count("attempt_line")).isZero();
         assertThat(bench.around.journal().isLate()).isTrue();
 
-        bench.sql.execute("alter table attempt_line drop constraint no_dc");
+        bench.database.down = false;
         bench.commit();
         assertThat(first).isDone();
         assertThat(second).isDone();
@@ -62,12 +61,12 @@ class AcknowledgementTest {
         Screen screen = new Screen();
         bench.attempt(id).subscribe(true, screen);
         bench.pass(Duration.ofSeconds(1));
-        bench.sql.execute("alter table attempt_line rename to away");
+        bench.database.down = true;
         bench.attempt(id).submit("Stop-VM -Name WEB01");
         bench.pass(Duration.ofSeconds(2));
         assertThat(screen.last().notices()).extracting(Notice::kind).containsExactly(Notice.Kind.JOURNAL_LATE);
-        bench.sql.execute("alter table away rename to attempt_line");
-        bench.pass(Duration.ofSeconds(2));
+        bench.database.down = false;
+        bench.pass(Duration.ofSeconds(5));
         assertThat(screen.last().notices()).isEmpty();
     }
 

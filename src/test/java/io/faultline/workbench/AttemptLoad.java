@@ -88,7 +88,16 @@ public final class AttemptLoad {
                 new Labs(LabLibrary.shipped(), new LabRevisions(JdbcClient.create(bench.sql)), InstantSource.system());
         Surroundings a = bench.around;
         bench.around = new Surroundings(
-                a.wall(), a.workers(), a.journal(), a.lines(), a.attempts(), new Tasks(labs), a.replay(), a.overload());
+                a.wall(),
+                a.workers(),
+                a.journal(),
+                a.lines(),
+                a.attempts(),
+                new Tasks(labs),
+                a.replay(),
+                a.overload(),
+                a.scheduler(),
+                a.scriptMemory());
         bench.attempts = new OpenAttempts(bench.around);
         return bench;
     }

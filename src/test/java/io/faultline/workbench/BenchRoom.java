@@ -42,7 +42,9 @@ public final class BenchRoom {
                 new AttemptTables(accounts.database.sql()),
                 new Tasks(labs),
                 new Replay(FabricSimulation::from),
-                new Overload());
+                new Overload(),
+                new ScriptScheduler(Runnable::run, 1),
+                ScriptMemoryPool.forHeap());
         attempts = new OpenAttempts(around);
         standings = new Standings(accounts.database.sql(), attempts);
         regrader = new Regrader(around);
@@ -111,10 +113,13 @@ public final class BenchRoom {
                 id,
                 JournalLine.of(
                         writes.size() + 1, SimTime.ofSeconds(MINUTES * 60), JournalLine.Kind.HAND_IN, "ABCD-EFGH")));
-        around.journal().append(writes, () -> {});
+        writes.add(new Write.HandIn(
+                id, new Receipt("ABCD-EFGH", around.wall().instant(), SimTime.ofSeconds(MINUTES * 60))));
         around.journal()
-                .append(new Write.HandIn(
-                        id, new Receipt("ABCD-EFGH", around.wall().instant(), SimTime.ofSeconds(MINUTES * 60))));
+                .writer(id, failure -> {
+                    throw new AssertionError(failure);
+                })
+                .append(writes, () -> {});
         commit();
     }
 

@@ -93,6 +93,20 @@ class ErrandsTest {
     }
 
     @Test
+    void anErrorFreesThePlaceOfItsErrand() {
+        ((Logger) LoggerFactory.getLogger(Errands.class)).setLevel(Level.OFF);
+        for (int i = 1; i <= 50; i++) {
+            errands.begin(() -> {
+                throw new StackOverflowError();
+            });
+            passTo(i * STEP);
+        }
+        errands.begin(steps("b", 1));
+        passTo(Slots.SECOND);
+        assertThat(done).containsExactly("b");
+    }
+
+    @Test
     void aStepThatBreaksEndsItsErrandOnly() {
         ((Logger) LoggerFactory.getLogger(Errands.class)).setLevel(Level.OFF);
         errands.begin(() -> {

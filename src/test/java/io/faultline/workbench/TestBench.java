@@ -36,6 +36,8 @@ public final class TestBench implements AutoCloseable {
     Executor workers = Runnable::run;
     Verbs verbs = FabricSimulation::from;
     boolean commits = true;
+    ScriptMemoryPool scriptMemory = ScriptMemoryPool.forHeap();
+    final FailingDataSource database;
     private LabFinder labs = id -> LabLibrary.shipped().lab(id);
     Surroundings around;
     OpenAttempts attempts;
@@ -43,7 +45,8 @@ public final class TestBench implements AutoCloseable {
     private TestBench(DataSource source) {
         ((Logger) LoggerFactory.getLogger("io.faultline.workbench")).setLevel(Level.OFF);
         this.source = source;
-        this.sql = new JdbcTemplate(source);
+        this.database = new FailingDataSource(source);
+        this.sql = new JdbcTemplate(database);
         restart();
     }
 
@@ -94,7 +97,11 @@ public final class TestBench implements AutoCloseable {
 
     /// With the clock on the wall and threads of its own.
     void live(Executor by) {
-        around = surroundings(System::nanoTime, by);
+        live(by, System::nanoTime);
+    }
+
+    void live(Executor by, LongSupplier ticker) {
+        around = surroundings(ticker, by);
         attempts = new OpenAttempts(around);
     }
 
@@ -103,12 +110,14 @@ public final class TestBench implements AutoCloseable {
         return new Surroundings(
                 new Wall(() -> MORNING.plusNanos(ticker.getAsLong()), ticker),
                 by,
-                new Journal(lines, new TransactionTemplate(new JdbcTransactionManager(source))),
+                new Journal(lines, new TransactionTemplate(new JdbcTransactionManager(database))),
                 lines,
                 new AttemptTables(JdbcClient.create(sql)),
                 new Tasks(labs),
                 new Replay(verbs),
-                new Overload());
+                new Overload(),
+                new ScriptScheduler(by, 1),
+                scriptMemory);
     }
 
     public PersonId person(String name) {

@@ -16,6 +16,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
@@ -36,6 +38,7 @@ final class AnalysisQueue {
     private static final int MOST_KEPT = 64;
     private static final int MOST_KEPT_VMS = 60_000;
     private static final long NOTIFY_NANOS = 300_000_000L;
+    private static final Logger LOG = LoggerFactory.getLogger(AnalysisQueue.class);
 
     /// Why a page has no finished simulation yet.
     enum Status {
@@ -45,7 +48,9 @@ final class AnalysisQueue {
         /// The visitor has too many other scenarios unfinished.
         VISITOR_LIMIT,
         /// Too many scenarios are waiting.
-        SERVER_BUSY
+        SERVER_BUSY,
+        /// The simulation stopped with an internal error.
+        FAILED
     }
 
     /// The advisor is compared by identity: new rules make a new analysis.
@@ -110,6 +115,19 @@ final class AnalysisQueue {
         return changed;
     }
 
+    /// A page that fails must not stop the simulation that others share.
+    private static void notifyPages(List<Job> changed) {
+        for (Job job : changed) {
+            for (Subscription subscription : job.subscriptions) {
+                try {
+                    subscription.listener.run();
+                } catch (RuntimeException | Error fault) {
+                    LOG.warn("A page could not show the progress of a simulation", fault);
+                }
+            }
+        }
+    }
+
     /// One scenario in the queue.
     final class Job {
 
@@ -150,7 +168,24 @@ final class AnalysisQueue {
             return subscription;
         }
 
+        /// Frees the slot whatever a step throws, since the worker does not call a failed job again.
         private boolean step() {
+            try {
+                return advance();
+            } catch (RuntimeException | Error fault) {
+                List<Job> changed;
+                synchronized (AnalysisQueue.this) {
+                    running.remove(this);
+                    subscriptions.forEach(subscription -> subscription.refusal = Status.FAILED);
+                    changed = startNext();
+                }
+                changed.add(this);
+                notifyPages(changed);
+                throw fault;
+            }
+        }
+
+        private boolean advance() {
             ScenarioAnalysis.Progress before = analysis.progress();
             if (!subscriptions.isEmpty()) {
                 analysis.step();
@@ -171,7 +206,7 @@ final class AnalysisQueue {
                 notified = System.nanoTime();
                 changed.add(this);
             }
-            changed.forEach(job -> job.subscriptions.forEach(subscription -> subscription.listener.run()));
+            notifyPages(changed);
             return more;
         }
     }

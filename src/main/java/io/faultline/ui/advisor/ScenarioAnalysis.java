@@ -82,7 +82,7 @@ final class ScenarioAnalysis {
             }
         } catch (ProblemException impossible) {
             finish(DesignProof.failed(design, impossible.problems().getFirst().message()), now);
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException | Error bug) {
             LOG.error("The simulation of a design failed", bug);
             finish(DesignProof.failed(design, "The simulation stopped with an internal error."), now);
         }

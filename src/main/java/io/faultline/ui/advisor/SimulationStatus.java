@@ -91,6 +91,7 @@ final class SimulationStatus extends Div {
             case VISITOR_LIMIT ->
                 "Not simulated: you have " + AnalysisQueue.MOST_PER_VISITOR
                         + " other scenarios in the queue. Close one or wait for it, then select Simulate.";
+            case FAILED -> "Not simulated: an internal error occurred. Select Simulate to try again.";
             case SERVER_BUSY -> "Not simulated: the queue is full. Select Simulate in a minute.";
         };
     }

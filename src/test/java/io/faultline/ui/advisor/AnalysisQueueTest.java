@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class AnalysisQueueTest {
     private final AnswerFixture fixture = new AnswerFixture();
@@ -34,6 +35,18 @@ class AnalysisQueueTest {
         assertThat(pages).extracting(Subscription::status).containsOnly(Status.FINISHED);
         assertThat(notified).hasSize(50);
         assertThat(subscribe(0, "latecomer").status()).isEqualTo(Status.FINISHED);
+        assertThat(fixture.running()).isZero();
+    }
+
+    @Test
+    void aPageThatThrowsDoesNotKeepItsSlot() {
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(AnalysisQueue.class))
+                .setLevel(ch.qos.logback.classic.Level.OFF);
+        Subscription page = fixture.open(scenario(0)).subscribe("visitor", () -> {
+            throw new AssertionError("planted");
+        });
+        fixture.runOldest();
+        assertThat(page.status()).isEqualTo(Status.FINISHED);
         assertThat(fixture.running()).isZero();
     }
 

@@ -19,24 +19,26 @@ import java.util.List;
 final class Answers {
     private Answers() {}
 
-    static List<EntryView> to(ConsoleEntry entry) {
+    /// @param most how many views to make at most; a script can report thousands of errors
+    static List<EntryView> to(ConsoleEntry entry, int most) {
         return entry.outcome().stream()
                 .flatMap(outcome -> outcome.all().stream())
-                .flatMap(outcome -> told(entry.typed(), outcome).stream())
+                .flatMap(outcome -> told(entry.typed(), outcome, most).stream())
+                .limit(most)
                 .toList();
     }
 
-    private static List<EntryView> told(String line, Outcome outcome) {
+    private static List<EntryView> told(String line, Outcome outcome, int most) {
         return switch (outcome) {
-            case Outcome.Accepted accepted -> refusals(line, accepted);
-            case Outcome.Answered(var rows) -> rows(rows);
+            case Outcome.Accepted accepted -> refusals(line, accepted, most);
+            case Outcome.Answered(var rows) -> rows(rows, most);
             case Outcome.Told(var text) -> text.isEmpty() ? List.of() : List.of(EntryView.text(text));
             case Outcome.Saved(var name, var text) ->
                 List.of(EntryView.text(
                         "Downloaded " + name + ", " + text.lines().count() + " lines."));
             case Outcome.Several several ->
                 several.parts().stream()
-                        .flatMap(part -> told(line, part).stream())
+                        .flatMap(part -> told(line, part, most).stream())
                         .toList();
             case Outcome.Failed(var error) -> List.of(error(error));
             case Outcome.OurFault(var report) ->
@@ -46,9 +48,10 @@ final class Answers {
         };
     }
 
-    private static List<EntryView> refusals(String line, Outcome.Accepted accepted) {
+    private static List<EntryView> refusals(String line, Outcome.Accepted accepted, int most) {
         List<EntryView> errors = new ArrayList<>(warnings(accepted));
-        for (Event.CommandRefused refused : accepted.refusals()) {
+        for (Event.CommandRefused refused :
+                accepted.refusals().stream().limit(most).toList()) {
             String nothing = "Nothing was changed on " + refused.subject() + ".";
             for (Refusal no : refused.refusals()) {
                 errors.add(error(
@@ -74,13 +77,13 @@ final class Answers {
                 .toList();
     }
 
-    private static List<EntryView> rows(Rows rows) {
+    private static List<EntryView> rows(Rows rows, int most) {
         List<EntryView> answer = new ArrayList<>();
         if (!rows.isEmpty()) {
             TableView table = new TableView(rows.columns(), rows.right(), rows.cells());
             answer.add(rows.format() == Rows.Format.LIST ? EntryView.list(table) : EntryView.table(table));
         }
-        rows.errors().forEach(error -> answer.add(error(error)));
+        rows.errors().stream().limit(most).forEach(error -> answer.add(error(error)));
         return answer;
     }
 

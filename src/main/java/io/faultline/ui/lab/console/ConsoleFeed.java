@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// outcome.
 public final class ConsoleFeed implements Pane {
     private static final int KEPT = 400;
+    /// The server keeps a copy of what the page shows. New entries are shown whatever their size.
+    private static final long KEPT_CHARACTERS = 500_000;
+
     private static final int ROOM = 64; // numbers that one line may use
 
     private static final String WRITE = """
@@ -55,6 +58,9 @@ public final class ConsoleFeed implements Pane {
     private final LocalTime startsAt;
     private final boolean locked;
     private final TreeSet<Long> numbers = new TreeSet<>();
+    /// The characters of each entry that is shown, by its number.
+    private final TreeMap<Long, Long> sizes = new TreeMap<>();
+
     private final Prompts prompts = new Prompts();
     private String shownPrompt = "";
     private @Nullable String shownWaits;
@@ -93,6 +99,7 @@ public final class ConsoleFeed implements Pane {
         state = view.state();
         if (first) {
             numbers.clear();
+            sizes.clear();
             prompts.begin();
         }
         SortedMap<Long, EntryView> fresh = new TreeMap<>();
@@ -101,6 +108,9 @@ public final class ConsoleFeed implements Pane {
                         .isEmpty()) // the same view may be shown again
                 .forEach(entry -> {
                     add(entry, fresh);
+                    if (!fresh.tailMap(entry.number() * ROOM).isEmpty()) {
+                        sizes.put(entry.number(), entry.characters());
+                    }
                     if (!first) {
                         entry.outcome().stream()
                                 .flatMap(outcome -> outcome.all().stream())
@@ -109,8 +119,10 @@ public final class ConsoleFeed implements Pane {
                 });
         prompts.now(view.state());
         numbers.addAll(fresh.keySet());
-        List<Long> gone =
-                numbers.stream().limit(Math.max(0, numbers.size() - KEPT)).toList();
+        long oldest = oldestKept(fresh.isEmpty() ? Long.MAX_VALUE : fresh.firstKey() / ROOM) * ROOM;
+        List<Long> gone = numbers.stream()
+                .limit(Math.max(numbers.headSet(oldest).size(), numbers.size() - KEPT))
+                .toList();
         numbers.removeAll(gone);
         fresh.keySet().removeAll(gone);
         String prompt = Prompts.of(view.state());
@@ -132,6 +144,15 @@ public final class ConsoleFeed implements Pane {
         shownWaits = waits;
     }
 
+    /// Forgets the oldest entries until the rest is small enough, and returns the number of the first one left.
+    private long oldestKept(long firstNew) {
+        long total = sizes.values().stream().mapToLong(Long::longValue).sum();
+        while (sizes.size() > KEPT || (sizes.size() > 1 && total > KEPT_CHARACTERS && sizes.firstKey() < firstNew)) {
+            total -= sizes.pollFirstEntry().getValue();
+        }
+        return sizes.isEmpty() ? 0 : sizes.firstKey();
+    }
+
     private void download(Outcome outcome) {
         if (!locked && outcome instanceof Outcome.Saved(String name, String text)) {
             console.getElement().executeJs(SAVE, name, text);
@@ -140,6 +161,9 @@ public final class ConsoleFeed implements Pane {
 
     /// A line with `-Wait` has not come back yet.
     private static @Nullable String waits(BenchView view) {
+        if (view.notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.RUNNING)) {
+            return "Running. Press Ctrl+C to stop.";
+        }
         boolean waits = view.notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.WAITING);
         return !waits ? null : view.pace().running() ? "Waiting for the line above" : "Waiting: start the clock";
     }
@@ -153,7 +177,7 @@ public final class ConsoleFeed implements Pane {
                     EntryView.line(entry.typed(), Moments.timeOfDay(entry.at(), startsAt))
                             .at(prompt));
         }
-        for (EntryView answer : Answers.to(entry).stream().limit(ROOM - 1).toList()) {
+        for (EntryView answer : Answers.to(entry, ROOM - 1)) {
             fresh.put(++number, answer);
         }
     }

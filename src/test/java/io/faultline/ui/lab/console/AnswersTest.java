@@ -102,7 +102,7 @@ class AnswersTest {
     }
 
     private static EntryView only(String line, Outcome outcome) {
-        List<EntryView> answers = Answers.to(new ConsoleEntry(1, SimTime.ZERO, line, Optional.of(outcome)));
+        List<EntryView> answers = Answers.to(new ConsoleEntry(1, SimTime.ZERO, line, Optional.of(outcome)), 63);
         assertThat(answers).hasSize(1);
         return answers.getFirst();
     }

@@ -1,0 +1,72 @@
+package io.faultline.workbench;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.locks.LockSupport;
+
+/// Shares the processors among scripts that compute for long. Such a script keeps its thread, which holds its stack,
+/// but leaves the pool of attempt workers: another thread takes its place. It then runs in slices, in turn with the
+/// other long scripts, on at most half of the processors. Thread-safe.
+final class ScriptScheduler {
+    private static final long LONGEST_REST_NANOS = 20_000_000;
+
+    private final Executor workers;
+    private final Deque<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
+    private int free;
+
+    /// @param lanes how many long scripts may run at the same time
+    ScriptScheduler(Executor workers, int lanes) {
+        this.workers = workers;
+        this.free = lanes;
+    }
+
+    /// Adds a worker in place of the calling thread, or removes it again.
+    ///
+    /// @param change 1 or -1
+    synchronized void resizeWorkers(int change) {
+        if (workers instanceof ThreadPoolExecutor pool) {
+            int size = pool.getCorePoolSize() + change;
+            pool.setMaximumPoolSize(Math.max(size, pool.getCorePoolSize()));
+            pool.setCorePoolSize(size);
+            pool.setMaximumPoolSize(size);
+        }
+    }
+
+    /// Queues for a lane.
+    ///
+    /// @return completed with true when the caller has one; whoever completes it with false leaves the queue
+    synchronized CompletableFuture<Boolean> request() {
+        if (free > 0) {
+            free--;
+            return CompletableFuture.completedFuture(true);
+        }
+        CompletableFuture<Boolean> ticket = new CompletableFuture<>();
+        waiting.add(ticket);
+        return ticket;
+    }
+
+    /// Passes the caller's lane on. While scripts compete for it, it first stays unused for as long as it was used,
+    /// which leaves the processor to the web server and the garbage collector.
+    void release(long usedNanos) {
+        if (isContended()) {
+            LockSupport.parkNanos(Math.min(usedNanos, LONGEST_REST_NANOS));
+        }
+        passOn();
+    }
+
+    private synchronized boolean isContended() {
+        return !waiting.isEmpty();
+    }
+
+    private synchronized void passOn() {
+        while (!waiting.isEmpty()) {
+            if (waiting.remove().complete(true)) {
+                return;
+            }
+        }
+        free++;
+    }
+}
