@@ -3,7 +3,10 @@ package io.faultline.bench.learners;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -15,6 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Learner {
     private static final long PATIENCE_SECONDS = 30;
 
+    private final String name;
+    private final Queue<String> answered = new ConcurrentLinkedQueue<>();
     private final Page page;
     private final PushSocket socket;
     private final int console;
@@ -22,7 +27,8 @@ public final class Learner {
 
     private record Awaited(String text, CompletableFuture<Long> shown) {}
 
-    private Learner(Browser browser, String lab) throws IOException, InterruptedException {
+    private Learner(Browser browser, String name, String lab) throws IOException, InterruptedException {
+        this.name = name;
         page = new Page(browser, this::hear);
         socket = page.listen();
         page.goTo("", "lab=" + lab);
@@ -39,7 +45,7 @@ public final class Learner {
         door.click("Join");
         door.click("I have written it down");
         door.leave();
-        return new Learner(browser, lab);
+        return new Learner(browser, name, lab);
     }
 
     /// Types a line into the console.
@@ -47,6 +53,10 @@ public final class Learner {
     /// @return the time until the page shows it with its answer
     /// @throws TimeoutException when it has not done so after half a minute
     public Duration type(String line) throws IOException, InterruptedException, TimeoutException {
+        return type(line, PATIENCE_SECONDS);
+    }
+
+    Duration type(String line, long patienceSeconds) throws IOException, InterruptedException, TimeoutException {
         CompletableFuture<Long> shown = new CompletableFuture<>();
         awaited = new Awaited("\"text\":\"" + line + "\"", shown);
         ObjectNode typed = JsonMapper.shared().createObjectNode();
@@ -54,10 +64,26 @@ public final class Learner {
         long start = System.nanoTime();
         page.event(console, "fl-line", typed);
         try {
-            return Duration.ofNanos(shown.get(PATIENCE_SECONDS, TimeUnit.SECONDS) - start);
+            long end = shown.get(patienceSeconds, TimeUnit.SECONDS);
+            answered.add(line);
+            return Duration.ofNanos(end - start);
         } catch (ExecutionException never) {
             throw new IllegalStateException(never);
         }
+    }
+
+    /// Presses Ctrl+C in the console.
+    void interrupt() throws IOException, InterruptedException {
+        page.event(console, "fl-stop", JsonMapper.shared().createObjectNode());
+    }
+
+    String name() {
+        return name;
+    }
+
+    /// Returns the lines that the page has shown with their answers.
+    List<String> answered() {
+        return List.copyOf(answered);
     }
 
     public boolean isConnected() {

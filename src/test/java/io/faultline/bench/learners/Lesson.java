@@ -6,7 +6,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -14,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /// A class at one lab. Each learner types a line every 20 seconds, at their own moment.
 public final class Lesson implements AutoCloseable {
@@ -36,15 +40,54 @@ public final class Lesson implements AutoCloseable {
             "Move-ClusterVirtualMachineRole -Name APP01 -Node HV03 -MigrationType Live",
             "Get-ClusterSharedVolume");
 
+    /// Scripts that use up the operations, the stack or the memory of a console, and a command too long to store.
+    private static final List<String> COSTLY = List.of(
+            "$a=1..90000; @($a | ? { $a -contains -1 }).Count",
+            "('ab'*5000) -match '^(a|b)*$'",
+            "$a = 1..20000 | % { ('x'*90000)+$_ }",
+            "$a = 1..5000 | % { ,(1..90000) }",
+            "Checkpoint-VM SQL01 -SnapshotName ('x' * 100000)");
+
+    private static final long COSTLY_PATIENCE_SECONDS = 600;
+
     private final FaultlineServer server;
+    private final Set<Learner> scripters = ConcurrentHashMap.newKeySet();
+    private final int scripterSeats;
+    private final AtomicInteger costlyScripts = new AtomicInteger();
+    private volatile boolean costly;
     private final List<Learner> learners = new ArrayList<>();
     private final ExecutorService typists = Executors.newVirtualThreadPerTaskExecutor();
     private final ConcurrentLinkedQueue<Duration> answers = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unanswered = new AtomicInteger();
     private final Random phases = new Random(15);
 
-    public Lesson(FaultlineServer server) {
+    /// @param scripterSeats how many of the first learners run costly scripts when told to; their answers are not timed
+    public Lesson(FaultlineServer server, int scripterSeats) {
         this.server = server;
+        this.scripterSeats = scripterSeats;
+    }
+
+    /// Makes the scripters run costly scripts without a pause, or stops them with Ctrl+C.
+    public void runCostlyScripts(boolean on) throws IOException, InterruptedException {
+        costly = on;
+        for (Learner scripter : on ? Set.<Learner>of() : scripters) {
+            scripter.interrupt();
+        }
+    }
+
+    /// Returns how many costly scripts have ended.
+    public int costlyScripts() {
+        return costlyScripts.get();
+    }
+
+    /// Returns the commands that each learner has seen acknowledged, by the learner's name.
+    public Map<String, List<String>> acknowledgedCommands() {
+        return learners.stream()
+                .collect(Collectors.toMap(
+                        Learner::name,
+                        learner -> learner.answered().stream()
+                                .filter(line -> LINES.contains(line) && !line.startsWith("Get-"))
+                                .toList()));
     }
 
     /// Lets learners in until there are so many.
@@ -60,12 +103,31 @@ public final class Lesson implements AutoCloseable {
                     synchronized (phases) {
                         phase = phases.nextLong(EVERY_MILLIS);
                     }
-                    typists.submit(() -> work(learner, seat, phase));
+                    typists.submit(() -> seat < scripterSeats ? script(learner, seat) : work(learner, seat, phase));
                     return learner;
                 }));
             }
             for (Future<Learner> learner : coming) {
                 learners.add(learner.get());
+            }
+        }
+    }
+
+    /// Types an ordinary line after each costly script, and otherwise as often as the others.
+    private Void script(Learner learner, int seat) throws IOException, InterruptedException {
+        scripters.add(learner);
+        for (int line = seat; ; line++) {
+            for (long waited = 0; waited < EVERY_MILLIS && !costly; waited += 100) {
+                Thread.sleep(100);
+            }
+            try {
+                if (costly) {
+                    learner.type(COSTLY.get(line % COSTLY.size()), COSTLY_PATIENCE_SECONDS);
+                    costlyScripts.incrementAndGet();
+                }
+                learner.type(LINES.get(line % LINES.size()));
+            } catch (TimeoutException never) {
+                unanswered.incrementAndGet();
             }
         }
     }
