@@ -3,6 +3,7 @@ package io.faultline.workbench;
 import io.faultline.console.ScriptHost;
 import java.util.IdentityHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -24,6 +25,8 @@ final class AttemptScriptHost implements ScriptHost {
     private static final long PERIOD_NANOS = 100_000_000;
     private static final long SLICE_NANOS = 2_000_000;
     private static final long NOTICE_NANOS = 200_000_000;
+    /// Memory up to this size is taken without waiting.
+    private static final long UNPACED_BYTES = 4 << 20;
 
     private final Surroundings around;
     private final Consumer<Boolean> betweenSlices;
@@ -38,6 +41,7 @@ final class AttemptScriptHost implements ScriptHost {
     private long computingSince;
     private long sliceStart;
     private long reserved;
+    private long growth;
 
     /// @param betweenSlices runs on the script's thread; receives whether the script has run long enough to say so
     AttemptScriptHost(Surroundings around, Consumer<Boolean> betweenSlices) {
@@ -47,6 +51,7 @@ final class AttemptScriptHost implements ScriptHost {
     }
 
     void beginTurn() {
+        growth = 0;
         long now = around.wall().nanos();
         if (now - refilledAt >= PERIOD_NANOS) {
             refilledAt = now;
@@ -83,18 +88,34 @@ final class AttemptScriptHost implements ScriptHost {
         }
         releaseLane();
         betweenSlices.accept(now - computingSince >= NOTICE_NANOS);
+        awaitGrowth(now);
         awaitLane();
         return stopRequests.get() == 0;
     }
 
+    /// Waits in short periods, so that pages are still served.
+    private void awaitGrowth(long now) {
+        long left = around.scheduler().scheduleGrowth(growth, now) - now;
+        growth = 0;
+        for (; left > 0 && stopRequests.get() == 0; left -= PERIOD_NANOS) {
+            await(new CompletableFuture<Boolean>()
+                    .completeOnTimeout(false, Math.min(left, PERIOD_NANOS), TimeUnit.NANOSECONDS));
+            betweenSlices.accept(around.wall().nanos() - computingSince >= NOTICE_NANOS);
+        }
+    }
+
     private void awaitLane() {
-        CompletableFuture<Boolean> next = around.scheduler().request();
+        hasLane = await(around.scheduler().request());
+        sliceStart = around.wall().nanos();
+    }
+
+    /// Waits for a ticket, which a stop request completes with false.
+    private boolean await(CompletableFuture<Boolean> next) {
         ticket = next;
         if (stopRequests.get() > 0) {
             next.complete(false);
         }
-        hasLane = next.join();
-        sliceStart = around.wall().nanos();
+        return next.join();
     }
 
     private void releaseLane() {
@@ -130,6 +151,7 @@ final class AttemptScriptHost implements ScriptHost {
         if (!around.scriptMemory().resize(reserved, total)) {
             return false;
         }
+        growth += Math.max(0, total - Math.max(reserved, UNPACED_BYTES));
         reserved = total;
         reservations.compute(holder, (_, _) -> bytes == 0 ? null : bytes);
         return true;

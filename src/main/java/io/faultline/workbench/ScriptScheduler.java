@@ -12,10 +12,14 @@ import java.util.concurrent.locks.LockSupport;
 /// other long scripts, on at most half of the processors. Thread-safe.
 final class ScriptScheduler {
     private static final long LONGEST_REST_NANOS = 20_000_000;
+    /// 8 MB a second. The garbage collector stops every thread for about 2 ms to copy one megabyte of live values.
+    private static final long NANOS_PER_BYTE = 120;
 
     private final Executor workers;
     private final Deque<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
     private int free;
+    private int longScripts;
+    private long growthFreeAt = Long.MIN_VALUE;
 
     /// @param lanes how many long scripts may run at the same time
     ScriptScheduler(Executor workers, int lanes) {
@@ -27,12 +31,27 @@ final class ScriptScheduler {
     ///
     /// @param change 1 or -1
     synchronized void resizeWorkers(int change) {
+        longScripts += change;
+        if (longScripts == 0) {
+            growthFreeAt = Long.MIN_VALUE;
+        }
         if (workers instanceof ThreadPoolExecutor pool) {
             int size = pool.getCorePoolSize() + change;
             pool.setMaximumPoolSize(Math.max(size, pool.getCorePoolSize()));
             pool.setCorePoolSize(size);
             pool.setMaximumPoolSize(size);
         }
+    }
+
+    /// Limits how fast long scripts take more memory while there are several.
+    ///
+    /// @return the wall time until which the caller has to wait, without a lane
+    synchronized long scheduleGrowth(long bytes, long now) {
+        if (bytes == 0 || longScripts < 2) {
+            return now;
+        }
+        growthFreeAt = Math.max(growthFreeAt, now) + bytes * NANOS_PER_BYTE;
+        return growthFreeAt;
     }
 
     /// Queues for a lane.

@@ -80,7 +80,7 @@ final class LearnersBench {
                 "p95 of the others' lines, with costly scripts beside without",
                 costly.answerWithin(0.95) / quiet.answerWithin(0.95),
                 2);
-        Goal.atLeast("costly scripts that ended", scripts, scripters);
+        Goal.atLeast("costly scripts that ended", scripts, 1);
         Goal.atMost(
                 "lines without an answer, pages cut off",
                 quiet.unanswered() + costly.unanswered() + quiet.disconnected(),

@@ -105,6 +105,19 @@ class CostlyScriptsTest {
     }
 
     @Test
+    void longScriptsTakeMemoryInTurnsOnlyWhileThereAreSeveral() {
+        ScriptScheduler scheduler = new ScriptScheduler(Runnable::run, 1);
+        scheduler.resizeWorkers(1);
+        assertThat(scheduler.scheduleGrowth(8 << 20, 0)).isZero();
+
+        scheduler.resizeWorkers(1);
+
+        assertThat(scheduler.scheduleGrowth(8 << 20, 0) / Slots.SECOND).isOne();
+        assertThat(scheduler.scheduleGrowth(8 << 20, 0) / Slots.SECOND).isEqualTo(2);
+        assertThat(scheduler.scheduleGrowth(0, 0)).isZero();
+    }
+
+    @Test
     void consolesShareTheMemoryOfTheServerAndReturnIt() {
         bench.scriptMemory = new ScriptMemoryPool(32 << 20);
         bench.restart();
