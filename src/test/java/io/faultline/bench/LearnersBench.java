@@ -44,7 +44,7 @@ final class LearnersBench {
     private static void compareCostlyScripts(Options options) throws Exception {
         int pages = Math.clamp(options.number("--pages", 200), 2, 1_000);
         int scripters = Math.clamp(options.number("--costly", 10), 1, pages - 1);
-        Duration length = Duration.ofSeconds(Math.clamp(options.number("--seconds", 60), 10, 600));
+        Duration length = Duration.ofSeconds(Math.clamp(options.number("--seconds", 40), 10, 600));
         Path data = Files.createTempDirectory("faultline-learners");
         Observed quiet;
         Observed costly;
