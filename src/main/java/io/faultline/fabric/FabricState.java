@@ -6,7 +6,6 @@ import io.faultline.kernel.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -280,13 +279,6 @@ public record FabricState(
 
     public FabricState withLoad(VmId vm, VmLoad load) {
         return withResidents(residents.withLoads(residents.loads().with(vm.index(), load)));
-    }
-
-    /// With other loads of many VMs.
-    public FabricState withLoads(Consumer<Table.Edit<VmLoad>> change) {
-        Table.Edit<VmLoad> loads = residents.loads().edit();
-        change.accept(loads);
-        return withResidents(residents.withLoads(loads.done()));
     }
 
     public FabricState withVms(List<VmId> ids, Function<Vm, Vm> change) {

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /// All VMs, and what follows from them: kept beside them, so that asking a host costs its own VMs and not everybody's.
 ///
 /// @param loads    what the guest of each does to its memory, by the index of the VM
-/// @param fixed    how much memory each has as long as nobody sets it
 /// @param index    VMs by name
 /// @param guests   VMs of each host, by the index of the host, in order of their own
 /// @param held     bytes of memory that they hold there, by the index of the host
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 public record Residents(
         Rows<Vm> rows,
         Table<VmLoad> loads,
-        FixedMemory fixed,
         VmIndex index,
         Table<List<VmId>> guests,
         Table<Long> held,
@@ -32,7 +30,6 @@ public record Residents(
         return new Residents(
                         Rows.of(vms),
                         Table.of(loads),
-                        FixedMemory.of(vms),
                         VmIndex.of(vms),
                         Table.empty(),
                         Table.empty(),
@@ -58,7 +55,7 @@ public record Residents(
             waiting += vm.isLeftOver() ? 1 : 0;
         }
         return new Residents(
-                rows, loads, FixedMemory.of(rows.all()), index, Guests.of(hosts, all), Table.of(held), waiting);
+                rows, loads, index, Guests.of(hosts, all), Table.of(held), waiting);
     }
 
     /// @param was the same VM as it is now
@@ -66,13 +63,11 @@ public record Residents(
         int place = next.id().index();
         int waiting = leftOver + (next.isLeftOver() ? 1 : 0) - (was.isLeftOver() ? 1 : 0);
         Rows<Vm> now = rows.with(place, next);
-        FixedMemory set = fixed.with(next);
         if (was.owner().index() != next.owner().index()) {
             Table<List<VmId>> moved = Guests.moved(guests, next.id(), was.owner(), next.owner());
             return new Residents(
                     now,
                     loads,
-                    set,
                     index,
                     moved,
                     more(more(held, was.owner(), -was.memoryHeld()), next.owner(), next.memoryHeld()),
@@ -81,7 +76,6 @@ public record Residents(
         return new Residents(
                 now,
                 loads,
-                set,
                 index,
                 guests,
                 more(held, next.owner(), next.memoryHeld() - was.memoryHeld()),
@@ -89,7 +83,7 @@ public record Residents(
     }
 
     Residents withLoads(Table<VmLoad> next) {
-        return new Residents(rows, next, fixed, index, guests, held, leftOver);
+        return new Residents(rows, next, index, guests, held, leftOver);
     }
 
     /// Those that are there.
@@ -102,7 +96,6 @@ public record Residents(
         return new Residents(
                 rows.with(vm.id().index(), vm),
                 loads.plus(vm.spec().memory().atFirst()),
-                fixed.with(vm),
                 index.plus(vm.id()),
                 Guests.plus(guests, vm.id(), vm.owner()),
                 held,
@@ -122,7 +115,7 @@ public record Residents(
             moreRows = moreRows.with(vm.id().index(), vm);
             moreLoads = moreLoads.plus(vm.spec().memory().atFirst());
         }
-        return new Residents(moreRows, moreLoads, fixed, VmIndex.of(moreRows.there()), guests, held, leftOver)
+        return new Residents(moreRows, moreLoads, VmIndex.of(moreRows.there()), guests, held, leftOver)
                 .counted(hosts);
     }
 
@@ -131,7 +124,6 @@ public record Residents(
         return new Residents(
                 rows.without(vm.id().index()),
                 loads,
-                fixed,
                 index.minus(vm.id()),
                 Guests.minus(guests, vm.id(), vm.owner()),
                 held,

@@ -26,10 +26,6 @@ public record VmGuest(
         return heartbeat.isPositive();
     }
 
-    public boolean hasDynamicMemory() {
-        return dynamic != null;
-    }
-
     public VmGuest withBoot(Duration next) {
         return new VmGuest(next, heartbeat, dynamic);
     }

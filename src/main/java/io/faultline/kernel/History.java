@@ -1,7 +1,6 @@
 package io.faultline.kernel;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -60,23 +59,6 @@ public final class History<E> {
             found.add(entry(n));
         }
         return List.copyOf(found);
-    }
-
-    /// The last entry, the one before it, and so on.
-    Iterator<Recorded<E>> newestFirst() {
-        return new Iterator<>() {
-            private long next = count;
-
-            @Override
-            public boolean hasNext() {
-                return next > dropped();
-            }
-
-            @Override
-            public Recorded<E> next() {
-                return entry(next--);
-            }
-        };
     }
 
     private Recorded<E> entry(long number) {

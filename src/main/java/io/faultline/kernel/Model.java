@@ -1,8 +1,5 @@
 package io.faultline.kernel;
 
-import java.util.Iterator;
-import org.jspecify.annotations.Nullable;
-
 /// The verbs that the kernel runs. `decide`, `due` and `react` look at the state and emit events through the [Turn];
 /// `evolve` alone changes the state, and does nothing else.
 ///
@@ -12,23 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// @param <T> timers: what is due later, as data
 public interface Model<S, C, E, T> {
     S evolve(S state, E event, SimTime at);
-
-    /// A command of a kind that comes all the time, and leads to one event and no more: no law is concerned by it, and
-    /// nobody would react to it. It is recorded at once, and changes the state only when somebody asks for that.
-    ///
-    /// @param state may lack minor events of before
-    /// @return the event, or null to have the command decided as any other
-    default @Nullable E minor(C command, S state) {
-        return null;
-    }
-
-    /// What minor events change together.
-    ///
-    /// @param newest the last event, the one before it, and so on
-    /// @param many   how many of them
-    default S evolveAll(S state, Iterator<Recorded<E>> newest, int many) {
-        throw new UnsupportedOperationException("Who calls a command minor says what its events change.");
-    }
 
     void decide(C command, Turn<S, E, T> turn);
 

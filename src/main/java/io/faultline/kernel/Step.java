@@ -14,9 +14,6 @@ import java.util.function.Supplier;
 
 /// The mutable inside of a [Simulation]: what one instant does.
 final class Step<S, C, E, T> implements Turn<S, E, T> {
-    /// Minor events that are written into the state together at most.
-    private static final int TOGETHER = 1_024;
-
     /// The end of a transfer in a snapshot. Ends move with every change of rate, so the [FlowNetwork] keeps them and
     /// not the queue.
     private record FlowEnd(long flow) {}
@@ -32,9 +29,7 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
     private final Deque<Recorded<E>> unanswered = new ArrayDeque<>();
     final FlowNetwork flows;
     final History<E> history;
-    private S written;
-    /// How many minor events it lacks: the last of the history.
-    private int late;
+    private S state;
     private SimTime now;
     private long nextSequence;
     private long nextFlow;
@@ -49,7 +44,7 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
         this.model = model;
         this.laws = model.laws();
         this.capacities = new CapacityCache<>(model, from.state());
-        this.written = from.state();
+        this.state = from.state();
         this.now = from.now();
         this.dice = new Dice(from.seed());
         this.queue = TimerQueue.of(from.pending().stream()
@@ -76,17 +71,9 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
     /// @return the number of the command
     int decide(C command) {
         set(0, ++lines);
-        E minor = model.minor(command, written);
-        if (minor == null) {
-            model.decide(command, this);
-            answer();
-            settleRates();
-        } else {
-            history.add(now, minor, 0, lines);
-            if (++late == TOGETHER) {
-                write();
-            }
-        }
+        model.decide(command, this);
+        answer();
+        settleRates();
         return lines;
     }
 
@@ -228,7 +215,7 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
     /// Returns a snapshot of this moment that is only built when it is asked for. That may be after a command has
     /// failed: a command only adds to the queue, and changes rates as its last step, which cannot fail.
     Supplier<Snapshot<S>> deferredSnapshot() {
-        S state = state();
+        S current = state;
         List<ActiveFlow> active = flows.copyOfActive();
         long sequence = nextSequence;
         long flowId = nextFlow;
@@ -236,7 +223,7 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
         Fingerprint fingerprint = history.fingerprint();
         int commands = lines;
         return () -> new Snapshot<>(
-                state,
+                current,
                 now,
                 dice.seed(),
                 List.copyOf(entries(entry -> entry.sequence() < sequence, active, flow -> new FlowEnd(flow.id))),
@@ -254,9 +241,9 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
             throw new BudgetExceeded(budget, now, event);
         }
         S before = state();
-        written = model.evolve(before, event, now);
+        state = model.evolve(before, event, now);
         for (Invariant<S, E> law : laws.by(event)) {
-            Optional<String> seen = law.brokenBy(before, event, written);
+            Optional<String> seen = law.brokenBy(before, event, state);
             if (seen.isPresent()) {
                 throw new LawBroken(law.law(), seen.get(), now, event);
             }
@@ -324,15 +311,7 @@ final class Step<S, C, E, T> implements Turn<S, E, T> {
 
     @Override
     public S state() {
-        if (late > 0) {
-            write();
-        }
-        return written;
-    }
-
-    private void write() {
-        written = model.evolveAll(written, history.newestFirst(), late);
-        late = 0;
+        return state;
     }
 
     @Override

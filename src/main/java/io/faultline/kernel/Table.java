@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
-import java.util.function.UnaryOperator;
 
 /// A persistent vector by dense index: a tree of 32-wide nodes, as flat as its size allows. `with` copies the nodes
 /// on one path and shares the rest, so that a state of 20,000 entities stays a cheap value. Iterates by index, always
@@ -76,50 +75,6 @@ public final class Table<T> extends AbstractList<T> implements RandomAccess {
         }
         node[index & MASK] = value;
         return new Table<>(top, shift, size);
-    }
-
-    /// To replace many values at once: each node is copied once.
-    public Edit<T> edit() {
-        return new Edit<>(this);
-    }
-
-    /// The next value of a table, while it is being written. A node that is not the old one's is its own.
-    public static final class Edit<T> {
-        private final Table<T> was;
-        private final Object[] top;
-
-        private Edit(Table<T> was) {
-            this.was = was;
-            this.top = was.root.clone();
-        }
-
-        /// Replaces a value, unless it has been replaced already.
-        ///
-        /// @return whether it is replaced now
-        @SuppressWarnings("unchecked")
-        public boolean replace(int index, UnaryOperator<T> change) {
-            Objects.checkIndex(index, was.size);
-            Object[] old = was.root;
-            Object[] node = top;
-            for (int s = was.shift; s > 0; s -= BITS) {
-                int at = index >>> s & MASK;
-                old = (Object[]) old[at];
-                if (node[at] == old) {
-                    node[at] = old.clone();
-                }
-                node = (Object[]) node[at];
-            }
-            int at = index & MASK;
-            boolean first = node[at] == old[at];
-            if (first) {
-                node[at] = Objects.requireNonNull(change.apply((T) old[at]));
-            }
-            return first;
-        }
-
-        public Table<T> done() {
-            return new Table<>(top, was.shift, was.size);
-        }
     }
 
     public Table<T> plus(T value) {

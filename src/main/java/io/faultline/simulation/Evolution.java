@@ -26,11 +26,9 @@ import io.faultline.fabric.VmEvent;
 import io.faultline.fabric.VmEvent.*;
 import io.faultline.fabric.VmLoad;
 import io.faultline.fabric.VmState;
-import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.pool.ThinGrowth;
 import io.faultline.processor.GuestProcessor;
-import java.util.Iterator;
 
 /// What an event changes: the only place where the state becomes another one. It decides nothing.
 final class Evolution {
@@ -42,18 +40,6 @@ final class Evolution {
         }
         FabricState before = event instanceof PoolEvent ? ThinGrowth.at(state, at) : state;
         return Metering.counted(state, ThinGrowth.counted(before, after(before, event, at), at), at);
-    }
-
-    /// Of each VM only its last load counts.
-    static FabricState loaded(FabricState state, Iterator<Recorded<Event>> newest, int many) {
-        return state.withLoads(loads -> {
-            int left = state.vms().size();
-            for (int i = 0; i < many && left > 0; i++) {
-                if (newest.next().event() instanceof VmLoadChanged e && loads.replace(e.vm().index(), _ -> load(e))) {
-                    left--;
-                }
-            }
-        });
     }
 
     private static VmLoad load(VmLoadChanged e) {

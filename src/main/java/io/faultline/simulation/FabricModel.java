@@ -21,52 +21,19 @@ import io.faultline.fabric.Timer;
 import io.faultline.kernel.Concerned;
 import io.faultline.kernel.Invariant;
 import io.faultline.kernel.Model;
-import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Turn;
 import io.faultline.law.Laws;
 import io.faultline.precondition.AzurePreconditions;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Sends each command, timer and event to the phenomena that it concerns; [Phenomena] has the order of reactions.
 /// Tests plant mistakes in it.
 class FabricModel implements Model<FabricState, Command, Event, Timer> {
-    private final Concerned<Reaction> reactions;
-
-    FabricModel() {
-        this(Phenomena.ALL);
-    }
-
-    FabricModel(Concerned<Reaction> reactions) {
-        this.reactions = reactions;
-    }
-
     @Override
     public FabricState evolve(FabricState state, Event event, SimTime at) {
         return Evolution.evolve(state, event, at);
-    }
-
-    /// A change of load comes far more often than all else.
-    @Override
-    public @Nullable Event minor(Command command, FabricState state) {
-        if (command instanceof Incident.ChangeVmLoad load) {
-            long memory = state.residents().fixed().of(load.vm());
-            return memory == 0 || isFollowed(state) ? null : VmLife.changed(load, memory);
-        }
-        return null;
-    }
-
-    /// Whether loads change anything else: a thin volume, or a task that waits for them.
-    private static boolean isFollowed(FabricState state) {
-        return state.storage().isThin() || !state.maintenance().tasks().all().isEmpty();
-    }
-
-    @Override
-    public FabricState evolveAll(FabricState state, Iterator<Recorded<Event>> newest, int many) {
-        return Evolution.loaded(state, newest, many);
     }
 
     @Override
@@ -224,7 +191,7 @@ class FabricModel implements Model<FabricState, Command, Event, Timer> {
 
     @Override
     public void react(Event event, Turn<FabricState, Event, Timer> turn) {
-        Phenomena.react(reactions, event, PresentTurn.of(turn));
+        Phenomena.react(event, PresentTurn.of(turn));
         ThinVolumes.follow(event, turn);
     }
 

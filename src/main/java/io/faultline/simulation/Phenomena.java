@@ -60,12 +60,11 @@ final class Phenomena {
 
     private Phenomena() {}
 
-    /// @param all who may be concerned, in order
-    static void react(Concerned<Reaction> all, Event event, Turn<FabricState, Event, Timer> turn) {
+    static void react(Event event, Turn<FabricState, Event, Timer> turn) {
         if (event instanceof ClusterEvent e && Gone.isOfNoNode(turn.state(), e)) {
             return;
         }
-        for (Reaction reaction : all.by(event)) {
+        for (Reaction reaction : ALL.by(event)) {
             reaction.then().at(event, turn);
         }
     }

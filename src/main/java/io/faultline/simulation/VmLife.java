@@ -242,12 +242,8 @@ final class VmLife {
 
     /// It writes to no more than it has.
     static void changeLoad(ChangeVmLoad c, Turn<FabricState, Event, Timer> turn) {
-        turn.emit(changed(c, most(turn.state().vm(c.vm()))));
-    }
-
-    /// @param most bytes that it can have
-    static VmLoadChanged changed(ChangeVmLoad c, long most) {
-        return new VmLoadChanged(c.vm(), Math.min(c.workingSetBytes(), most), c.dirtyBytesPerSecond());
+        long most = most(turn.state().vm(c.vm()));
+        turn.emit(new VmLoadChanged(c.vm(), Math.min(c.workingSetBytes(), most), c.dirtyBytesPerSecond()));
     }
 
     private static long most(Vm vm) {

@@ -10,7 +10,28 @@ import java.util.List;
 public final class Bench {
     private Bench() {}
 
+    /// A benchmark that reports its results through [Goal].
+    @FunctionalInterface
+    interface Benchmark {
+        void run() throws Exception;
+    }
+
     public static void main(String[] args) throws Exception {
+        System.exit(exitCode(() -> run(args)));
+    }
+
+    /// Runs the benchmark to its end and returns 1 if it missed a goal, otherwise 0.
+    static int exitCode(Benchmark benchmark) throws Exception {
+        int before = Goal.missed();
+        benchmark.run();
+        int missed = Goal.missed() - before;
+        if (missed > 0) {
+            System.out.println("Goals missed: " + missed);
+        }
+        return missed > 0 ? 1 : 0;
+    }
+
+    private static void run(String[] args) throws Exception {
         String verb = args.length == 0 ? "help" : args[0];
         String[] rest = Arrays.copyOfRange(args, Math.min(1, args.length), args.length);
         switch (verb) {
@@ -36,7 +57,7 @@ public final class Bench {
             default -> {
                 System.out.println("""
                         bench kernel                       the timer queue beside a bare heap, both with dispatch
-                        bench fabric [--hosts N --vms M]   the workload W1 on the simulation
+                        bench fabric [--baseline DIR]      lab solutions, a host failure and a day of replication
                         bench loss                         a node of the largest cluster is lost
                         bench pool                         a server of a pool of local drives is lost and repaired
                         bench replica                      500 VMs are replicated over a day

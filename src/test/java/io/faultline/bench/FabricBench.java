@@ -1,108 +1,136 @@
 package io.faultline.bench;
 
+import java.util.ArrayList;
+import java.net.URI;
+import java.util.function.BiConsumer;
+import java.nio.file.Files;
 import java.io.IOException;
+import java.util.stream.IntStream;
 import java.util.List;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import java.util.function.ToDoubleFunction;
 
-/// W1 on the real simulation, beside a lean mutable model of the same work in the same process and in turns. What
-/// CloudSim Plus 8.5.7 needs is of another day on two shared cores.
+import io.faultline.bench.ReplayWorkload.Part;
+import java.util.function.ToDoubleBiFunction;
+import org.springframework.util.FileSystemUtils;
+import java.net.URL;
+import java.io.File;
+
+/// Times [ReplayWorkload] in fresh processes, in turns with a build of another commit if one is given. The goal is at
+/// most 0.7 times the warm time of release 2caa9699 for the whole workload, with equal histories.
 final class FabricBench {
-    /// @param hours that a round simulates
-    private record Size(int hosts, int vms, int hours, int rounds, double cloudSimMillis) {
-        /// Milliseconds for one simulated hour.
-        double millisAnHour(double wall, int seconds) {
-            return wall * 1e3 * 3_600 / seconds / hours;
-        }
-    }
-
-    /// What processes of [LeanRun] print.
-    ///
-    /// @param lean          time beside that of the lean model
-    /// @param leanProcessor the same by the processor
-    /// @param more          time of the processor with ten more phenomena and laws, beside without
-    private record Run(double events, double wall, double processor, double lean, double leanProcessor, double more) {
-        static Run of(int times, Size size, int seconds) throws IOException, InterruptedException {
-            double[] run = medians(times, size, seconds, "lean");
-            return new Run(
-                    run[0], run[1], run[2], run[3], run[4], 1 / medians(times, size, seconds, LeanRun.CROWDED)[4]);
-        }
-
-        private static double[] medians(int times, Size size, int seconds, String other)
-                throws IOException, InterruptedException {
-            return FreshJvm.medians(
-                    FreshJvm.FULL_SPEED,
-                    times,
-                    LeanRun.class,
-                    size.hosts,
-                    size.vms,
-                    size.rounds,
-                    seconds * size.hours,
-                    other);
-        }
-
-        double nanosAnEvent() {
-            return wall / events * 1e9;
-        }
-    }
-
-    /// Rounds enough that the JVM has compiled migrations too, which come seldom.
-    private static final List<Size> SIZES = List.of(
-            new Size(10, 100, 10, 200, 24), new Size(100, 2_000, 1, 60, 700), new Size(1_000, 20_000, 1, 8, 99_000));
+    private static final double GOAL = 0.7;
+    private static final int ROUNDS = 12;
+    private static final String HOW_TO_GET_A_BASELINE = """
+            To build the baseline and compare with it:
+              git worktree add ../baseline 2caa9699
+              (cd ../baseline && ./faultline simulate --help)
+              ./faultline bench fabric --baseline ../baseline""";
 
     private FabricBench() {}
 
     static void run(Options options) throws IOException, InterruptedException {
-        boolean one = options.has("--hosts");
-        List<Size> sizes = one
-                ? List.of(new Size(options.number("--hosts", 10), options.number("--vms", 100), 1, 6, Double.NaN))
-                : SIZES;
-        int seconds = options.number("--seconds", 3_600);
-        int times = options.number("--times", one ? 1 : FreshJvm.TIMES);
-        Table table = new Table(
-                "hosts",
-                "VMs",
-                "ms an hour",
-                "events/s",
-                "ns an event",
-                "of it processor",
-                "x a lean model",
-                "by processor",
-                "x with ten more",
-                "x faster than CloudSim Plus");
-        Run[] runs = new Run[sizes.size()];
-        for (int i = 0; i < runs.length; i++) {
-            Size size = sizes.get(i);
-            Run run = Run.of(times, size, seconds);
-            runs[i] = run;
-            double millis = size.millisAnHour(run.wall, seconds);
-            table.row(
-                    size.hosts,
-                    size.vms,
-                    millis,
-                    run.events / run.wall,
-                    run.nanosAnEvent(),
-                    run.processor / run.events * 1e9,
-                    run.lean,
-                    run.leanProcessor,
-                    run.more,
-                    size.cloudSimMillis / millis);
+        Optional<Path> baseline = options.value("--baseline").map(Path::of);
+        Optional<String> baselineClassPath = baseline.map(FabricBench::classPathOf);
+        int rounds = Math.max(1, options.number("--rounds", ROUNDS));
+        int turns = Math.max(1, options.number("--times", FreshJvm.TIMES));
+        List<ReplayResult> current = new ArrayList<>();
+        List<ReplayResult> previous = new ArrayList<>();
+        // Both builds find these labs and blueprints first on their class path. They are the baseline's, because a
+        // later build reads every earlier lab, but not the other way round.
+        Path resources = Files.createTempDirectory("faultline-bench");
+        try {
+            FileSystemUtils.copyRecursively(baseline.orElse(Path.of(".")).resolve("labs"), resources.resolve("labs"));
+            for (int turn = 1; turn <= turns; turn++) {
+                System.out.println("Turn " + turn + " of " + turns);
+                if (baselineClassPath.isPresent()) {
+                    previous.add(measure(resources, baselineClassPath.get(), rounds));
+                }
+                current.add(measure(resources, System.getProperty("java.class.path"), rounds));
+            }
+        } finally {
+            FileSystemUtils.deleteRecursively(resources);
         }
-        table.print();
-        if (!one) {
-            goals(runs, seconds);
-        }
+        report(current, previous);
     }
 
-    private static void goals(Run[] runs, int seconds) {
-        for (int i = 0; i < runs.length; i++) {
-            Size size = SIZES.get(i);
-            String where = size.hosts + " hosts: ";
-            Goal.atMost(where + "time of a lean model", runs[i].lean, 1.5);
-            Goal.atMost(where + "an event with ten more phenomena and laws", runs[i].more, 1.03);
-            Goal.atLeast(
-                    where + "faster than CloudSim Plus",
-                    size.cloudSimMillis / size.millisAnHour(runs[i].wall, seconds),
-                    size.hosts > 100 ? 10 : 1);
+    /// Returns the class path of a built checkout, followed by this build's test classes for the workload.
+    static String classPathOf(Path checkout) {
+        for (String folder : List.of("labs", "target/classes", "target/app/lib")) {
+            if (!Files.isDirectory(checkout.resolve(folder))) {
+                throw new IllegalArgumentException("--baseline " + checkout + " is not a built checkout: it has no "
+                        + folder + ".\n" + HOW_TO_GET_A_BASELINE);
+            }
         }
-        Goal.atMost("cost of an event, large to small", runs[2].nanosAnEvent() / runs[0].nanosAnEvent(), 2);
+        URL workload = ReplayWorkload.class.getProtectionDomain().getCodeSource().getLocation();
+        return String.join(
+                File.pathSeparator,
+                checkout.resolve("target/classes").toString(),
+                checkout.resolve("target/app/lib") + File.separator + "*",
+                Path.of(URI.create(workload.toString())).toString());
+    }
+
+    private static ReplayResult measure(Path resources, String classPath, int rounds)
+            throws IOException, InterruptedException {
+        return ReplayResult.parse(FreshJvm.output(resources + File.pathSeparator + classPath, ReplayWorkload.class, rounds));
+    }
+
+    /// Prints the figures and checks the goals.
+    ///
+    /// @param baseline a result for each turn, or none
+    static void report(List<ReplayResult> current, List<ReplayResult> baseline) {
+        print("first round, ms", ReplayResult::firstMillis, current, baseline);
+        print("warm, CPU ms", ReplayResult::warmCpuMillis, current, baseline);
+        print("warm, ms", ReplayResult::warmMillis, current, baseline);
+        if (baseline.isEmpty()) {
+            System.out.println("The goal (at most " + GOAL + " x the time of release 2caa9699) was not checked.");
+            System.out.println(HOW_TO_GET_A_BASELINE);
+            return;
+        }
+        List<String> differences = IntStream.range(0, current.size())
+                .boxed()
+                .flatMap(turn -> current.get(turn).differencesFrom(baseline.get(turn)).stream())
+                .distinct()
+                .toList();
+        differences.forEach(System.out::println);
+        Goal.atMost("histories that differ from the baseline, of " + current.getFirst().histories().size(), differences.size(), 0);
+        Goal.atMost(
+                "total warm time, to the baseline",
+                total(current, ReplayResult::warmMillis) / total(baseline, ReplayResult::warmMillis),
+                GOAL);
+    }
+
+    private static void print(
+            String title,
+            ToDoubleBiFunction<ReplayResult, Part> figure,
+            List<ReplayResult> current,
+            List<ReplayResult> baseline) {
+        Table table = baseline.isEmpty() ? new Table(title, "this build") : new Table(title, "this build", "baseline", "ratio");
+        BiConsumer<String, ToDoubleFunction<List<ReplayResult>>> addRow = (name, millis) -> {
+            double now = millis.applyAsDouble(current);
+            if (baseline.isEmpty()) {
+                table.row(name, now);
+            } else {
+                double before = millis.applyAsDouble(baseline);
+                table.row(name, now, before, now / before);
+            }
+        };
+        for (Part part : Part.values()) {
+            addRow.accept(part.title, results -> median(results, figure, part));
+        }
+        addRow.accept("total", results -> total(results, figure));
+        table.print();
+        System.out.println();
+    }
+
+    private static double total(List<ReplayResult> results, ToDoubleBiFunction<ReplayResult, Part> figure) {
+        return Stream.of(Part.values()).mapToDouble(part -> median(results, figure, part)).sum();
+    }
+
+    private static double median(
+            List<ReplayResult> results, ToDoubleBiFunction<ReplayResult, Part> figure, Part part) {
+        return results.stream().mapToDouble(result -> figure.applyAsDouble(result, part)).sorted().toArray()[results.size() / 2];
     }
 }

@@ -13,10 +13,6 @@ final class FreshJvm {
     static final int TIMES = 3;
     /// As the launcher starts the server.
     static final String SERVER = "-XX:+UseG1GC";
-    /// For what simulates at full speed, and nobody waits for a page. The heap neither grows nor meets memory that the
-    /// system has still to hand out.
-    static final List<String> FULL_SPEED =
-            List.of("-XX:+UseParallelGC", "-Xms2g", "-Xmx2g", "-Xmn1400m", "-XX:+AlwaysPreTouch");
 
     private FreshJvm() {}
 
@@ -25,15 +21,9 @@ final class FreshJvm {
     }
 
     static double[] medians(int times, Class<?> main, Object... args) throws IOException, InterruptedException {
-        return medians(List.of(SERVER), times, main, args);
-    }
-
-    /// @param memory options that choose the collector and the heap
-    static double[] medians(List<String> memory, int times, Class<?> main, Object... args)
-            throws IOException, InterruptedException {
         List<double[]> rows = new ArrayList<>();
         for (int i = 0; i < times; i++) {
-            rows.add(numbers(memory, main, args));
+            rows.add(numbers(main, args));
         }
         double[] medians = new double[rows.getFirst().length];
         for (int column = 0; column < medians.length; column++) {
@@ -44,16 +34,24 @@ final class FreshJvm {
         return medians;
     }
 
-    private static double[] numbers(List<String> memory, Class<?> main, Object... args)
+    private static double[] numbers(Class<?> main, Object... args) throws IOException, InterruptedException {
+        String last = output(System.getProperty("java.class.path"), main, args).getLast();
+        return Arrays.stream(last.split(" ")).mapToDouble(Double::parseDouble).toArray();
+    }
+
+    /// Runs the class once with the server's JVM options and returns the lines of its standard output.
+    ///
+    /// @throws IllegalStateException if the process fails or prints nothing
+    static List<String> output(String classPath, Class<?> main, Object... args)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-XX:+UseCompactObjectHeaders");
-        command.addAll(memory);
+        command.add(SERVER);
         command.add("--enable-native-access=ALL-UNNAMED");
         command.add("--sun-misc-unsafe-memory-access=allow");
         command.add("-cp");
-        command.add(System.getProperty("java.class.path"));
+        command.add(classPath);
         command.add(main.getName());
         Arrays.stream(args).map(Object::toString).forEach(command::add);
         Process process = new ProcessBuilder(command)
@@ -65,7 +63,6 @@ final class FreshJvm {
                     String.join(" ", command.subList(command.indexOf(main.getName()), command.size())) + " failed: "
                             + out);
         }
-        String last = out.lines().reduce("", (before, line) -> line);
-        return Arrays.stream(last.split(" ")).mapToDouble(Double::parseDouble).toArray();
+        return out.lines().toList();
     }
 }

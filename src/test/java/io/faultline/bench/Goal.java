@@ -1,20 +1,36 @@
 package io.faultline.bench;
 
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// A ratio beside its limit, and whether it held.
 final class Goal {
+    private static final AtomicInteger MISSED = new AtomicInteger();
+
     private Goal() {}
 
+    /// Returns how many goals this process has missed so far.
+    static int missed() {
+        return MISSED.get();
+    }
+
     static void atMost(String what, double value, double limit) {
-        print(what, value, "at most", limit, value <= limit);
+        check(what, value, "at most", limit, value <= limit);
     }
 
     static void atLeast(String what, double value, double limit) {
-        print(what, value, "at least", limit, value >= limit);
+        check(what, value, "at least", limit, value >= limit);
     }
 
-    private static void print(String what, double value, String how, double limit, boolean held) {
+    private static void check(String what, double value, String how, double limit, boolean held) {
+        if (!held) {
+            MISSED.incrementAndGet();
+        }
+        print(what, value, how, limit, held);
+    }
+
+    /// Prints a result without counting it, for a control that is expected to miss.
+    static void print(String what, double value, String how, double limit, boolean held) {
         System.out.printf(
                 Locale.ROOT, "%-60s %10.2f   %s %.2f: %s%n", what, value, how, limit, held ? "held" : "MISSED");
     }

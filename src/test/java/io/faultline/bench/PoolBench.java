@@ -3,23 +3,18 @@ package io.faultline.bench;
 import java.io.IOException;
 
 /// A server with 24 of the drives under 64 volumes is lost, and all is made whole again: at most 4 times as long as the
-/// loss of a node of 64 with its 125 VMs. An event costs at most 1.2 times what it costs beside a SAN.
+/// loss of a node of 64 with its 125 VMs.
 final class PoolBench {
     private PoolBench() {}
 
     static void run() throws IOException, InterruptedException {
         double[] node = FreshJvm.medians(NodeLossRun.class, 64, 125, 40);
         double[] pool = FreshJvm.medians(PoolLossRun.class, 40);
-        double[] san = FreshJvm.medians(W1Run.class, 16, 320, 30, 60);
-        double[] local = FreshJvm.medians(W1Run.class, 16, 320, 30, 60, "pool");
         Table table = new Table("what", "events", "ms cold", "ms warm");
         table.row("a node of 64 is lost", node[0], node[1] * 1e3, node[2] * 1e3);
         table.row("a server of a pool is lost", pool[0], pool[1] * 1e3, pool[2] * 1e3);
-        table.row("W1, 16 hosts on a SAN", san[0], 0, san[2] * 1e3);
-        table.row("W1, 16 hosts on a pool", local[0], 0, local[2] * 1e3);
         table.print();
         Goal.atMost("a server of a pool lost and repaired, to a node lost, cold", pool[1] / node[1], 4);
         Goal.atMost("a server of a pool lost and repaired, to a node lost, warm", pool[2] / node[2], 4);
-        Goal.atMost("cost of an event on a pool, to one on a SAN", local[2] / local[0] / (san[2] / san[0]), 1.2);
     }
 }

@@ -1,5 +1,7 @@
 package io.faultline.bench;
 
+import java.util.function.Consumer;
+
 import io.faultline.testing.Agreement;
 import io.faultline.testing.MeasuredRun;
 import io.faultline.testing.MirrorTrial;
@@ -18,14 +20,15 @@ final class PreCopyBench {
         List<MeasuredRun> runs = MeasuredRun.of("runs.csv");
         System.out.println("Migrations: measured, and the model under QEMU's policy (errors signed)");
         rows(runs);
-        boolean held = summary("The model under QEMU's policy", runs, PreCopyTrial::underQemu);
-        boolean textbook = summary("Control: decide at the end of a pass", runs, PreCopyTrial::ofTheTextbook);
-        boolean envelope = summary("Control: all memory by the bandwidth", runs, PreCopyTrial::ofTheEnvelope);
+        boolean held = summary("The model under QEMU's policy", runs, PreCopyTrial::underQemu, PreCopyBench::print);
+        boolean textbook = summary("Control: decide at the end of a pass", runs, PreCopyTrial::ofTheTextbook, PreCopyBench::printControl);
+        boolean envelope = summary("Control: all memory by the bandwidth", runs, PreCopyTrial::ofTheEnvelope, PreCopyBench::printControl);
         boolean mirrors = mirrors(MeasuredRun.of("storage.csv"));
         System.out.println();
         System.out.println("model: " + word(held) + "; disk mirrors: " + word(mirrors)
                 + "; controls, which must miss: end of pass " + word(textbook) + ", by the bandwidth "
                 + word(envelope));
+        Goal.atMost("controls that agree with the measurements", (textbook ? 1 : 0) + (envelope ? 1 : 0), 0);
     }
 
     private static String word(boolean held) {
@@ -83,12 +86,12 @@ final class PreCopyBench {
         return String.format(Locale.ROOT, "%+.1f%%", 100 * (model - measured) / measured);
     }
 
-    private static boolean summary(String title, List<MeasuredRun> runs, Function<MeasuredRun, PreCopyTrial> how) {
+    private static boolean summary(String title, List<MeasuredRun> runs, Function<MeasuredRun, PreCopyTrial> how, Consumer<List<Agreement.Bound>> report) {
         Agreement agreement = new Agreement();
         runs.forEach(run -> agreement.add(run, how.apply(run)));
         System.out.println();
         System.out.println(title);
-        print(agreement.bounds());
+        report.accept(agreement.bounds());
         return agreement.held();
     }
 
@@ -99,6 +102,12 @@ final class PreCopyBench {
             } else {
                 Goal.atMost(bound.what(), bound.value(), bound.limit());
             }
+        }
+    }
+
+    private static void printControl(List<Agreement.Bound> bounds) {
+        for (Agreement.Bound bound : bounds) {
+            Goal.print(bound.what(), bound.value(), bound.atLeast() ? "at least" : "at most", bound.limit(), bound.held());
         }
     }
 

@@ -22,12 +22,6 @@ class HistoryTest {
         add(5_000);
         long[] kept = LongStream.rangeClosed(5_041 - History.KEPT, 5_040).toArray();
         assertThat(history.since(0)).extracting(Recorded::seq).containsExactly(box(kept));
-        assertThat(history.newestFirst())
-                .toIterable()
-                .hasSize(History.KEPT)
-                .first()
-                .extracting(Recorded::seq)
-                .isEqualTo(5_040L);
     }
 
     @Test

@@ -1,24 +1,16 @@
 package io.faultline.simulation;
 
 import io.faultline.fabric.ClusterEvent;
-import io.faultline.fabric.Command;
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
 import io.faultline.fabric.Timer;
 import io.faultline.kernel.Dice;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Turn;
-import org.jspecify.annotations.Nullable;
 
 /// The real model, in which each watch is asked at every event: at one that it does not name it must have nothing to
 /// do.
 final class AskedAnyway extends FabricModel {
-    /// Changes of load are decided as any other command.
-    @Override
-    public @Nullable Event minor(Command command, FabricState state) {
-        return null;
-    }
-
     @Override
     public void react(Event event, Turn<FabricState, Event, Timer> turn) {
         if (event instanceof ClusterEvent e && Gone.isOfNoNode(turn.state(), e)) {

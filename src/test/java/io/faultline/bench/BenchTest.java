@@ -1,0 +1,94 @@
+package io.faultline.bench;
+
+import java.util.ArrayList;
+import java.nio.file.Files;
+import io.faultline.lab.LabLibrary;
+import java.util.List;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.bench.ReplayWorkload.Part;
+
+class BenchTest {
+    @Test
+    void aMissedGoalMakesTheExitCodeNonZero() throws Exception {
+        assertThat(Bench.exitCode(() -> {
+                    Goal.atMost("too slow", 0.71, 0.7);
+                    Goal.atMost("fast enough", 0.5, 0.7);
+                }))
+                .isEqualTo(1);
+        assertThat(Bench.exitCode(() -> Goal.atLeast("too few", 0.7, 0.8))).isEqualTo(1);
+        assertThat(Bench.exitCode(() -> Goal.atMost("not measured", Double.NaN, 1))).isEqualTo(1);
+    }
+
+    @Test
+    void goalsThatHoldAndControlsThatMissExitWithZero() throws Exception {
+        assertThat(Bench.exitCode(() -> {
+                    Goal.atMost("at the limit", 0.7, 0.7);
+                    Goal.print("control", 2, "at most", 1, false);
+                }))
+                .isZero();
+    }
+
+    @Test
+    void fabricNeedsBothTheSpeedAndEqualHistories() throws Exception {
+        ReplayResult baseline = result(100, "aa");
+
+        assertThat(compare(result(69, "aa"), baseline)).isZero();
+        assertThat(compare(result(71, "aa"), baseline)).isEqualTo(1);
+        assertThat(compare(result(10, "bb"), baseline)).isEqualTo(1);
+        assertThat(result(10, "bb").differencesFrom(baseline)).containsExactly("on-call: bb; baseline: aa");
+    }
+
+    @Test
+    void fabricWithoutABaselineChecksNoGoal() throws Exception {
+        assertThat(Bench.exitCode(() -> FabricBench.report(List.of(result(100, "aa")), List.of()))).isZero();
+    }
+
+    @Test
+    void aHistoryThatChangesBetweenRoundsIsAnError() {
+        assertThatThrownBy(() -> ReplayResult.parse(List.of("history on-call aa", "history on-call bb")))
+                .hasMessage("on-call is not deterministic: aa, then bb.");
+    }
+
+    @Test
+    void aBaselineThatIsNotBuiltIsRefused(@TempDir Path checkout) throws Exception {
+        Files.createDirectory(checkout.resolve("labs"));
+
+        assertThatThrownBy(() -> FabricBench.classPathOf(checkout))
+                .hasMessageContainingAll("it has no target/classes", "git worktree add");
+    }
+
+    /// The fingerprints are those of release 2caa9699.
+    @Test
+    @Tag("long")
+    void theFabricWorkloadRunsAndKeepsItsReleasedHistories() {
+        ReplayWorkload workload = new ReplayWorkload();
+
+        assertThat(workload.run(Part.LABS)).containsOnlyKeys(LabLibrary.shipped().ids());
+        assertThat(workload.run(Part.HOST_FAILURE).values())
+                .extracting(history -> history.fingerprint().toString())
+                .containsExactly("6f2fb6ffaddc581a");
+        assertThat(workload.run(Part.REPLICATION).values())
+                .extracting(history -> history.fingerprint().toString())
+                .containsExactly("ae143e983f9d82b8");
+    }
+
+    private static int compare(ReplayResult current, ReplayResult baseline) throws Exception {
+        return Bench.exitCode(() -> FabricBench.report(List.of(current), List.of(baseline)));
+    }
+
+    /// Returns a result with a slow first round, which must not count, and one warm round.
+    private static ReplayResult result(long warmNanos, String fingerprint) {
+        List<String> lines = new ArrayList<>(List.of("a log line", "history on-call " + fingerprint));
+        for (Part part : Part.values()) {
+            lines.add("time " + part + " 9000 9000");
+            lines.add("time " + part + " " + warmNanos + " 1");
+        }
+        return ReplayResult.parse(lines);
+    }
+}
