@@ -95,6 +95,9 @@ public record VmDisks(
     ///
     /// @param files by their paths; those of no further disk do not matter
     public VmDisks without(List<String> files) {
+        if (files.isEmpty()) {
+            return this;
+        }
         List<DataDisk> gone = data.stream()
                 .filter(disk -> files.stream().anyMatch(disk::isAt))
                 .toList();

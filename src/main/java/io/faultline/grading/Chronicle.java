@@ -24,11 +24,13 @@ final class Chronicle implements Past {
     private final Map<String, Double> blackouts = new TreeMap<>();
     private final Map<String, LabView> moments;
     private SimTime now;
+    private FabricState lastSeen;
 
     /// @param moments shared by all steps
     Chronicle(FabricState start, SimTime opened, Map<String, LabView> moments) {
         this.moments = moments;
         this.now = opened;
+        this.lastSeen = start;
         look(start);
     }
 
@@ -49,7 +51,10 @@ final class Chronicle implements Past {
         if (entry.event() instanceof MigrationEvent.LiveMigrationCompleted done) {
             blackouts.put(done.vm().name(), done.blackoutMillis() / 1_000.0);
         }
-        look(after);
+        if (after.residents() != lastSeen.residents() || after.hosts() != lastSeen.hosts() || after.moves() != lastSeen.moves()) {
+            look(after);
+        }
+        lastSeen = after;
     }
 
     private void remember(String name, Object event) {

@@ -47,6 +47,10 @@ public final class Grader {
     private final Set<Integer> faultLines = new TreeSet<>();
     private final List<HintBought> bought = new ArrayList<>();
     private final Set<String> stuck = new TreeSet<>();
+    private final LabViewCache views;
+    /// The verdict of each guard while it is not broken.
+    private final List<Verdict> intactGuards;
+    private List<StepWatch> openSteps = List.of();
     private FabricState state;
     private int lastLine;
     private SimTime now = SimTime.ZERO;
@@ -59,6 +63,10 @@ public final class Grader {
         this.lab = lab;
         this.variant = variant;
         this.mode = mode;
+        this.views = new LabViewCache(variant);
+        this.intactGuards = lab.guards().stream()
+                .map(guard -> new Verdict(guard.id(), Verdict.State.OPEN, "", null, 0, variant.text(guard.rule()), ""))
+                .toList();
         this.state = lab.fabric(variant);
         Lab asked = lab.scoring().rules() == MarkingRules.FIRST ? lab : lab.filled(variant);
         for (Step step : lab.steps()) {
@@ -90,7 +98,7 @@ public final class Grader {
         state = after;
         lastLine = Math.max(lastLine, entry.line());
         boolean byLearner = entry.line() > 0 && !faultLines.contains(entry.line());
-        Moment moment = Moment.of(entry, before, after, variant, lab.startsAt(), byLearner)
+        Moment moment = Moment.of(entry, before, after, views, lab.startsAt(), byLearner)
                 .after(last);
         last = moment;
         for (Guard guard : lab.guards()) {
@@ -98,7 +106,7 @@ public final class Grader {
                 broken.put(guard.id(), broken(guard, moment));
             }
         }
-        List<StepWatch> open = openSteps();
+        List<StepWatch> open = openSteps;
         open.forEach(step -> step.see(entry, after, moment));
         close(open, moment);
     }
@@ -112,14 +120,14 @@ public final class Grader {
         while (next.isPresent() && next.get().compareTo(time) < 0) {
             now = next.get();
             sheet = null;
-            Moment moment = Moment.quiet(now, state, variant);
-            List<StepWatch> open = openSteps();
+            Moment moment = Moment.quiet(now, state, views);
+            List<StepWatch> open = openSteps;
             open.forEach(step -> step.expire(moment));
             close(open, moment);
             next = deadline();
         }
         now = time;
-        for (StepWatch step : openSteps()) {
+        for (StepWatch step : openSteps) {
             step.passTo(time);
             if (step.movesWithTime()) {
                 sheet = null;
@@ -129,7 +137,11 @@ public final class Grader {
 
     /// The first instant after which something is lost by time alone.
     public Optional<SimTime> deadline() {
-        return openSteps().stream().flatMap(step -> step.deadline().stream()).min(SimTime::compareTo);
+        SimTime first = null;
+        for (StepWatch step : openSteps) {
+            first = step.earliestDeadline(first);
+        }
+        return Optional.ofNullable(first);
     }
 
     /// A fault of the lab comes, before its events.
@@ -138,8 +150,8 @@ public final class Grader {
     public void fault(String id, Set<Integer> lines) {
         sheet = null;
         faultLines.addAll(lines);
-        moments.put(id, LabView.of(state, now));
-        Moment moment = Moment.quiet(now, state, variant);
+        moments.put(id, views.view(state, now));
+        Moment moment = Moment.quiet(now, state, views);
         steps.values().stream()
                 .filter(step -> step.isOpen() || lab.scoring().rules() == MarkingRules.FIRST)
                 .flatMap(step -> step.monitors().stream())
@@ -151,7 +163,7 @@ public final class Grader {
     /// @return false when the question is not open, locked, or cannot be answered so
     public boolean answer(String check, String text) {
         sheet = null;
-        Moment moment = Moment.quiet(now, state, variant);
+        Moment moment = Moment.quiet(now, state, views);
         for (StepWatch step : handedIn == null ? List.copyOf(steps.values()) : List.<StepWatch>of()) {
             for (Monitor monitor : step.monitors()) {
                 if (monitor instanceof AnswerMonitor asked && asked.check().id().equals(check)) {
@@ -164,7 +176,7 @@ public final class Grader {
 
     private boolean answer(StepWatch step, AnswerMonitor asked, String text, Moment moment) {
         boolean taken = asked.answer(text, moment, step.past());
-        close(openSteps(), moment);
+        close(openSteps, moment);
         return taken;
     }
 
@@ -189,12 +201,12 @@ public final class Grader {
         kept.pardoned().forEach(broken::remove);
         stuck.addAll(kept.stuck());
         steps.values().forEach(step -> step.keep(kept));
-        Moment moment = Moment.quiet(now, state, variant);
+        Moment moment = Moment.quiet(now, state, views);
         for (int i = 0; i < steps.size(); i++) {
             kept.answers().stream()
                     .filter(was -> !isAnswered(was.check()))
                     .forEach(was -> answer(was.check(), was.answer()));
-            close(openSteps(), moment);
+            close(openSteps, moment);
         }
     }
 
@@ -212,9 +224,9 @@ public final class Grader {
 
     /// Open checks that an upgrade has made impossible, by id.
     List<String> passable() {
-        return handedIn != null
+        return handedIn != null || stuck.isEmpty()
                 ? List.of()
-                : openSteps().stream()
+                : openSteps.stream()
                         .flatMap(step -> step.monitors().stream())
                         .filter(monitor -> !monitor.isSettled())
                         .map(monitor -> monitor.check().id())
@@ -238,7 +250,7 @@ public final class Grader {
 
     /// One for each check, in the order of the lab.
     public List<Verdict> verdicts() {
-        Moment here = Moment.quiet(now, state, variant);
+        Moment here = Moment.quiet(now, state, views);
         Map<String, Verdict> found = new TreeMap<>();
         for (StepWatch step : steps.values()) {
             step.monitors().forEach(one -> found.put(one.check().id(), one.verdict(here, step.past())));
@@ -248,11 +260,9 @@ public final class Grader {
 
     /// One for each house rule: open until it is broken. `points` is what it costs, below zero.
     public List<Verdict> guards() {
-        return lab.guards().stream()
-                .map(guard -> broken.getOrDefault(
-                        guard.id(),
-                        new Verdict(guard.id(), Verdict.State.OPEN, "", null, 0, variant.text(guard.rule()), "")))
-                .toList();
+        return broken.isEmpty()
+                ? intactGuards
+                : intactGuards.stream().map(intact -> broken.getOrDefault(intact.checkId(), intact)).toList();
     }
 
     private Verdict broken(Guard guard, Moment moment) {
@@ -282,10 +292,13 @@ public final class Grader {
     }
 
     public List<Answered> answers() {
-        return steps.values().stream()
-                .flatMap(step -> step.monitors().stream())
-                .flatMap(monitor -> monitor.answered().stream())
-                .toList();
+        List<Answered> answers = new ArrayList<>();
+        for (StepWatch step : steps.values()) {
+            for (Monitor monitor : step.monitors()) {
+                monitor.answered().ifPresent(answers::add);
+            }
+        }
+        return List.copyOf(answers);
     }
 
     public boolean isDone(String step) {
@@ -355,7 +368,7 @@ public final class Grader {
         boolean any = false;
         for (StepWatch step : open) {
             if (step.close(moment)) {
-                moments.put(step.step.id(), LabView.of(state, now));
+                moments.put(step.step.id(), views.view(state, now));
                 any = true;
             }
         }
@@ -370,10 +383,7 @@ public final class Grader {
                 step.open(state, now, lastLine, moments);
             }
         }
-    }
-
-    private List<StepWatch> openSteps() {
-        return steps.values().stream().filter(StepWatch::isOpen).toList();
+        openSteps = steps.values().stream().filter(StepWatch::isOpen).toList();
     }
 
     private <T> Optional<T> of(String step, Function<StepWatch, Optional<T>> what) {

@@ -1,6 +1,7 @@
 package io.faultline.grading;
 
 import io.faultline.fabric.FabricState;
+import io.faultline.fabric.Rows;
 import io.faultline.fabric.Vm;
 import io.faultline.lab.GuestInterrupted;
 import java.util.ArrayList;
@@ -18,12 +19,15 @@ final class Guests {
     /// @param event what came between the two
     static List<GuestInterrupted> interrupted(FabricState before, FabricState after, String event) {
         List<GuestInterrupted> interrupted = new ArrayList<>();
-        if (before != after) {
+        if (before.residents() != after.residents() || before.hosts() != after.hosts()) {
+            Rows<Vm> earlier = before.residents().rows();
             for (Vm vm : after.vms()) {
-                if (!answers(after, vm)) {
-                    before.vms().stream()
-                            .filter(was -> was.id().equals(vm.id()) && answers(before, was))
-                            .forEach(was -> interrupted.add(new GuestInterrupted(was.id(), was.owner(), event)));
+                int index = vm.id().index();
+                if (!answers(after, vm) && index < earlier.all().size() && !earlier.removed().contains(index)) {
+                    Vm was = earlier.all().get(index);
+                    if (was.id().equals(vm.id()) && answers(before, was)) {
+                        interrupted.add(new GuestInterrupted(was.id(), was.owner(), event));
+                    }
                 }
             }
         }

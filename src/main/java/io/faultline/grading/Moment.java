@@ -7,10 +7,8 @@ import io.faultline.kernel.SimTime;
 import io.faultline.lab.EventFields;
 import io.faultline.lab.EventPattern;
 import io.faultline.lab.GuestInterrupted;
-import io.faultline.lab.LabView;
 import io.faultline.lab.Past;
 import io.faultline.lab.Scene;
-import io.faultline.lab.Variant;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,26 +24,25 @@ final class Moment {
 
     private final SimTime at;
     private final FabricState state;
-    private final Variant variant;
+    private final LabViewCache views;
     private final LocalTime startsAt;
     private final @Nullable Recorded<Event> entry;
     private final boolean byLearner;
     private final List<GuestInterrupted> interrupted;
     private final List<Fact> facts = new ArrayList<>();
-    private @Nullable Map<String, Object> view;
     private boolean repeats;
 
     private Moment(
             SimTime at,
             FabricState state,
-            Variant variant,
+            LabViewCache views,
             LocalTime startsAt,
             @Nullable Recorded<Event> entry,
             List<GuestInterrupted> interrupted,
             boolean byLearner) {
         this.at = at;
         this.state = state;
-        this.variant = variant;
+        this.views = views;
         this.startsAt = startsAt;
         this.entry = entry;
         this.interrupted = interrupted;
@@ -62,18 +59,17 @@ final class Moment {
             Recorded<Event> entry,
             FabricState before,
             FabricState after,
-            Variant variant,
+            LabViewCache views,
             LocalTime startsAt,
             boolean byLearner) {
         List<GuestInterrupted> interrupted =
                 Guests.interrupted(before, after, entry.event().name());
-        return new Moment(entry.at(), after, variant, startsAt, entry, interrupted, byLearner);
+        return new Moment(entry.at(), after, views, startsAt, entry, interrupted, byLearner);
     }
 
     /// All entries of one instant lead to the same state: what was worked out for the one before serves this one too.
     Moment after(@Nullable Moment before) {
         if (before != null && before.state == state && before.at.equals(at)) {
-            view = before.view;
             repeats = true;
         }
         return this;
@@ -85,8 +81,8 @@ final class Moment {
     }
 
     /// Nothing happened but that time passed, or that somebody said something.
-    static Moment quiet(SimTime at, FabricState state, Variant variant) {
-        return new Moment(at, state, variant, LocalTime.MIDNIGHT, null, List.of(), false);
+    static Moment quiet(SimTime at, FabricState state, LabViewCache views) {
+        return new Moment(at, state, views, LocalTime.MIDNIGHT, null, List.of(), false);
     }
 
     SimTime at() {
@@ -135,7 +131,7 @@ final class Moment {
         }
 
         private Scene told() {
-            Scene made = told == null ? EventPattern.scene(event, byLearner, variant) : told;
+            Scene made = told == null ? EventPattern.scene(event, byLearner, views.variant()) : told;
             told = made;
             return made;
         }
@@ -143,13 +139,7 @@ final class Moment {
 
     /// The fabric, and what a step has seen.
     Scene here(Past past) {
-        Map<String, Object> made = view;
-        if (made == null) {
-            made = LabView.of(state, at).values();
-            made.putAll(variant.values());
-            view = made;
-        }
-        return new Scene(made, past);
+        return new Scene(views.values(state, at), past);
     }
 
     /// The fabric, and as `seen` what one of these patterns matches.

@@ -76,8 +76,11 @@ final class StepWatch {
 
     /// What the learner tried while it was open, and was refused or wrong.
     int failures() {
-        return refused.size()
-                + monitors.stream().mapToInt(Monitor::wrongAnswers).sum();
+        int failures = refused.size();
+        for (Monitor monitor : monitors) {
+            failures += monitor.wrongAnswers();
+        }
+        return failures;
     }
 
     Past past() {
@@ -107,9 +110,16 @@ final class StepWatch {
         }
     }
 
-    /// The first instant at which time alone may end something.
-    Optional<SimTime> deadline() {
-        return timed.stream().flatMap(monitor -> monitor.deadline().stream()).min(SimTime::compareTo);
+    /// Returns the earliest of `other` and the instants at which time alone may end a check; null if there is none.
+    @Nullable SimTime earliestDeadline(@Nullable SimTime other) {
+        SimTime first = other;
+        for (Monitor monitor : timed) {
+            SimTime deadline = monitor.deadline().orElse(null);
+            if (deadline != null && (first == null || first.isAfter(deadline))) {
+                first = deadline;
+            }
+        }
+        return first;
     }
 
     void expire(Moment moment) {
@@ -124,12 +134,21 @@ final class StepWatch {
     ///
     /// @return whether that is now
     boolean close(Moment moment) {
-        if (!isOpen() || !monitors.stream().allMatch(Monitor::isSettled)) {
+        if (!isOpen() || !isSettled()) {
             return false;
         }
         boolean deeds = isDone();
         monitors.forEach(monitor -> monitor.stepDone(moment, past(), deeds));
         done = moment.at();
+        return true;
+    }
+
+    private boolean isSettled() {
+        for (Monitor monitor : monitors) {
+            if (!monitor.isSettled()) {
+                return false;
+            }
+        }
         return true;
     }
 

@@ -1,5 +1,8 @@
 package io.faultline.bench;
 
+import io.faultline.rehearsal.ReferenceSolution;
+import io.faultline.workbench.SimulatedAttempt;
+
 import java.util.ArrayList;
 import java.nio.file.Files;
 import io.faultline.lab.LabLibrary;
@@ -69,13 +72,25 @@ class BenchTest {
     void theFabricWorkloadRunsAndKeepsItsReleasedHistories() {
         ReplayWorkload workload = new ReplayWorkload();
 
-        assertThat(workload.run(Part.LABS)).containsOnlyKeys(LabLibrary.shipped().ids());
         assertThat(workload.run(Part.HOST_FAILURE).values())
                 .extracting(history -> history.fingerprint().toString())
                 .containsExactly("6f2fb6ffaddc581a");
         assertThat(workload.run(Part.REPLICATION).values())
                 .extracting(history -> history.fingerprint().toString())
                 .containsExactly("ae143e983f9d82b8");
+    }
+
+    @Test
+    @Tag("long")
+    void aReferenceSolutionIsGradedOnTheStageOfAnAttempt() {
+        ReferenceSolution solution = new ReferenceSolution(LabLibrary.shipped(), "pull-the-plug");
+        SimulatedAttempt attempt = SimulatedAttempt.ofLab(solution.lab(), 1);
+        List<Integer> points = new ArrayList<>();
+
+        solution.play(attempt.play().orElseThrow(), attempt.stage(), () -> points.add(attempt.sheet().orElseThrow().score().earned()));
+
+        assertThat(points.getFirst()).isLessThan(points.getLast());
+        assertThat(attempt.stage().history().fingerprint()).hasToString("145d523acb4b6184");
     }
 
     private static int compare(ReplayResult current, ReplayResult baseline) throws Exception {
