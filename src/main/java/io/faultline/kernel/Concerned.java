@@ -9,12 +9,16 @@ import java.util.function.BiPredicate;
 /// @param <L> those who may be concerned: laws, or reactions of a model
 public final class Concerned<L> {
     private final List<L> all;
-    private final PerClass<List<L>> byClass;
+    private final ClassValue<List<L>> byClass;
 
     private Concerned(List<L> all, BiPredicate<? super L, Class<?>> concerns) {
         this.all = List.copyOf(all);
-        this.byClass = new PerClass<>(event ->
-                this.all.stream().filter(one -> concerns.test(one, event)).toList());
+        this.byClass = new ClassValue<>() {
+            @Override
+            protected List<L> computeValue(Class<?> event) {
+                return all().stream().filter(one -> concerns.test(one, event)).toList();
+            }
+        };
     }
 
     /// @param concerns whether one of them is concerned by events of a class; the answer never changes
@@ -27,7 +31,7 @@ public final class Concerned<L> {
     }
 
     public List<L> by(Class<?> event) {
-        return byClass.of(event);
+        return byClass.get(event);
     }
 
     public List<L> all() {

@@ -17,24 +17,22 @@ import org.jspecify.annotations.Nullable;
 public final class Happening {
     /// Of a value that says nothing.
     static final long NOTHING = 0;
-    /// How often a class of events is told component by component, before one method is made for it ([Telling]).
-    static final int OFTEN = 500;
-
-    private static final PerClass<Shape> SHAPES = new PerClass<>(Shape::new);
+    private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+            return new Shape(type);
+        }
+    };
 
     private Happening() {}
 
     public static long of(Object event) {
-        return event instanceof Record said ? SHAPES.of(said.getClass()).event(said) : told(event);
+        return event instanceof Record said ? SHAPES.get(said.getClass()).event(said) : told(event);
     }
 
     /// Whether a value says nothing: null, false, 0, empty, or a record of nothing else.
     public static boolean isUsual(@Nullable Object value) {
         return told(value) == NOTHING;
-    }
-
-    static Shape shape(Class<?> type) {
-        return SHAPES.of(type);
     }
 
     static long told(@Nullable Object value) {
@@ -48,18 +46,13 @@ public final class Happening {
             case Optional<?> maybe -> maybe.isEmpty() ? NOTHING : number(told(maybe.get()));
             case Collection<?> many -> many.isEmpty() ? NOTHING : all(many);
             case Map<?, ?> named -> told(named.entrySet());
-            case Known known -> known.told;
-            case Record said -> SHAPES.of(said.getClass()).nested(said);
+            case Record said -> SHAPES.get(said.getClass()).nested(said);
             default -> Fingerprint.mix(Fingerprint.BEGINNING, value.toString());
         };
     }
 
     static long told(@Nullable String text) {
         return text == null || text.isEmpty() ? NOTHING : Fingerprint.mix(Fingerprint.BEGINNING, text);
-    }
-
-    static long told(@Nullable Known known) {
-        return known == null ? NOTHING : known.told;
     }
 
     static long told(boolean flag) {
@@ -89,16 +82,12 @@ public final class Happening {
 
     /// The components of a record class that count, by name.
     static final class Shape {
-        private final Class<?> type;
         private final List<Part> parts;
         /// Of its name, and the same for a record that is one of several kinds.
         private final long named;
         private final long kind;
-        private int times;
-        private @Nullable MethodHandle often;
 
         Shape(Class<?> type) {
-            this.type = type;
             this.parts = Stream.of(type.getRecordComponents())
                     .filter(component -> !component.isAnnotationPresent(Aside.class))
                     .sorted(Comparator.comparing(RecordComponent::getName))
@@ -122,50 +111,20 @@ public final class Happening {
         }
 
         private long into(long begun, Record said) {
-            MethodHandle whole = often;
-            if (whole == null) {
-                if (++times < OFTEN) {
-                    return oneByOne(begun, said);
-                }
-                whole = Telling.of(this);
-                often = whole;
-            }
-            try {
-                return (long) whole.invokeExact(begun, said);
-            } catch (Throwable broken) {
-                throw new IllegalStateException("What " + said + " says cannot be told.", broken);
-            }
-        }
-
-        private long oneByOne(long begun, Record said) {
             long print = begun;
             for (Part part : parts) {
                 print = part.with(print, part.of(said));
             }
             return print;
         }
-
-        Class<?> type() {
-            return type;
-        }
-
-        List<Part> parts() {
-            return parts;
-        }
-
-        long kind() {
-            return kind;
-        }
     }
 
     /// One component that counts.
     ///
     /// @param name     a fingerprint of its name
-    /// @param typed    reads it from a record of its class
     /// @param accessor reads it from any record
     record Part(
             long name,
-            MethodHandle typed,
             MethodHandle accessor,
             @Nullable String usual) {
 
@@ -176,7 +135,6 @@ public final class Happening {
                 Usual usual = component.getAnnotation(Usual.class);
                 return new Part(
                         told(component.getName()),
-                        typed,
                         typed.asType(MethodType.methodType(Object.class, Record.class)),
                         usual == null ? null : usual.value());
             } catch (IllegalAccessException closed) {
@@ -195,14 +153,11 @@ public final class Happening {
 
         long with(long print, @Nullable Object value) {
             if (usual == null) {
-                return with(print, told(value));
+                long told = told(value);
+                return told == NOTHING ? print : Fingerprint.mix(Fingerprint.mix(print, name), told);
             }
             boolean same = usual.equals(value instanceof Enum<?> one ? one.name() : String.valueOf(value));
             return same ? print : Fingerprint.mix(Fingerprint.mix(print, name), told(value));
-        }
-
-        long with(long print, long told) {
-            return told == NOTHING ? print : Fingerprint.mix(Fingerprint.mix(print, name), told);
         }
     }
 }

@@ -53,8 +53,10 @@ record ReplicaLaws(String law, BiFunction<FabricState, Replication, Optional<Str
 
     private static Optional<String> holds(FabricState state, Replication r) {
         SimTime arrived = r.log().arrived();
-        boolean broken = arrived.isAfter(r.log().closedAt())
-                || r.points().stream().anyMatch(point -> point.of().isAfter(arrived));
+        boolean broken = arrived.isAfter(r.log().closedAt());
+        for (var point : r.points()) {
+            broken |= point.of().isAfter(arrived);
+        }
         return broken
                 ? Optional.of(r.replica() + " has what came after " + r.log().closedAt() + ": " + r)
                 : Optional.empty();

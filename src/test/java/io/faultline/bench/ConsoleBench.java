@@ -1,5 +1,10 @@
 package io.faultline.bench;
 
+import io.faultline.testing.Fabrics;
+import io.faultline.testing.Sizes;
+import io.faultline.testing.VmPlan;
+import io.faultline.fabric.WindowsVersion;
+
 import io.faultline.console.Moment;
 import io.faultline.console.ScriptRun;
 import io.faultline.console.Shell;
@@ -29,8 +34,8 @@ final class ConsoleBench {
     private ConsoleBench() {}
 
     static void run() {
-        FabricState small = new FabricWorkload(4, 10).state();
-        FabricState large = new FabricWorkload(64, 8_000).state();
+        FabricState small = fabric(4, 10);
+        FabricState large = fabric(64, 8_000);
         Table tabs = new Table("Tab behind", "10 VMs, µs", "8,000 VMs, µs");
         double few = 0;
         double many = 0;
@@ -80,5 +85,11 @@ final class ConsoleBench {
         double[] warm = Arrays.copyOfRange(rounds, rounds.length / 3, rounds.length);
         Arrays.sort(warm);
         return warm[warm.length / 2];
+    }
+
+    private static FabricState fabric(int nodes, int vms) {
+        VmPlan[] plans = new VmPlan[vms];
+        Arrays.setAll(plans, i -> VmPlan.vm("VM%05d".formatted(i)).on("HV%02d".formatted(1 + i % nodes)));
+        return Fabrics.cluster(nodes, WindowsVersion.WS2022, Sizes.gib(1_024), plans);
     }
 }

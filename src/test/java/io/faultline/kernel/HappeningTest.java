@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// A history is known by what happened in it, not by how its events are written down.
@@ -17,12 +16,6 @@ class HappeningTest {
     interface Fact {}
 
     record Place(String name, int number) {}
-
-    static final class Kept extends Known {
-        Kept(Place place) {
-            super(place);
-        }
-    }
 
     @Test
     void anOlderAndANewerShapeOfTheSameEventSayTheSame() {
@@ -78,70 +71,5 @@ class HappeningTest {
                         Happening.of(new Ordered(List.of(0, 1))),
                         Happening.of(new Ordered(List.of(1, 0)))))
                 .doesNotHaveDuplicates();
-    }
-
-    @Test
-    void whatIsToldOftenSaysTheSameAsTheFirstTime() {
-        record Moved(
-                Place to,
-                @Nullable Place from,
-                long bytes,
-                int tries,
-                double rate,
-                boolean forced,
-                String reason,
-                Way way,
-                @Usual("LAND") Way back,
-                @Usual("true") boolean whole,
-                List<Place> over,
-                Optional<Place> last)
-                implements Fact {}
-        List<Moved> all = List.of(
-                new Moved(
-                        new Place("A", 1),
-                        null,
-                        0,
-                        0,
-                        0,
-                        false,
-                        "",
-                        Way.LAND,
-                        Way.LAND,
-                        true,
-                        List.of(),
-                        Optional.empty()),
-                new Moved(
-                        new Place("", 0),
-                        new Place("B", 2),
-                        -5_000_000_000L,
-                        -7,
-                        -0.25,
-                        true,
-                        "Full",
-                        Way.SEA,
-                        Way.SEA,
-                        false,
-                        List.of(new Place("C", 3)),
-                        Optional.of(new Place("D", 4))));
-        List<Long> first = all.stream().map(Happening::of).toList();
-        for (int i = 0; i < 2 * Happening.OFTEN; i++) {
-            assertThat(all.stream().map(Happening::of).toList()).isEqualTo(first);
-        }
-    }
-
-    @Test
-    void whatKeepsWhatItSaysSaysTheSameAsARecord() {
-        record Before() {
-            record Moved(Place from, @Nullable Place to, List<Place> over) implements Fact {}
-        }
-        record After() {
-            record Moved(Kept from, @Nullable Kept to, List<Kept> over) implements Fact {}
-        }
-        Place place = new Place("A", 1);
-        long said = Happening.of(new Before.Moved(place, null, List.of(place)));
-        Kept kept = new Kept(place);
-        for (int i = 0; i < 2 * Happening.OFTEN; i++) {
-            assertThat(Happening.of(new After.Moved(kept, null, List.of(kept)))).isEqualTo(said);
-        }
     }
 }
