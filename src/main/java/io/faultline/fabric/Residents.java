@@ -16,24 +16,13 @@ import java.util.stream.Stream;
 /// @param held     bytes of memory that they hold there, by the index of the host
 /// @param leftOver how many VMs no node could take
 public record Residents(
-        Rows<Vm> rows,
-        Table<VmLoad> loads,
-        VmIndex index,
-        Table<List<VmId>> guests,
-        Table<Long> held,
-        int leftOver) {
+        Rows<Vm> rows, Table<VmLoad> loads, VmIndex index, Table<List<VmId>> guests, Table<Long> held, int leftOver) {
 
     static Residents of(Table<Host> hosts, Table<Vm> described) {
         Table<Vm> vms = alike(described);
         List<VmLoad> loads =
                 vms.stream().map(vm -> vm.spec().memory().atFirst()).toList();
-        return new Residents(
-                        Rows.of(vms),
-                        Table.of(loads),
-                        VmIndex.of(vms),
-                        Table.empty(),
-                        Table.empty(),
-                        0)
+        return new Residents(Rows.of(vms), Table.of(loads), VmIndex.of(vms), Table.empty(), Table.empty(), 0)
                 .counted(hosts);
     }
 
@@ -54,8 +43,7 @@ public record Residents(
             held.set(vm.owner().index(), held.get(vm.owner().index()) + vm.memoryHeld());
             waiting += vm.isLeftOver() ? 1 : 0;
         }
-        return new Residents(
-                rows, loads, index, Guests.of(hosts, all), Table.of(held), waiting);
+        return new Residents(rows, loads, index, Guests.of(hosts, all), Table.of(held), waiting);
     }
 
     /// @param was the same VM as it is now
@@ -74,12 +62,7 @@ public record Residents(
                     waiting);
         }
         return new Residents(
-                now,
-                loads,
-                index,
-                guests,
-                more(held, next.owner(), next.memoryHeld() - was.memoryHeld()),
-                waiting);
+                now, loads, index, guests, more(held, next.owner(), next.memoryHeld() - was.memoryHeld()), waiting);
     }
 
     Residents withLoads(Table<VmLoad> next) {
@@ -115,8 +98,7 @@ public record Residents(
             moreRows = moreRows.with(vm.id().index(), vm);
             moreLoads = moreLoads.plus(vm.spec().memory().atFirst());
         }
-        return new Residents(moreRows, moreLoads, VmIndex.of(moreRows.there()), guests, held, leftOver)
-                .counted(hosts);
+        return new Residents(moreRows, moreLoads, VmIndex.of(moreRows.there()), guests, held, leftOver).counted(hosts);
     }
 
     /// Without one that is off.

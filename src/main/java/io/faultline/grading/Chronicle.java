@@ -51,7 +51,9 @@ final class Chronicle implements Past {
         if (entry.event() instanceof MigrationEvent.LiveMigrationCompleted done) {
             blackouts.put(done.vm().name(), done.blackoutMillis() / 1_000.0);
         }
-        if (after.residents() != lastSeen.residents() || after.hosts() != lastSeen.hosts() || after.moves() != lastSeen.moves()) {
+        if (after.residents() != lastSeen.residents()
+                || after.hosts() != lastSeen.hosts()
+                || after.moves() != lastSeen.moves()) {
             look(after);
         }
         lastSeen = after;

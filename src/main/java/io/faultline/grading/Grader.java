@@ -262,7 +262,9 @@ public final class Grader {
     public List<Verdict> guards() {
         return broken.isEmpty()
                 ? intactGuards
-                : intactGuards.stream().map(intact -> broken.getOrDefault(intact.checkId(), intact)).toList();
+                : intactGuards.stream()
+                        .map(intact -> broken.getOrDefault(intact.checkId(), intact))
+                        .toList();
     }
 
     private Verdict broken(Guard guard, Moment moment) {

@@ -23,7 +23,9 @@ final class Guests {
             Rows<Vm> earlier = before.residents().rows();
             for (Vm vm : after.vms()) {
                 int index = vm.id().index();
-                if (!answers(after, vm) && index < earlier.all().size() && !earlier.removed().contains(index)) {
+                if (!answers(after, vm)
+                        && index < earlier.all().size()
+                        && !earlier.removed().contains(index)) {
                     Vm was = earlier.all().get(index);
                     if (was.id().equals(vm.id()) && answers(before, was)) {
                         interrupted.add(new GuestInterrupted(was.id(), was.owner(), event));

@@ -1,11 +1,11 @@
 package io.faultline.grading;
 
 import io.faultline.fabric.FabricState;
+import io.faultline.kernel.SimTime;
 import io.faultline.lab.LabView;
+import io.faultline.lab.Variant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import io.faultline.kernel.SimTime;
-import io.faultline.lab.Variant;
 
 /// Holds the [LabView] of the latest state and time. The events of one instant, the steps that they complete and the
 /// next sheet all read the same view.

@@ -111,7 +111,8 @@ final class StepWatch {
     }
 
     /// Returns the earliest of `other` and the instants at which time alone may end a check; null if there is none.
-    @Nullable SimTime earliestDeadline(@Nullable SimTime other) {
+    @Nullable
+    SimTime earliestDeadline(@Nullable SimTime other) {
         SimTime first = other;
         for (Monitor monitor : timed) {
             SimTime deadline = monitor.deadline().orElse(null);

@@ -123,10 +123,7 @@ public final class Happening {
     ///
     /// @param name     a fingerprint of its name
     /// @param accessor reads it from any record
-    record Part(
-            long name,
-            MethodHandle accessor,
-            @Nullable String usual) {
+    record Part(long name, MethodHandle accessor, @Nullable String usual) {
 
         static Part of(RecordComponent component) {
             try {

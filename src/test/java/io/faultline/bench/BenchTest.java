@@ -1,20 +1,19 @@
 package io.faultline.bench;
 
-import io.faultline.rehearsal.ReferenceSolution;
-import io.faultline.workbench.SimulatedAttempt;
-
-import java.util.ArrayList;
-import java.nio.file.Files;
-import io.faultline.lab.LabLibrary;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.bench.ReplayWorkload.Part;
+import io.faultline.lab.LabLibrary;
+import io.faultline.rehearsal.ReferenceSolution;
+import io.faultline.workbench.SimulatedAttempt;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BenchTest {
     @Test
@@ -25,7 +24,8 @@ class BenchTest {
                 }))
                 .isEqualTo(1);
         assertThat(Bench.exitCode(() -> Goal.atLeast("too few", 0.7, 0.8))).isEqualTo(1);
-        assertThat(Bench.exitCode(() -> Goal.atMost("not measured", Double.NaN, 1))).isEqualTo(1);
+        assertThat(Bench.exitCode(() -> Goal.atMost("not measured", Double.NaN, 1)))
+                .isEqualTo(1);
     }
 
     @Test
@@ -49,7 +49,8 @@ class BenchTest {
 
     @Test
     void fabricWithoutABaselineChecksNoGoal() throws Exception {
-        assertThat(Bench.exitCode(() -> FabricBench.report(List.of(result(100, "aa")), List.of()))).isZero();
+        assertThat(Bench.exitCode(() -> FabricBench.report(List.of(result(100, "aa")), List.of())))
+                .isZero();
     }
 
     @Test
@@ -87,7 +88,10 @@ class BenchTest {
         SimulatedAttempt attempt = SimulatedAttempt.ofLab(solution.lab(), 1);
         List<Integer> points = new ArrayList<>();
 
-        solution.play(attempt.play().orElseThrow(), attempt.stage(), () -> points.add(attempt.sheet().orElseThrow().score().earned()));
+        solution.play(
+                attempt.play().orElseThrow(),
+                attempt.stage(),
+                () -> points.add(attempt.sheet().orElseThrow().score().earned()));
 
         assertThat(points.getFirst()).isLessThan(points.getLast());
         assertThat(attempt.stage().history().fingerprint()).hasToString("145d523acb4b6184");
@@ -102,7 +106,7 @@ class BenchTest {
         List<String> lines = new ArrayList<>(List.of("a log line", "history on-call " + fingerprint));
         for (Part part : Part.values()) {
             lines.add("time " + part + " 9000 9000");
-            lines.add("time " + part + " " + warmNanos + " 1");
+            lines.add("time " + part + " 1 " + warmNanos);
         }
         return ReplayResult.parse(lines);
     }

@@ -1,16 +1,15 @@
 package io.faultline.bench;
 
-import io.faultline.testing.Fabrics;
-import io.faultline.testing.Sizes;
-import io.faultline.testing.VmPlan;
-import io.faultline.fabric.WindowsVersion;
-
 import io.faultline.console.Moment;
 import io.faultline.console.ScriptRun;
 import io.faultline.console.Shell;
 import io.faultline.console.Variables;
 import io.faultline.fabric.FabricState;
+import io.faultline.fabric.WindowsVersion;
 import io.faultline.kernel.SimTime;
+import io.faultline.testing.Fabrics;
+import io.faultline.testing.Sizes;
+import io.faultline.testing.VmPlan;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,25 +1,26 @@
 package io.faultline.bench;
 
-import java.util.ArrayList;
-import java.net.URI;
-import java.util.function.BiConsumer;
-import java.nio.file.Files;
+import io.faultline.bench.ReplayWorkload.Part;
+import java.io.File;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.util.function.ToDoubleFunction;
-
-import io.faultline.bench.ReplayWorkload.Part;
+import java.util.function.BiConsumer;
 import java.util.function.ToDoubleBiFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
-import java.net.URL;
-import java.io.File;
 
 /// Times [ReplayWorkload] in fresh processes, in turns with a build of another commit if one is given. The goal is at
-/// most 0.7 times the warm time of release 2caa9699 for the whole workload, with equal histories.
+/// most 0.7 times the warm time of release 2caa9699 for the whole workload, with equal histories. It is
+/// checked on the CPU time of the simulating thread, because other load on the machine can halve or double the ratio
+/// of elapsed times.
 final class FabricBench {
     private static final double GOAL = 0.7;
     private static final int ROUNDS = 12;
@@ -64,7 +65,8 @@ final class FabricBench {
                         + folder + ".\n" + HOW_TO_GET_A_BASELINE);
             }
         }
-        URL workload = ReplayWorkload.class.getProtectionDomain().getCodeSource().getLocation();
+        URL workload =
+                ReplayWorkload.class.getProtectionDomain().getCodeSource().getLocation();
         return String.join(
                 File.pathSeparator,
                 checkout.resolve("target/classes").toString(),
@@ -74,16 +76,17 @@ final class FabricBench {
 
     private static ReplayResult measure(Path resources, String classPath, int rounds)
             throws IOException, InterruptedException {
-        return ReplayResult.parse(FreshJvm.output(resources + File.pathSeparator + classPath, ReplayWorkload.class, rounds));
+        return ReplayResult.parse(
+                FreshJvm.output(resources + File.pathSeparator + classPath, ReplayWorkload.class, rounds));
     }
 
     /// Prints the figures and checks the goals.
     ///
     /// @param baseline a result for each turn, or none
     static void report(List<ReplayResult> current, List<ReplayResult> baseline) {
-        print("first round, ms", ReplayResult::firstMillis, current, baseline);
+        print("first round, elapsed ms", ReplayResult::firstMillis, current, baseline);
+        print("warm, elapsed ms", ReplayResult::warmMillis, current, baseline);
         print("warm, CPU ms", ReplayResult::warmCpuMillis, current, baseline);
-        print("warm, ms", ReplayResult::warmMillis, current, baseline);
         if (baseline.isEmpty()) {
             System.out.println("The goal (at most " + GOAL + " x the time of release 2caa9699) was not checked.");
             System.out.println(HOW_TO_GET_A_BASELINE);
@@ -95,10 +98,14 @@ final class FabricBench {
                 .distinct()
                 .toList();
         differences.forEach(System.out::println);
-        Goal.atMost("histories that differ from the baseline, of " + current.getFirst().histories().size(), differences.size(), 0);
         Goal.atMost(
-                "total warm time, to the baseline",
-                total(current, ReplayResult::warmMillis) / total(baseline, ReplayResult::warmMillis),
+                "histories that differ from the baseline, of "
+                        + current.getFirst().histories().size(),
+                differences.size(),
+                0);
+        Goal.atMost(
+                "total warm CPU time, to the baseline",
+                total(current, ReplayResult::warmCpuMillis) / total(baseline, ReplayResult::warmCpuMillis),
                 GOAL);
     }
 
@@ -107,7 +114,9 @@ final class FabricBench {
             ToDoubleBiFunction<ReplayResult, Part> figure,
             List<ReplayResult> current,
             List<ReplayResult> baseline) {
-        Table table = baseline.isEmpty() ? new Table(title, "this build") : new Table(title, "this build", "baseline", "ratio");
+        Table table = baseline.isEmpty()
+                ? new Table(title, "this build")
+                : new Table(title, "this build", "baseline", "ratio");
         BiConsumer<String, ToDoubleFunction<List<ReplayResult>>> addRow = (name, millis) -> {
             double now = millis.applyAsDouble(current);
             if (baseline.isEmpty()) {
@@ -126,11 +135,15 @@ final class FabricBench {
     }
 
     private static double total(List<ReplayResult> results, ToDoubleBiFunction<ReplayResult, Part> figure) {
-        return Stream.of(Part.values()).mapToDouble(part -> median(results, figure, part)).sum();
+        return Stream.of(Part.values())
+                .mapToDouble(part -> median(results, figure, part))
+                .sum();
     }
 
-    private static double median(
-            List<ReplayResult> results, ToDoubleBiFunction<ReplayResult, Part> figure, Part part) {
-        return results.stream().mapToDouble(result -> figure.applyAsDouble(result, part)).sorted().toArray()[results.size() / 2];
+    private static double median(List<ReplayResult> results, ToDoubleBiFunction<ReplayResult, Part> figure, Part part) {
+        return results.stream()
+                .mapToDouble(result -> figure.applyAsDouble(result, part))
+                .sorted()
+                .toArray()[results.size() / 2];
     }
 }

@@ -1,7 +1,5 @@
 package io.faultline.bench;
 
-import java.util.function.Consumer;
-
 import io.faultline.testing.Agreement;
 import io.faultline.testing.MeasuredRun;
 import io.faultline.testing.MirrorTrial;
@@ -9,6 +7,7 @@ import io.faultline.testing.PreCopyTrial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Our model of iterative pre-copy, under QEMU's policy, against every migration and every disk mirror that was
@@ -21,8 +20,10 @@ final class PreCopyBench {
         System.out.println("Migrations: measured, and the model under QEMU's policy (errors signed)");
         rows(runs);
         boolean held = summary("The model under QEMU's policy", runs, PreCopyTrial::underQemu, PreCopyBench::print);
-        boolean textbook = summary("Control: decide at the end of a pass", runs, PreCopyTrial::ofTheTextbook, PreCopyBench::printControl);
-        boolean envelope = summary("Control: all memory by the bandwidth", runs, PreCopyTrial::ofTheEnvelope, PreCopyBench::printControl);
+        boolean textbook = summary(
+                "Control: decide at the end of a pass", runs, PreCopyTrial::ofTheTextbook, PreCopyBench::printControl);
+        boolean envelope = summary(
+                "Control: all memory by the bandwidth", runs, PreCopyTrial::ofTheEnvelope, PreCopyBench::printControl);
         boolean mirrors = mirrors(MeasuredRun.of("storage.csv"));
         System.out.println();
         System.out.println("model: " + word(held) + "; disk mirrors: " + word(mirrors)
@@ -86,7 +87,11 @@ final class PreCopyBench {
         return String.format(Locale.ROOT, "%+.1f%%", 100 * (model - measured) / measured);
     }
 
-    private static boolean summary(String title, List<MeasuredRun> runs, Function<MeasuredRun, PreCopyTrial> how, Consumer<List<Agreement.Bound>> report) {
+    private static boolean summary(
+            String title,
+            List<MeasuredRun> runs,
+            Function<MeasuredRun, PreCopyTrial> how,
+            Consumer<List<Agreement.Bound>> report) {
         Agreement agreement = new Agreement();
         runs.forEach(run -> agreement.add(run, how.apply(run)));
         System.out.println();
@@ -107,7 +112,8 @@ final class PreCopyBench {
 
     private static void printControl(List<Agreement.Bound> bounds) {
         for (Agreement.Bound bound : bounds) {
-            Goal.print(bound.what(), bound.value(), bound.atLeast() ? "at least" : "at most", bound.limit(), bound.held());
+            Goal.print(
+                    bound.what(), bound.value(), bound.atLeast() ? "at least" : "at most", bound.limit(), bound.held());
         }
     }
 

@@ -1,15 +1,14 @@
 package io.faultline.bench;
 
+import io.faultline.bench.ReplayWorkload.Part;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-
-import io.faultline.bench.ReplayWorkload.Part;
+import java.util.stream.Stream;
 
 /// The output of one [ReplayWorkload] process.
 ///
@@ -49,12 +48,14 @@ record ReplayResult(Map<Part, List<Timing>> rounds, SortedMap<String, String> hi
 
     /// Returns the median elapsed time of the second half of the rounds.
     double warmMillis(Part part) {
-        return Rounds.warm(roundsOf(part).stream().mapToDouble(Timing::elapsedMillis).toArray());
+        return Rounds.warm(
+                roundsOf(part).stream().mapToDouble(Timing::elapsedMillis).toArray());
     }
 
     /// Returns the median CPU time of the second half of the rounds.
     double warmCpuMillis(Part part) {
-        return Rounds.warm(roundsOf(part).stream().mapToDouble(Timing::cpuMillis).toArray());
+        return Rounds.warm(
+                roundsOf(part).stream().mapToDouble(Timing::cpuMillis).toArray());
     }
 
     private List<Timing> roundsOf(Part part) {

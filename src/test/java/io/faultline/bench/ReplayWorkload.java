@@ -1,21 +1,21 @@
 package io.faultline.bench;
 
 import io.faultline.blueprint.Blueprint;
-import java.util.stream.Collectors;
-import java.time.Duration;
 import io.faultline.fabric.Event;
+import io.faultline.fabric.Vm;
 import io.faultline.kernel.History;
-import java.util.stream.IntStream;
 import io.faultline.lab.LabLibrary;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.lang.management.ManagementFactory;
-import java.util.Map;
 import io.faultline.rehearsal.ReferenceSolution;
 import io.faultline.workbench.SimulatedAttempt;
 import io.faultline.workbench.Speed;
+import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import io.faultline.fabric.Vm;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The workload of `bench fabric`. Its `main` also runs against release 2caa9699, so it may only use API of that
 /// release. Files are parsed before the clock starts, because the server parses them once.
@@ -44,7 +44,9 @@ final class ReplayWorkload {
 
     ReplayWorkload() {
         LabLibrary library = LabLibrary.shipped();
-        solutions = library.ids().stream().map(id -> new ReferenceSolution(library, id)).toList();
+        solutions = library.ids().stream()
+                .map(id -> new ReferenceSolution(library, id))
+                .toList();
     }
 
     /// Takes the number of rounds, and prints the lines that [ReplayResult] parses.
@@ -127,14 +129,18 @@ final class ReplayWorkload {
                 + lines(pairs, pairs, "      - { name: CSV#, size: 16TB, coordinator: HV# }")
                 + lines(pairs, pairs, "  - { name: Disks#, host: DR#, volumes: [{ name: D#, size: 16TB }] }")
                 + "vms:\n"
-                + lines(REPLICATED_VMS, pairs, "  - { name: VM@, on: HV#, memory: 8GB, volume: CSV#, disk: 100GB,"
-                        + " changeRate: 200KB/s, replication: { to: DR#, interval: 5m } }");
+                + lines(
+                        REPLICATED_VMS,
+                        pairs,
+                        "  - { name: VM@, on: HV#, memory: 8GB, volume: CSV#, disk: 100GB,"
+                                + " changeRate: 200KB/s, replication: { to: DR#, interval: 5m } }");
     }
 
     /// Repeats a line, with its number in place of `@` and the hosts' numbers, round-robin, in place of `#`.
     private static String lines(int count, int hosts, String template) {
         return IntStream.range(0, count)
-                .mapToObj(i -> template.replace("@", Integer.toString(i + 1)).replace("#", Integer.toString(i % hosts + 1)))
+                .mapToObj(i ->
+                        template.replace("@", Integer.toString(i + 1)).replace("#", Integer.toString(i % hosts + 1)))
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 }

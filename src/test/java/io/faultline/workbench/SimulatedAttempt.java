@@ -1,15 +1,15 @@
 package io.faultline.workbench;
 
 import io.faultline.blueprint.Blueprint;
-import java.time.Duration;
-import io.faultline.simulation.FabricSimulation;
-import io.faultline.lab.Lab;
-import io.faultline.lab.Mode;
-import java.util.Optional;
-import io.faultline.rehearsal.Play;
 import io.faultline.grading.Sheet;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
+import io.faultline.rehearsal.Play;
 import io.faultline.rehearsal.Stage;
+import io.faultline.simulation.FabricSimulation;
+import java.time.Duration;
+import java.util.Optional;
 
 /// The simulation of an attempt as the server holds it (stage, grader, event log and volume speeds), without threads
 /// and database. `bench fabric` also runs this class against release 2caa9699, so it may only use API of that release.
