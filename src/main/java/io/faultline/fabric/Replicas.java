@@ -2,8 +2,6 @@ package io.faultline.fabric;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Table;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -115,16 +113,9 @@ public record Replicas(
         if (sent == sends) {
             return sending;
         }
-        // Thousands of VMs can be sending, so the list is copied only once.
-        int size = sending.size();
-        Integer[] now = sending.toArray(new Integer[sends ? size + 1 : size]);
-        if (sends) {
-            now[size] = next.id();
-            return Collections.unmodifiableList(Arrays.asList(now));
-        }
-        int place = sending.indexOf(next.id());
-        System.arraycopy(now, place + 1, now, place, size - place - 1);
-        return Collections.unmodifiableList(Arrays.asList(now).subList(0, size - 1));
+        return sends
+                ? ListCopies.inserting(sending, sending.size(), next.id())
+                : ListCopies.removing(sending, sending.indexOf(next.id()));
     }
 
     /// Whoever took one side out of it is free for another.

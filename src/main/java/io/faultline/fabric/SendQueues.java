@@ -1,7 +1,6 @@
 package io.faultline.fabric;
 
 import io.faultline.kernel.Table;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -84,14 +83,9 @@ public record SendQueues(Table<Integer> owners, Table<HostQueue> queues) {
     /// Removes the entry from one list of a host if it is there, and inserts it otherwise.
     private SendQueues toggle(int host, boolean sending, Entry entry) {
         HostQueue queue = queue(host);
-        List<Entry> entries = new ArrayList<>(sending ? queue.sending() : queue.waiting());
+        List<Entry> entries = sending ? queue.sending() : queue.waiting();
         int place = Collections.binarySearch(entries, entry, OLDEST_FIRST);
-        if (place < 0) {
-            entries.add(-place - 1, entry);
-        } else {
-            entries.remove(place);
-        }
-        List<Entry> changed = Collections.unmodifiableList(entries);
+        List<Entry> changed = place < 0 ? ListCopies.inserting(entries, -place - 1, entry) : ListCopies.removing(entries, place);
         HostQueue next = sending ? new HostQueue(changed, queue.waiting()) : new HostQueue(queue.sending(), changed);
         return new SendQueues(owners, put(queues, host, next, IDLE));
     }

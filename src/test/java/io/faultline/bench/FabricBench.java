@@ -24,6 +24,9 @@ import org.springframework.util.FileSystemUtils;
 final class FabricBench {
     private static final double GOAL = 0.7;
     private static final int ROUNDS = 12;
+    /// Like the heap of a server that has run for a while. A growing heap adds page faults to random rounds.
+    private static final List<String> SETTLED_HEAP = List.of("-Xms768m", "-Xmx768m", "-XX:+AlwaysPreTouch");
+
     private static final String HOW_TO_GET_A_BASELINE = """
             To build the baseline and compare with it:
               git worktree add ../baseline 2caa9699
@@ -77,7 +80,7 @@ final class FabricBench {
     private static ReplayResult measure(Path resources, String classPath, int rounds)
             throws IOException, InterruptedException {
         return ReplayResult.parse(
-                FreshJvm.output(resources + File.pathSeparator + classPath, ReplayWorkload.class, rounds));
+                FreshJvm.output(SETTLED_HEAP, resources + File.pathSeparator + classPath, ReplayWorkload.class, rounds));
     }
 
     /// Prints the figures and checks the goals.

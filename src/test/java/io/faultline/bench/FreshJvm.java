@@ -35,19 +35,20 @@ final class FreshJvm {
     }
 
     private static double[] numbers(Class<?> main, Object... args) throws IOException, InterruptedException {
-        String last = output(System.getProperty("java.class.path"), main, args).getLast();
+        String last = output(List.of(), System.getProperty("java.class.path"), main, args).getLast();
         return Arrays.stream(last.split(" ")).mapToDouble(Double::parseDouble).toArray();
     }
 
-    /// Runs the class once with the server's JVM options and returns the lines of its standard output.
+    /// Runs the class once with the server's JVM options and the given ones, and returns the lines of its standard output.
     ///
     /// @throws IllegalStateException if the process fails or prints nothing
-    static List<String> output(String classPath, Class<?> main, Object... args)
+    static List<String> output(List<String> options, String classPath, Class<?> main, Object... args)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-XX:+UseCompactObjectHeaders");
         command.add(SERVER);
+        command.addAll(options);
         command.add("--enable-native-access=ALL-UNNAMED");
         command.add("--sun-misc-unsafe-memory-access=allow");
         command.add("-cp");
