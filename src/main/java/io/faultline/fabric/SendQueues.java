@@ -85,7 +85,8 @@ public record SendQueues(Table<Integer> owners, Table<HostQueue> queues) {
         HostQueue queue = queue(host);
         List<Entry> entries = sending ? queue.sending() : queue.waiting();
         int place = Collections.binarySearch(entries, entry, OLDEST_FIRST);
-        List<Entry> changed = place < 0 ? ListCopies.inserting(entries, -place - 1, entry) : ListCopies.removing(entries, place);
+        List<Entry> changed =
+                place < 0 ? ListCopies.inserting(entries, -place - 1, entry) : ListCopies.removing(entries, place);
         HostQueue next = sending ? new HostQueue(changed, queue.waiting()) : new HostQueue(queue.sending(), changed);
         return new SendQueues(owners, put(queues, host, next, IDLE));
     }

@@ -79,8 +79,8 @@ final class FabricBench {
 
     private static ReplayResult measure(Path resources, String classPath, int rounds)
             throws IOException, InterruptedException {
-        return ReplayResult.parse(
-                FreshJvm.output(SETTLED_HEAP, resources + File.pathSeparator + classPath, ReplayWorkload.class, rounds));
+        return ReplayResult.parse(FreshJvm.output(
+                SETTLED_HEAP, resources + File.pathSeparator + classPath, ReplayWorkload.class, rounds));
     }
 
     /// Prints the figures and checks the goals.

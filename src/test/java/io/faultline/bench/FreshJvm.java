@@ -35,11 +35,13 @@ final class FreshJvm {
     }
 
     private static double[] numbers(Class<?> main, Object... args) throws IOException, InterruptedException {
-        String last = output(List.of(), System.getProperty("java.class.path"), main, args).getLast();
+        String last = output(List.of(), System.getProperty("java.class.path"), main, args)
+                .getLast();
         return Arrays.stream(last.split(" ")).mapToDouble(Double::parseDouble).toArray();
     }
 
-    /// Runs the class once with the server's JVM options and the given ones, and returns the lines of its standard output.
+    /// Runs the class once with the server's JVM options and the given ones, and returns the lines of its standard
+    /// output.
     ///
     /// @throws IllegalStateException if the process fails or prints nothing
     static List<String> output(List<String> options, String classPath, Class<?> main, Object... args)
