@@ -5,7 +5,11 @@ import io.faultline.console.ScriptRun;
 import io.faultline.console.Shell;
 import io.faultline.console.Variables;
 import io.faultline.fabric.FabricState;
+import io.faultline.fabric.WindowsVersion;
 import io.faultline.kernel.SimTime;
+import io.faultline.testing.Fabrics;
+import io.faultline.testing.Sizes;
+import io.faultline.testing.VmPlan;
 import java.util.Arrays;
 import java.util.List;
 
@@ -29,8 +33,8 @@ final class ConsoleBench {
     private ConsoleBench() {}
 
     static void run() {
-        FabricState small = new FabricWorkload(4, 10).state();
-        FabricState large = new FabricWorkload(64, 8_000).state();
+        FabricState small = fabric(4, 10);
+        FabricState large = fabric(64, 8_000);
         Table tabs = new Table("Tab behind", "10 VMs, µs", "8,000 VMs, µs");
         double few = 0;
         double many = 0;
@@ -80,5 +84,11 @@ final class ConsoleBench {
         double[] warm = Arrays.copyOfRange(rounds, rounds.length / 3, rounds.length);
         Arrays.sort(warm);
         return warm[warm.length / 2];
+    }
+
+    private static FabricState fabric(int nodes, int vms) {
+        VmPlan[] plans = new VmPlan[vms];
+        Arrays.setAll(plans, i -> VmPlan.vm("VM%05d".formatted(i)).on("HV%02d".formatted(1 + i % nodes)));
+        return Fabrics.cluster(nodes, WindowsVersion.WS2022, Sizes.gib(1_024), plans);
     }
 }
