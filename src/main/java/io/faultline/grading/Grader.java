@@ -150,7 +150,7 @@ public final class Grader {
     public void fault(String id, Set<Integer> lines) {
         sheet = null;
         faultLines.addAll(lines);
-        moments.put(id, views.view(state, now));
+        moments.put(id, LabView.of(state, now));
         Moment moment = Moment.quiet(now, state, views);
         steps.values().stream()
                 .filter(step -> step.isOpen() || lab.scoring().rules() == MarkingRules.FIRST)
@@ -370,7 +370,7 @@ public final class Grader {
         boolean any = false;
         for (StepWatch step : open) {
             if (step.close(moment)) {
-                moments.put(step.step.id(), views.view(state, now));
+                moments.put(step.step.id(), LabView.of(state, now));
                 any = true;
             }
         }

@@ -7,10 +7,10 @@ import io.faultline.lab.Variant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the [LabView] of the latest state and time. The events of one instant, the steps that they complete and the
-/// next sheet all read the same view.
+/// Holds the values of the [LabView] for the latest state and time. The events of one instant and the next sheet all
+/// read the same ones.
 final class LabViewCache {
-    private record Entry(FabricState state, SimTime at, LabView view, Map<String, Object> values) {}
+    private record Entry(FabricState state, SimTime at, Map<String, Object> values) {}
 
     private final Variant variant;
     private @Nullable Entry latest;
@@ -23,10 +23,6 @@ final class LabViewCache {
         return variant;
     }
 
-    LabView view(FabricState state, SimTime at) {
-        return entry(state, at).view;
-    }
-
     /// Returns the values of the view and of the variant by name. Callers must not change them.
     Map<String, Object> values(FabricState state, SimTime at) {
         return entry(state, at).values;
@@ -36,10 +32,7 @@ final class LabViewCache {
     private Entry entry(FabricState state, SimTime at) {
         Entry entry = latest;
         if (entry == null || entry.state != state || !entry.at.equals(at)) {
-            LabView view = LabView.of(state, at);
-            Map<String, Object> values = view.values();
-            values.putAll(variant.values());
-            entry = new Entry(state, at, view, values);
+            entry = new Entry(state, at, LabView.scene(state, at, variant).values());
             latest = entry;
         }
         return entry;

@@ -22,6 +22,9 @@ public record Allow(List<String> modules, List<String> deny, boolean map, String
 
     /// The cmdlet in a line that is not allowed.
     public Optional<String> refused(String line) {
+        if (deny.isEmpty() && modules.isEmpty()) {
+            return Optional.empty();
+        }
         return Arrays.stream(line.split("[\\s|;(){}]+", -1))
                 .filter(this::isRefused)
                 .findFirst();

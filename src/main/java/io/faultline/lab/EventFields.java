@@ -29,6 +29,14 @@ public final class EventFields {
 
     private static final Map<Class<?>, List<RecordComponent>> SUBJECTS = new HashMap<>();
 
+    /// `getRecordComponents` returns new accessors on each call, and the first use of an accessor is slow.
+    private static final ClassValue<List<RecordComponent>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+            return List.of(type.getRecordComponents());
+        }
+    };
+
     static {
         EVENTS.put(GuestInterrupted.NAME, GuestInterrupted.class);
         EVENTS.values()
@@ -65,7 +73,7 @@ public final class EventFields {
     /// The fields of an event by name.
     public static Map<String, Object> of(Object event) {
         Map<String, Object> values = new TreeMap<>();
-        for (RecordComponent field : event.getClass().getRecordComponents()) {
+        for (RecordComponent field : FIELDS.get(event.getClass())) {
             values.put(field.getName(), plain(read(field, event), field.getGenericType()));
         }
         return values;

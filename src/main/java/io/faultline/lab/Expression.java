@@ -1,7 +1,9 @@
 package io.faultline.lab;
 
 import dev.cel.runtime.CelEvaluationException;
+import dev.cel.runtime.CelVariableResolver;
 import dev.cel.runtime.Program;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -60,14 +62,16 @@ public final class Expression {
 
     Object value(Scene scene) {
         Program program = program();
+        // Given a map, CEL would copy it, which also calculates the values that this expression does not read.
+        CelVariableResolver values = name -> Optional.ofNullable(scene.values().get(name));
         try {
             if (asksForAdvice && scene.situation().isPresent()) {
                 return program.eval(
-                        scene.values(), Advising.over(scene.situation().get()));
+                        values, Advising.over(scene.situation().get()));
             }
             return asksThePast
-                    ? program.eval(scene.values(), Functions.over(scene.past()))
-                    : program.eval(scene.values());
+                    ? program.eval(values, Functions.over(scene.past()))
+                    : program.eval(values);
         } catch (CelEvaluationException | IllegalArgumentException failure) {
             throw new NotGradable(text, failure);
         }

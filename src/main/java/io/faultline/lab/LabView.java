@@ -191,54 +191,76 @@ public record LabView(
 
     public static LabView of(FabricState counted, SimTime now) {
         FabricState state = ThinGrowth.at(counted, now);
+        Map<String, ClusterView> clusters = clustersOf(state);
+        ClusterView first = firstCluster(state, clusters);
+        return new LabView(first, clusters, nodesOf(state), hostsOf(state), vmsOf(state), csvsOf(state), first.updating(), first.pool(),
+                PoolView.disks(state), ReplicationView.all(state, now), SiteLineView.all(state), now.seconds());
+    }
+
+    /// Returns the [#values] of the fabric and the values of the variant. Each part of the view is calculated when an
+    /// expression first reads it, so the scene is not thread-safe.
+    public static Scene scene(FabricState state, SimTime now, Variant variant) {
+        return Scene.of(new LabViewValues(state, now)).with(variant.values());
+    }
+
+    static Map<String, ClusterView> clustersOf(FabricState state) {
         Map<String, ClusterView> clusters = new TreeMap<>();
         state.clusters().forEach(cluster -> clusters.put(cluster.id().name(), view(state, cluster)));
-        Map<String, Long> owned = new TreeMap<>();
-        state.vms().forEach(vm -> owned.merge(vm.owner().name(), 1L, Long::sum));
+        return clusters;
+    }
+
+    static ClusterView firstCluster(FabricState state, Map<String, ClusterView> clusters) {
+        String oldest = state.clusters().isEmpty() ? "" : state.clusters().getFirst().id().name();
+        return clusters.getOrDefault(oldest, NO_CLUSTER);
+    }
+
+    static Map<String, NodeView> nodesOf(FabricState state) {
+        long[] roles = new long[state.hosts().size()];
+        for (Vm vm : state.vms()) {
+            roles[vm.owner().index()] += vm.isClustered() ? 1 : 0;
+        }
         Map<String, NodeView> nodes = new TreeMap<>();
-        Map<String, HostView> hosts = new TreeMap<>();
-        Map<String, Long> roles = new TreeMap<>();
-        state.vms().stream()
-                .filter(Vm::isClustered)
-                .forEach(vm -> roles.merge(vm.owner().name(), 1L, Long::sum));
         for (Host host : state.hosts()) {
-            String name = host.id().name();
-            hosts.put(name, view(state, host, owned.getOrDefault(name, 0L)));
             Node node = host.node();
             if (node != null) {
-                nodes.put(name, view(host, node, roles.getOrDefault(name, 0L)));
+                nodes.put(host.id().name(), view(host, node, roles[host.id().index()]));
             }
         }
+        return nodes;
+    }
+
+    static Map<String, HostView> hostsOf(FabricState state) {
+        long[] owned = new long[state.hosts().size()];
+        for (Vm vm : state.vms()) {
+            owned[vm.owner().index()]++;
+        }
+        Map<String, HostView> hosts = new TreeMap<>();
+        for (Host host : state.hosts()) {
+            hosts.put(host.id().name(), view(state, host, owned[host.id().index()]));
+        }
+        return hosts;
+    }
+
+    static Map<String, VmView> vmsOf(FabricState state) {
         Map<String, String> moving = new TreeMap<>();
         for (Migration migration : state.migrations()) {
             moving.put(migration.vm().name(), migration.phase().toString());
         }
         Map<String, VmView> vms = new TreeMap<>();
-        state.vms()
-                .forEach(vm -> vms.put(
-                        vm.id().name(),
-                        view(state, vm, moving.getOrDefault(vm.id().name(), ""))));
+        for (Vm vm : state.vms()) {
+            vms.put(vm.id().name(), view(state, vm, moving.getOrDefault(vm.id().name(), "")));
+        }
+        return vms;
+    }
+
+    static Map<String, CsvView> csvsOf(FabricState state) {
         Map<String, CsvView> csvs = new TreeMap<>();
-        state.volumes().stream()
-                .filter(volume -> volume.cluster() != null)
-                .forEach(volume -> csvs.put(volume.id().name(), view(state, volume)));
-        String oldest = state.clusters().isEmpty()
-                ? ""
-                : state.clusters().getFirst().id().name();
-        ClusterView first = clusters.getOrDefault(oldest, NO_CLUSTER);
-        return new LabView(
-                first,
-                clusters,
-                nodes,
-                hosts,
-                vms,
-                csvs,
-                first.updating(),
-                first.pool(),
-                PoolView.disks(state),
-                ReplicationView.all(state, now),
-                SiteLineView.all(state),
-                now.seconds());
+        for (Volume volume : state.volumes()) {
+            if (volume.cluster() != null) {
+                csvs.put(volume.id().name(), view(state, volume));
+            }
+        }
+        return csvs;
     }
 
     /// The values by the names that expressions use.

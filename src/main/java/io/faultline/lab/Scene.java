@@ -2,7 +2,6 @@ package io.faultline.lab;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// What an expression is worked out on: values by name, the past that its functions ask, and the situation that it is
 /// about, if it is about one.
@@ -18,22 +17,16 @@ public record Scene(Map<String, Object> values, Past past, Optional<Situation> s
 
     /// The same and one value more.
     public Scene with(String name, Object value) {
-        Map<String, Object> more = new TreeMap<>(values);
-        more.put(name, value);
-        return new Scene(more, past, situation);
+        return with(Map.of(name, value));
     }
 
     public Scene with(Map<String, ?> others) {
-        Map<String, Object> more = new TreeMap<>(values);
-        more.putAll(others);
-        return new Scene(more, past, situation);
+        return new Scene(new LayeredValues(others, values), past, situation);
     }
 
     /// The same, seen from a step that is about this situation.
     public Scene about(Situation one) {
-        Map<String, Object> more = new TreeMap<>(values);
-        more.put(Advising.TITLE, one.title());
-        more.put(Advising.STORY, one.story());
-        return new Scene(more, past, Optional.of(one));
+        Map<String, String> texts = Map.of(Advising.TITLE, one.title(), Advising.STORY, one.story());
+        return new Scene(new LayeredValues(texts, values), past, Optional.of(one));
     }
 }

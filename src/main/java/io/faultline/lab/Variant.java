@@ -72,7 +72,7 @@ public record Variant(long seed, SequencedMap<String, Object> values, List<Situa
     }
 
     private String replaced(Pattern pattern, String text, UnaryOperator<String> how) {
-        if (values.isEmpty()) {
+        if (values.isEmpty() || (text.indexOf(OPEN) < 0 && !text.contains("{{"))) {
             return text;
         }
         return pattern.matcher(text).replaceAll(found -> {

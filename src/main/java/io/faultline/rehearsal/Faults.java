@@ -56,7 +56,7 @@ final class Faults {
 
     String line(Fault fault, FabricState state, SimTime now) {
         Scene scene =
-                Scene.of(LabView.of(state, now).values()).with(play.variant().values());
+                LabView.scene(state, now, play.variant());
         return fault.run().about(scene);
     }
 

@@ -50,8 +50,7 @@ final class LabRun {
     }
 
     void make(Move move) {
-        Scene scene = Scene.of(LabView.of(rehearsal.state(), rehearsal.now()).values())
-                .with(play.variant().values());
+        Scene scene = LabView.scene(rehearsal.state(), rehearsal.now(), play.variant());
         switch (move) {
             case Move.Typed typed -> rehearsal.play(allowed(typed.about(scene)));
             case Move.Said said ->

@@ -77,6 +77,11 @@ public record Parameter(
     }
 
     public boolean isCalled(String word) {
-        return names().anyMatch(word::equalsIgnoreCase);
+        for (String alias : aliases) {
+            if (word.equalsIgnoreCase(alias)) {
+                return true;
+            }
+        }
+        return word.equalsIgnoreCase(name);
     }
 }

@@ -39,13 +39,16 @@ record ParameterNames(Cmdlet cmdlet) {
     /// Ours, those that every cmdlet has, or ours by another name that the real cmdlet gives them.
     private List<Parameter> named(String name) {
         List<Parameter> own = Prefix.matches(name, cmdlet.parameters());
+        if (!own.isEmpty()) {
+            return own;
+        }
         List<RealParameter> meant = RealCmdlet.parameters(cmdlet.name(), name);
         boolean whole = meant.stream().anyMatch(real -> real.name().equalsIgnoreCase(name)); // -Verb is not -Verbose
         List<Parameter> common = Prefix.matches(name, CommonParameters.of(cmdlet)).stream()
                 .filter(parameter -> !whole || parameter.isCalled(name))
                 .toList();
-        if (!own.isEmpty() || !common.isEmpty()) {
-            return own.isEmpty() ? common : own;
+        if (!common.isEmpty()) {
+            return common;
         }
         return cmdlet.parameters().stream()
                 .filter(p -> meant.stream().anyMatch(real -> p.isCalled(real.name())))
