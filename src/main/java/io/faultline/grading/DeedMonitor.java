@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// ```
 final class DeedMonitor implements Monitor {
     private final Check check;
+    private final CachedEvaluation<String> failMessage;
+    private @Nullable CachedEvaluation<Boolean> condition;
     private Ruling ruling = Ruling.OPEN;
     private boolean firstSeen;
     private boolean looked;
@@ -28,6 +30,7 @@ final class DeedMonitor implements Monitor {
 
     DeedMonitor(Check check) {
         this.check = check;
+        this.failMessage = new CachedEvaluation<>(check.fail()::about);
     }
 
     @Override
@@ -68,7 +71,7 @@ final class DeedMonitor implements Monitor {
 
     private Ruling look(Moment moment, Past past) {
         return switch (check.tense()) {
-            case Tense.Now now -> now(now, moment.here(past), moment.at());
+            case Tense.Now now -> now(now, moment, past);
             case Tense.Happened happened ->
                 moment.matches(happened.any()) ? seen(moment, past, happened.any()) : ruling;
             case Tense.Before before -> before(before, moment, past);
@@ -77,11 +80,14 @@ final class DeedMonitor implements Monitor {
         };
     }
 
-    private Ruling now(Tense.Now now, Scene here, SimTime at) {
-        if (!now.condition().holds(here)) {
+    private Ruling now(Tense.Now now, Moment moment, Past past) {
+        if (condition == null) {
+            condition = new CachedEvaluation<>(now.condition()::holds);
+        }
+        if (!condition.get(moment, past)) {
             return Ruling.OPEN;
         }
-        return ruling.isOpen() ? Ruling.passed(check, check.pass().about(here), at) : ruling;
+        return ruling.isOpen() ? Ruling.passed(check, check.pass().about(moment.here(past)), moment.at()) : ruling;
     }
 
     private Ruling before(Tense.Before before, Moment moment, Past past) {
@@ -121,6 +127,12 @@ final class DeedMonitor implements Monitor {
                 check, moment.at(), () -> Ruling.failed(check.fail().about(moment.here(past)), moment.at()));
     }
 
+    @Override
+    public void stepDone(Moment moment, Past past, boolean deeds) {
+        condition = null;
+        failMessage.clear();
+    }
+
     /// What `before` says on failing is about the event that came too early, so there is nothing to say before
     /// it comes.
     @Override
@@ -128,6 +140,6 @@ final class DeedMonitor implements Monitor {
         if (!ruling.isOpen() || check.tense() instanceof Tense.Before) {
             return ruling.of(check);
         }
-        return new Ruling(Verdict.State.OPEN, check.fail().about(here.here(past)), null, 0).of(check);
+        return new Ruling(Verdict.State.OPEN, failMessage.get(here, past), null, 0).of(check);
     }
 }

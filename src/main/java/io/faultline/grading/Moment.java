@@ -139,7 +139,12 @@ final class Moment {
 
     /// The fabric, and what a step has seen.
     Scene here(Past past) {
-        return new Scene(views.values(state, at), past);
+        return new Scene(values(), past);
+    }
+
+    /// Returns the values of the lab view and of the variant by name. Callers must not change them.
+    Map<String, Object> values() {
+        return views.values(state, at);
     }
 
     /// The fabric, and as `seen` what one of these patterns matches.
