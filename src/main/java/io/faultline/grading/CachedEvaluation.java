@@ -1,18 +1,18 @@
 package io.faultline.grading;
 
-import java.util.AbstractMap;
-import java.util.ArrayList;
-import java.util.function.BiFunction;
 import io.faultline.lab.Expression;
-import java.util.function.Function;
 import io.faultline.lab.LabView;
-import java.util.TreeSet;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.faultline.lab.Past;
 import io.faultline.lab.Scene;
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Evaluates a condition or sentence of one attempt again only when something that it read has changed. Every event is
 /// checked against all open conditions, and every sheet words all open checks, but few events concern any one of them.
@@ -21,7 +21,9 @@ import java.util.Set;
 /// it reads.
 final class CachedEvaluation<T> {
     /// A query that the last evaluation made, with its answer.
-    private record Input(BiFunction<Moment, Past, @Nullable Object> query, @Nullable Object answer) {}
+    private record Input(
+            BiFunction<Moment, Past, @Nullable Object> query,
+            @Nullable Object answer) {}
 
     private final Function<Scene, T> evaluation;
     private final List<Input> inputs = new ArrayList<>();

@@ -4,7 +4,6 @@ import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.EventPattern;
 import io.faultline.lab.Past;
-import io.faultline.lab.Scene;
 import io.faultline.lab.Tense;
 import java.util.List;
 import java.util.Optional;

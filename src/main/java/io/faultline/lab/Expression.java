@@ -66,12 +66,9 @@ public final class Expression {
         CelVariableResolver values = name -> Optional.ofNullable(scene.values().get(name));
         try {
             if (asksForAdvice && scene.situation().isPresent()) {
-                return program.eval(
-                        values, Advising.over(scene.situation().get()));
+                return program.eval(values, Advising.over(scene.situation().get()));
             }
-            return asksThePast
-                    ? program.eval(values, Functions.over(scene.past()))
-                    : program.eval(values);
+            return asksThePast ? program.eval(values, Functions.over(scene.past())) : program.eval(values);
         } catch (CelEvaluationException | IllegalArgumentException failure) {
             throw new NotGradable(text, failure);
         }

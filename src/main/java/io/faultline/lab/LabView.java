@@ -193,8 +193,19 @@ public record LabView(
         FabricState state = ThinGrowth.at(counted, now);
         Map<String, ClusterView> clusters = clustersOf(state);
         ClusterView first = firstCluster(state, clusters);
-        return new LabView(first, clusters, nodesOf(state), hostsOf(state), vmsOf(state), csvsOf(state), first.updating(), first.pool(),
-                PoolView.disks(state), ReplicationView.all(state, now), SiteLineView.all(state), now.seconds());
+        return new LabView(
+                first,
+                clusters,
+                nodesOf(state),
+                hostsOf(state),
+                vmsOf(state),
+                csvsOf(state),
+                first.updating(),
+                first.pool(),
+                PoolView.disks(state),
+                ReplicationView.all(state, now),
+                SiteLineView.all(state),
+                now.seconds());
     }
 
     /// Returns the [#values] of the fabric and the values of the variant. Each part of the view is calculated when an
@@ -210,7 +221,9 @@ public record LabView(
     }
 
     static ClusterView firstCluster(FabricState state, Map<String, ClusterView> clusters) {
-        String oldest = state.clusters().isEmpty() ? "" : state.clusters().getFirst().id().name();
+        String oldest = state.clusters().isEmpty()
+                ? ""
+                : state.clusters().getFirst().id().name();
         return clusters.getOrDefault(oldest, NO_CLUSTER);
     }
 

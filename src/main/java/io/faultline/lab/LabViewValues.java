@@ -15,7 +15,18 @@ import org.jspecify.annotations.Nullable;
 /// one or two of them. Not thread-safe.
 final class LabViewValues extends AbstractMap<String, Object> {
     private static final List<String> NAMES = List.of(
-            "cluster", "clusters", "nodes", "hosts", "vms", "csvs", "updating", "pool", "virtualDisks", "replications", "siteLines", "now");
+            "cluster",
+            "clusters",
+            "nodes",
+            "hosts",
+            "vms",
+            "csvs",
+            "updating",
+            "pool",
+            "virtualDisks",
+            "replications",
+            "siteLines",
+            "now");
 
     private final FabricState state;
     private final SimTime now;

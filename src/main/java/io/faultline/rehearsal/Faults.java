@@ -55,8 +55,7 @@ final class Faults {
     }
 
     String line(Fault fault, FabricState state, SimTime now) {
-        Scene scene =
-                LabView.scene(state, now, play.variant());
+        Scene scene = LabView.scene(state, now, play.variant());
         return fault.run().about(scene);
     }
 
