@@ -26,8 +26,8 @@ server:
       same-site: lax
 
 vaadin:
-  # Scanning only these keeps the start short.
-  allowed-packages: io.faultline,com.vaadin
+  # The search for the application shell does not use ComponentIndex, so it skips the largest packages of views.
+  blocked-packages: io/faultline/ui/advisor,io/faultline/ui/course,io/faultline/ui/fabric,io/faultline/ui/lab
   launch-browser: false
   # Heartbeats of an open page do not count as activity. The live class page polls, which does.
   closeIdleSessions: true

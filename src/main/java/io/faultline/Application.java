@@ -1,25 +1,33 @@
 package io.faultline;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.SpringApplication;
 
+import com.vaadin.flow.spring.annotation.EnableVaadin;
 import io.faultline.advisor.Advisor;
-import org.springframework.context.ApplicationContext;
-import java.util.concurrent.CompletableFuture;
 import io.faultline.database.DataFolder;
-import io.faultline.lab.LabLibrary;
 import io.faultline.database.RecoveringDataSource;
+import io.faultline.lab.LabLibrary;
 import io.faultline.upkeep.Restart;
-
+import java.util.concurrent.CompletableFuture;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
 /// The server: Spring finds the modules below this package. The command line starts it by [#start].
-@SpringBootApplication
+@SpringBootApplication(
+        excludeName = {
+            "org.springframework.boot.actuate.autoconfigure.info.InfoContributorAutoConfiguration",
+            "org.springframework.boot.autoconfigure.info.ProjectInfoAutoConfiguration",
+            "org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration",
+            "org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration",
+            "org.springframework.boot.persistence.autoconfigure.PersistenceExceptionTranslationAutoConfiguration"
+        })
+@EnableVaadin("io.faultline.ui")
 public class Application {
 
     /// Starts the server and returns its address once it answers.
     ///
-    /// @throws RuntimeException with a [io.faultline.source.ProblemException] among its causes, if the data or the labs
-    ///     cannot be used
+    /// @throws RuntimeException with a [io.faultline.source.ProblemException] among its causes, if the data or the
+    ///     labs cannot be used
     public static String start(ServerSettings settings) {
         if (settings.labs().isEmpty()) {
             Thread.ofPlatform().daemon().name("labs").start(() -> {
@@ -35,7 +43,8 @@ public class Application {
 
     private static int serve(ServerSettings settings) {
         // An appender ignores what is logged while it filters, so the count goes to the console directly.
-        var limiter = new LogLimiter((logger, count) -> System.out.println(count + " more messages of " + logger + " were dropped."));
+        var limiter = new LogLimiter(
+                (logger, count) -> System.out.println(count + " more messages of " + logger + " were dropped."));
         var application = new SpringApplication(Application.class);
         application.addInitializers((GenericApplicationContext context) -> {
             if (!Boolean.getBoolean("faultline.debug")) {
@@ -44,8 +53,12 @@ public class Application {
             context.setResourceLoader(new ComponentIndex());
             // These log, so they start only now that logging is configured.
             var database = CompletableFuture.supplyAsync(
-                    () -> RecoveringDataSource.open(settings.data()).monitored(), Thread.ofPlatform().daemon().name("database")::start);
-            Thread.ofPlatform().daemon().name("rules").start(() -> Advisor.shipped().warm());
+                    () -> RecoveringDataSource.open(settings.data()).monitored(),
+                    Thread.ofPlatform().daemon().name("database")::start);
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("rules")
+                    .start(() -> Advisor.shipped().warm());
             context.registerBean("dataSource", RecoveringDataSource.class, database::join);
             context.registerBean(DataFolder.class, settings::data);
             context.registerBean(Restart.class, () -> meanwhile -> {

@@ -1,22 +1,21 @@
 package io.faultline;
 
-import java.util.function.BiConsumer;
-import java.time.Duration;
-import java.util.HashMap;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.slf4j.LoggerFactory;
 
 /// Keeps the log small when a failure repeats, so that the log cannot fill the disk.
 ///
-/// Each logger may write [#BURST] warnings or errors at once, and then one per [#INTERVAL]. During the start, failures
-/// with a stack trace are dropped, because the `run` command reports a failed start itself.
+/// Each logger may write [#BURST] warnings or errors at once, and then one per [#INTERVAL]. During the start,
+/// failures with a stack trace are dropped, because the `run` command reports a failed start itself.
 final class LogLimiter extends Filter<ILoggingEvent> {
     static final int BURST = 20;
     static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -30,7 +29,7 @@ final class LogLimiter extends Filter<ILoggingEvent> {
 
     /// Creates a filter.
     ///
-    /// @param droppedMessages told the name of a logger and how many of its messages were dropped, before its next one
+    /// @param droppedMessages receives the name of a logger and the number of its dropped messages
     LogLimiter(BiConsumer<String, Long> droppedMessages) {
         this.droppedMessages = droppedMessages;
     }

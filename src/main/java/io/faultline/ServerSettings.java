@@ -1,9 +1,9 @@
 package io.faultline;
 
 import io.faultline.database.DataFolder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.nio.file.Path;
 
 /// How the server is started.
 ///

@@ -1,16 +1,16 @@
 package io.faultline;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.List;
-import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.spi.FilterReply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 
 class LogLimiterTest {
     private static final ThrowableProxy FAILURE = new ThrowableProxy(new IOException("No space left on device"));

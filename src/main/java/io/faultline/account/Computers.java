@@ -1,10 +1,9 @@
 package io.faultline.account;
 
-import java.time.OffsetDateTime;
-
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -89,6 +88,6 @@ final class Computers {
                 new PersonId(row.getLong("person_id")),
                 row.getString("token_hash"),
                 row.getString("previous_hash"),
- row.getObject("used_at", OffsetDateTime.class).toInstant());
+                row.getObject("used_at", OffsetDateTime.class).toInstant());
     }
 }

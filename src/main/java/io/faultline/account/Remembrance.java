@@ -1,11 +1,10 @@
 package io.faultline.account;
 
-import java.time.Duration;
-
 import io.faultline.account.Computers.Computer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HexFormat;

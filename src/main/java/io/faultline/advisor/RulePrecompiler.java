@@ -1,9 +1,8 @@
 package io.faultline.advisor;
 
+import io.faultline.advisor.drools.PrecompiledRules;
 import java.io.IOException;
 import java.nio.file.Path;
-
-import io.faultline.advisor.drools.PrecompiledRules;
 
 /// The build step that compiles the shipped rules into the folder of the compiled classes.
 public final class RulePrecompiler {

@@ -4,8 +4,8 @@ import io.faultline.fabric.WindowsVersion;
 
 /// The maximums that Microsoft supports for one version of Windows Server. `src/docs/limits.md` names the sources.
 ///
-/// The advisor reads some of the same values from `rules/limits.yaml`, which a site may override. These are fixed, and
-/// a test keeps them equal to the shipped file.
+/// The advisor reads some of the same values from `rules/limits.yaml`, which a site may override. These are fixed,
+/// and a test keeps them equal to the shipped file.
 ///
 /// @param serverRawBytes raw Storage Spaces Direct capacity of one server; 0 before Windows Server 2016
 /// @param poolRawBytes   the same for a storage pool

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Finds where a blueprint exceeds the [ScaleLimits]. These are warnings: earlier releases loaded such blueprints, and
-/// they are simulated as written. A value that many hosts or VMs share is reported once per line.
+/// Finds where a blueprint exceeds the [ScaleLimits]. These are warnings: earlier releases loaded such blueprints,
+/// and they are simulated as written. A value that many hosts or VMs share is reported once per line.
 final class ScaleWarnings {
     private record Place(int line, String limit) {}
 

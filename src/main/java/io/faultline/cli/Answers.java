@@ -1,7 +1,5 @@
 package io.faultline.cli;
 
-import java.util.HexFormat;
-
 import io.faultline.source.ProblemException;
 import io.faultline.source.SavedText;
 import io.faultline.source.Yaml;
@@ -13,6 +11,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;

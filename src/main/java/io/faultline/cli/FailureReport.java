@@ -1,10 +1,9 @@
 package io.faultline.cli;
 
-import java.nio.charset.CharacterCodingException;
 import io.faultline.database.DiskErrors;
 import io.faultline.source.ProblemException;
-
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 
 /// Reports a failed command on standard error, in two lines and without a stack trace.
 final class FailureReport {
@@ -25,7 +24,8 @@ final class FailureReport {
         }
         String reason = DiskErrors.describe(failure);
         switch (failure) {
-            case UncheckedIOException file when file.getCause() instanceof CharacterCodingException ->
+            case UncheckedIOException file
+            when file.getCause() instanceof CharacterCodingException ->
                 System.err.println(file.getMessage() + ".\nMaybe it is not a text file; save it as UTF-8.");
             case UncheckedIOException file ->
                 System.err.println(file.getMessage() + ": " + reason
@@ -33,8 +33,8 @@ final class FailureReport {
             case OutOfMemoryError _ ->
                 System.err.println("Faultline ran out of memory.\nMaybe give it more, such as FAULTLINE_OPTS=-Xmx4g.");
             default ->
-                System.err.println("Faultline failed: " + reason + ".\nFor the stack trace, run it again with FAULTLINE_OPTS=-D"
-                        + DEBUG + "=true.");
+                System.err.println("Faultline failed: " + reason
+                        + ".\nFor the stack trace, run it again with FAULTLINE_OPTS=-D" + DEBUG + "=true.");
         }
         return Answers.UNKNOWN_INPUT;
     }

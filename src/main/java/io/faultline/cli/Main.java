@@ -4,7 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -18,8 +18,11 @@ import picocli.CommandLine.ScopeType;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "VERB",
         scope = ScopeType.INHERIT,
-        versionProvider = Main.Version.class,
-        subcommands = {
+        versionProvider = Main.Version.class)
+public final class Main {
+
+    /// The commands, in the order of the help text.
+    public static final List<Class<?>> COMMANDS = List.of(
             Run.class,
             BackupCommand.class,
             RestoreCommand.class,
@@ -27,9 +30,7 @@ import picocli.CommandLine.ScopeType;
             SimulateCommand.class,
             AdviseCommand.class,
             LintCommand.class,
-            CommandLine.HelpCommand.class
-        })
-public final class Main {
+            CommandLine.HelpCommand.class);
 
     private Main() {}
 
@@ -43,7 +44,7 @@ public final class Main {
         }
         int code;
         try {
-            code = commands().execute(args);
+            code = execute(args);
         } catch (VirtualMachineError | LinkageError | AssertionError failure) {
             code = FailureReport.print(failure);
         }
@@ -52,9 +53,18 @@ public final class Main {
         }
     }
 
-    /// The whole command line, for [#main] and for tests that ask it without starting a process.
-    static CommandLine commands() {
-        return new CommandLine(new Main()).setExecutionExceptionHandler((failure, _, _) -> FailureReport.print(failure));
+    /// Runs a command line and returns its exit code.
+    static int execute(String... args) {
+        // Reading the annotations of a command takes tens of milliseconds, so only the named one is registered.
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(type -> args.length > 0
+                        && type != CommandLine.HelpCommand.class
+                        && type.getAnnotation(Command.class).name().equals(args[0]))
+                .toList();
+        var line = new CommandLine(new Main());
+        (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
+        return line.setExecutionExceptionHandler((failure, _, _) -> FailureReport.print(failure))
+                .execute(args);
     }
 
     /// The version and commit that the jar's manifest names.

@@ -1,19 +1,18 @@
 package io.faultline.cli;
 
+import io.faultline.Application;
+import io.faultline.ServerSettings;
+import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
-import java.time.Duration;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
-import io.faultline.ServerSettings;
-
-import io.faultline.Application;
-import io.faultline.database.DataFolder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +144,11 @@ final class Run implements Callable<Integer> {
                     reason.contains("in use")
                             ? Problem.at("--port", 0, "", "Port " + port + " on " + host + " is in use.")
                                     .maybe("another Faultline runs there; or try --port " + (port + 1) + ".")
-                            : Problem.at("--port", 0, "", "Cannot listen on port " + port + " of " + host + ": " + reason + ".")
+                            : Problem.at(
+                                            "--port",
+                                            0,
+                                            "",
+                                            "Cannot listen on port " + port + " of " + host + ": " + reason + ".")
                                     .maybe("the address is not one of this computer, or the port is reserved."));
         }
     }

@@ -1,25 +1,24 @@
 package io.faultline.database;
 
-import org.springframework.dao.DataAccessException;
-import java.nio.file.FileSystems;
-import org.springframework.jdbc.core.JdbcTemplate;
-
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.zip.ZipEntry;
-import java.nio.file.ProviderNotFoundException;
-import org.h2.message.DbException;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import java.util.zip.ZipOutputStream;
+import org.h2.message.DbException;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// All data in one file: the database, in a zip. It is copied between two writes, so that the server goes on, and the
 /// copy has been opened once, so that a backup can be read.

@@ -1,18 +1,17 @@
 package io.faultline.database;
 
-import javax.sql.DataSource;
-import org.h2.store.fs.FilePath;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
-import org.flywaydb.core.Flyway;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
-
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.h2.jdbcx.JdbcConnectionPool;
+import org.h2.store.fs.FilePath;
 
 /// Where the data lies: the database, its backups, and the socket of the server that has it open.
 ///
@@ -22,9 +21,10 @@ public record DataFolder(Path path, Path backups) {
     /// The space below which the server assumes that it cannot save.
     static final long MINIMUM_FREE_BYTES = 1 << 20;
 
-    /// `WRITE_DELAY=0` lets no commit return before it is written, and `synced:` ([SyncedFile]) keeps it through a power
-    /// cut. `RETENTION_TIME` lets H2 reuse its space after 2 s instead of 45, which is safe because `synced:` keeps
-    /// writes in order. H2's trace file is off: it has no useful limit, and every error reaches the log as an exception.
+    /// `WRITE_DELAY=0` lets no commit return before it is written, and `synced:` ([SyncedFile]) keeps it through a
+    /// power cut. `RETENTION_TIME` lets H2 reuse its space after 2 s instead of 45, which is safe because `synced:`
+    /// keeps writes in order. H2's trace file is off: it has no useful limit, and every error reaches the log as an
+    /// exception.
     private static final String SETTINGS =
             ";WRITE_DELAY=0;RETENTION_TIME=2000;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0;TRACE_LEVEL_SYSTEM_OUT=0";
 
@@ -50,7 +50,8 @@ public record DataFolder(Path path, Path backups) {
             return List.of();
         }
         try (var files = Files.list(backups)) {
-            return files.filter(file -> String.valueOf(file.getFileName()).matches("faultline-\\d{4}-\\d{2}-\\d{2}\\.zip"))
+            return files.filter(
+                            file -> String.valueOf(file.getFileName()).matches("faultline-\\d{4}-\\d{2}-\\d{2}\\.zip"))
                     .sorted()
                     .toList();
         }
@@ -71,8 +72,8 @@ public record DataFolder(Path path, Path backups) {
         }
     }
 
-    /// Creates the folder and restricts it to its owner. A folder that also has other files keeps its permissions, and
-    /// only Faultline's files in it are restricted.
+    /// Creates the folder and restricts it to its owner. A folder that also has other files keeps its permissions,
+    /// and only Faultline's files in it are restricted.
     void create() throws IOException {
         if (!Files.isDirectory(path) || hasOnlyOwnFiles(path)) {
             OwnerOnly.createFolder(path);
@@ -95,8 +96,9 @@ public record DataFolder(Path path, Path backups) {
     /// As the server opens it.
     public String url() {
         if (path.toString().contains(";")) {
-            throw ProblemException.of(Problem.at(path.toString(), 0, "", "The database cannot be in a path with a semicolon.")
-                    .maybe("use a folder with another name."));
+            throw ProblemException.of(
+                    Problem.at(path.toString(), 0, "", "The database cannot be in a path with a semicolon.")
+                            .maybe("use a folder with another name."));
         }
         return url(h2Name(path));
     }

@@ -1,11 +1,11 @@
 package io.faultline.database;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 
 /// Refuses a database file that H2 would treat as a new database, or silently open at an older state.
 public final class DatabaseCheck {
@@ -30,12 +30,13 @@ public final class DatabaseCheck {
     static ProblemException refusal(DataFolder data, String state) {
         String advice;
         try {
-            List<Path> backups = data.dailyBackups().stream().filter(Backup::isBackup).toList();
+            List<Path> backups =
+                    data.dailyBackups().stream().filter(Backup::isBackup).toList();
             advice = backups.isEmpty()
                     ? "you have a backup to restore; there is none in " + data.backups()
                             + ". To start with no data, move the file away."
-                    : "restore the newest backup: faultline restore \"" + backups.getLast() + "\" --data \"" + data.path()
-                            + "\"";
+                    : "restore the newest backup: faultline restore \"" + backups.getLast() + "\" --data \""
+                            + data.path() + "\"";
         } catch (IOException unreadable) {
             advice = "restore a backup. " + DiskErrors.describe(unreadable) + ".";
         }

@@ -1,16 +1,15 @@
 package io.faultline.database;
-import java.nio.file.FileAlreadyExistsException;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
-import java.util.Objects;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
-
-import java.nio.file.AccessDeniedException;
 import org.h2.api.ErrorCode;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVStoreException;

@@ -1,10 +1,10 @@
 package io.faultline.database;
 
-import java.nio.channels.FileChannel;
 import java.io.IOException;
-import org.slf4j.LoggerFactory;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.slf4j.LoggerFactory;
 
 /// Makes the creation or renaming of a file survive a power cut.
 final class DiskSync {
@@ -14,7 +14,8 @@ final class DiskSync {
     /// one; there it does nothing.
     static void parentOf(Path file) {
         Path folder = file.toAbsolutePath().getParent();
-        if (folder == null || !folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        if (folder == null
+                || !folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return;
         }
         try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {

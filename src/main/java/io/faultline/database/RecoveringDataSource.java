@@ -1,27 +1,26 @@
 package io.faultline.database;
 
-import java.util.concurrent.Executors;
-import java.nio.file.Files;
-import java.io.IOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.nio.file.NoSuchFileException;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.faultline.source.Problem;
-import io.faultline.source.ProblemException;
-import java.util.Properties;
-import java.sql.SQLException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.AbstractDataSource;
-import java.sql.Connection;
 
 /// The server's connection pool. H2 closes a database for good after a failed write, so this class opens it again.
 ///
@@ -61,7 +60,10 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
         try {
             data.create();
             if (data.isInUse()) {
-                throw refusal(data, "The data is in use.", "another Faultline server uses it. Stop it, or choose another --data.");
+                throw refusal(
+                        data,
+                        "The data is in use.",
+                        "another Faultline server uses it. Stop it, or choose another --data.");
             }
             ScratchFolder.deleteLeftovers(data.path());
             DatabaseCheck.verify(data);
@@ -92,7 +94,8 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
     }
 
     private static ProblemException refusal(DataFolder data, String message, String advice) {
-        return ProblemException.of(Problem.at(data.path().toString(), 0, "", message).maybe(advice));
+        return ProblemException.of(
+                Problem.at(data.path().toString(), 0, "", message).maybe(advice));
     }
 
     private void connectAndMigrate(boolean isNew) throws IOException, SQLException {
@@ -189,7 +192,8 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
         pauseSeconds = Math.min(2 * pauseSeconds, LONGEST_PAUSE_SECONDS);
     }
 
-    /// Does one step of [Compaction] if there has been enough writing since the last one. An idle server writes nothing.
+    /// Does one step of [Compaction] if there has been enough writing since the last one. An idle server writes
+    /// nothing.
     synchronized void compact() {
         Opened current = opened;
         if (current == null || problem().isPresent() || current.file().writeCount() < nextCompaction) {

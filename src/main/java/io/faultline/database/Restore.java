@@ -1,15 +1,14 @@
 package io.faultline.database;
 
-import java.nio.channels.FileChannel;
-import java.nio.file.FileSystems;
-import java.nio.file.StandardOpenOption;
-
 import io.faultline.source.ProblemException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -78,7 +77,9 @@ public final class Restore implements AutoCloseable {
             return aside;
         } catch (IOException fault) {
             throw Backup.refused(
-                    data.path(), "The data cannot be replaced: " + DiskErrors.describe(fault) + ".", "another program has the database open.");
+                    data.path(),
+                    "The data cannot be replaced: " + DiskErrors.describe(fault) + ".",
+                    "another program has the database open.");
         }
     }
 
@@ -114,7 +115,8 @@ public final class Restore implements AutoCloseable {
             try (var zip = FileSystems.newFileSystem(file);
                     var in = new CheckedInputStream(Files.newInputStream(zip.getPath(Backup.ENTRY)), new CRC32())) {
                 Files.copy(in, to);
-                if (!Files.getAttribute(zip.getPath(Backup.ENTRY), "zip:crc").equals(in.getChecksum().getValue())) {
+                if (!Files.getAttribute(zip.getPath(Backup.ENTRY), "zip:crc")
+                        .equals(in.getChecksum().getValue())) {
                     throw damaged(file);
                 }
             }

@@ -1,9 +1,9 @@
 package io.faultline.database;
 
-import org.springframework.util.FileSystemUtils;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.springframework.util.FileSystemUtils;
 
 /// A temporary folder, readable only by its owner, in which a database is prepared before it is renamed into place.
 record ScratchFolder(DataFolder folder) implements AutoCloseable {

@@ -1,13 +1,13 @@
 package io.faultline.database;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import org.h2.store.fs.FilePath;
-import java.io.IOException;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.h2.store.fs.FilePath;
 
 /// The first line of a database file: it names the newest piece that was written. Where that is missing, H2 takes an
 /// older one without a word, and whatever came later is gone.

@@ -1,14 +1,13 @@
 package io.faultline.database;
 
-import java.util.Optional;
-import java.nio.file.Path;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
@@ -23,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// and H2 finds a file as it left it between two writes. With `WRITE_DELAY=0` a commit returns after its write: what
 /// was acknowledged is there, of every table, and commits that wait for the same sync share the next one.
 ///
-/// After a failed write it accepts no other, and keeps its log when it is closed: the next opening completes the write.
+/// After a failed write it accepts no other, and keeps its log when it is closed: the next opening completes the
+/// write.
 final class SyncedFile extends FileBaseDefault {
 
     private static final Map<String, SyncedFile> OPEN = new ConcurrentHashMap<>();
@@ -107,8 +107,8 @@ final class SyncedFile extends FileBaseDefault {
         logOf(path).delete();
     }
 
-    /// Copies a database and its log as they are between two writes, whether or not this process has it open. It writes
-    /// nothing beside the original, so it also works on a full or read-only disk.
+    /// Copies a database and its log as they are between two writes, whether or not this process has it open. It
+    /// writes nothing beside the original, so it also works on a full or read-only disk.
     static synchronized void copy(FilePath path, FilePath to) throws IOException {
         SyncedFile open = OPEN.get(path.toString());
         if (open != null) {

@@ -1,5 +1,5 @@
-/// The database's file: that it survives a power cut, how it is opened without the server, how it is copied and brought
-/// back. Start at [io.faultline.database.SyncedFile] for what a commit is worth, and at
+/// The database's file: that it survives a power cut, how it is opened without the server, how it is copied and
+/// brought back. Start at [io.faultline.database.SyncedFile] for what a commit is worth, and at
 /// [io.faultline.database.DataFolder] for where everything lies. The server connects through
 /// [io.faultline.database.RecoveringDataSource].
 ///

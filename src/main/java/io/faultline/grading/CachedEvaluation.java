@@ -14,11 +14,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Evaluates a condition or sentence of one attempt again only when something that it read has changed. Every event is
-/// checked against all open conditions, and every sheet words all open checks, but few events concern any one of them.
+/// Evaluates a condition or sentence of one attempt again only when something that it read has changed. Every event
+/// is checked against all open conditions, and every sheet words all open checks, but few events concern any one of
+/// them.
 ///
-/// An evaluation depends only on its [Scene], so it is given one that records the values and the answers of [Past] that
-/// it reads.
+/// An evaluation depends only on its [Scene], so it is given one that records the values and the answers of [Past]
+/// that it reads.
 final class CachedEvaluation<T> {
     /// A query that the last evaluation made, with its answer.
     private record Input(

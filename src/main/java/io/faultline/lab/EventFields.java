@@ -55,7 +55,9 @@ public final class EventFields {
 
     /// Whether any event has a field of this name.
     static boolean isField(String name) {
-        return EVENTS.keySet().stream().anyMatch(event -> typesOf(event).containsKey(name));
+        return EVENTS.values().stream()
+                .flatMap(type -> FIELDS.get(type).stream())
+                .anyMatch(field -> field.getName().equals(name));
     }
 
     /// What a field of an event is in the fabric, before it is text; nothing when there is none.

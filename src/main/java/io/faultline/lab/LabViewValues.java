@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The same map as [LabView#values], except that each value is calculated when it is first read. Most expressions read
-/// one or two of them. Not thread-safe.
+/// The same map as [LabView#values], except that each value is calculated when it is first read. Most expressions
+/// read one or two of them. Not thread-safe.
 final class LabViewValues extends AbstractMap<String, Object> {
     private static final List<String> NAMES = List.of(
             "cluster",

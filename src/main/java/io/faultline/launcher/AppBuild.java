@@ -1,15 +1,15 @@
 package io.faultline.launcher;
 
+import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.FileSystemException;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
 
 /// Keeps `target/app` up to date: the extracted jar and its startup caches.
 final class AppBuild {
@@ -35,7 +35,8 @@ final class AppBuild {
         String jdk = Files.readString(Path.of(System.getProperty("java.home"), "release"));
         if (FileTrees.readIfPresent(ready).equals(root)
                 && FileTrees.readIfPresent(app.resolve("release")).equals(jdk)
-                && FileTrees.isUpToDate(ready, INPUTS.stream().map(project::file).toList())) {
+                && FileTrees.isUpToDate(
+                        ready, INPUTS.stream().map(project::file).toList())) {
             return;
         }
         try (var file = FileChannel.open(
@@ -54,8 +55,9 @@ final class AppBuild {
             setJarTimes(app);
             if (!Files.exists(ready)) {
                 progress.phase("Training the startup cache for " + cache.label());
-                cache.train(project, app, cache.options()).ifPresent(problem ->
-                        System.err.println("Warning: " + problem + " Faultline works without it, but starts more slowly."));
+                cache.train(project, app, cache.options())
+                        .ifPresent(problem -> System.err.println(
+                                "Warning: " + problem + " Faultline works without it, but starts more slowly."));
             }
             Files.writeString(ready, root);
             if (!contentDigest().equals(content)) {
@@ -108,7 +110,8 @@ final class AppBuild {
 
     private static void setJarTimes(Path folder) throws IOException {
         for (Path file : FileTrees.files(folder)) {
-            if (file.toString().endsWith(".jar") && !Files.getLastModifiedTime(file).equals(JAR_TIME)) {
+            if (file.toString().endsWith(".jar")
+                    && !Files.getLastModifiedTime(file).equals(JAR_TIME)) {
                 Files.setLastModifiedTime(file, JAR_TIME);
             }
         }
@@ -120,7 +123,10 @@ final class AppBuild {
             for (Path file : FileTrees.files(project.file(input))) {
                 String name = project.nameOf(file);
                 if (!FrontendBundle.isGenerated(name)) {
-                    lines.append(name).append(' ').append(FileTrees.digest(file)).append('\n');
+                    lines.append(name)
+                            .append(' ')
+                            .append(FileTrees.digest(file))
+                            .append('\n');
                 }
             }
         }

@@ -1,14 +1,14 @@
 package io.faultline.launcher;
 
+import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /// Packs `target/faultline.jar` with the start scripts and the manual: once as a portable zip, and once with a Java
 /// runtime for the platform of the build.
@@ -80,7 +80,8 @@ final class Distribution {
         try (FileSystem zip =
                 FileSystems.newFileSystem(archive, Map.of("create", true, "enablePosixFileAttributes", true))) {
             for (Path file : FileTrees.files(content)) {
-                String name = content.resolveSibling("").relativize(file).toString().replace('\\', '/');
+                String name =
+                        content.resolveSibling("").relativize(file).toString().replace('\\', '/');
                 copy(file, zip.getPath("/" + name));
                 Files.setPosixFilePermissions(
                         zip.getPath("/" + name),
@@ -100,7 +101,8 @@ final class Distribution {
     private void run(String... command) throws IOException {
         var result = Programs.capture(project.process(List.of(command)));
         if (!result.succeeded()) {
-            throw new LauncherException(command[0] + " failed:\n" + result.output().strip());
+            throw new LauncherException(
+                    command[0] + " failed:\n" + result.output().strip());
         }
     }
 }

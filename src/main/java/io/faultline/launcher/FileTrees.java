@@ -1,16 +1,16 @@
 package io.faultline.launcher;
 
-import java.util.Comparator;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
-import java.util.HexFormat;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.util.List;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// Lists, compares, hashes and deletes folders with their content.

@@ -1,13 +1,13 @@
 package io.faultline.launcher;
 
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /// The committed production bundle, which lets a checkout run and test without Node.
 final class FrontendBundle {
@@ -34,12 +34,14 @@ final class FrontendBundle {
 
     boolean isFresh() throws IOException {
         return Files.exists(project.file(BUNDLE))
-                && FileTrees.readIfPresent(project.file(BUNDLE + ".sources")).strip().equals(fingerprint());
+                && FileTrees.readIfPresent(project.file(BUNDLE + ".sources"))
+                        .strip()
+                        .equals(fingerprint());
     }
 
-    /// Hashes everything that goes into the bundle: the frontend files, the npm packages and modules that Java classes
-    /// name, the Vaadin components that views use, and Vaadin's settings. Line endings do not count, and neither do the
-    /// files that Windows and macOS leave in folders.
+    /// Hashes everything that goes into the bundle: the frontend files, the npm packages and modules that Java
+    /// classes name, the Vaadin components that views use, and Vaadin's settings. Line endings do not count, and
+    /// neither do the files that Windows and macOS leave in folders.
     String fingerprint() throws IOException {
         var lines = new TreeSet<String>();
         for (Path file : FileTrees.files(project.file("frontend"))) {

@@ -1,15 +1,15 @@
 package io.faultline.launcher;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Runs Error Prone's default checks and NullAway on the new Java files. Any finding fails.
 ///
@@ -23,7 +23,8 @@ record JavaLint(Project tools, Project project, PrintStream out) {
         CHANGED
     }
 
-    /// Not `-Werror`: that also fails on javac's own warnings, whose names are in lowercase, and hides later findings.
+    /// Not `-Werror`: that also fails on javac's own warnings, whose names are in lowercase, and hides later
+    /// findings.
     private static final Pattern WARNING = Pattern.compile(": warning: \\[\\p{Lu}");
 
     /// Returns whether the files passed, and prints the findings if not.
@@ -77,7 +78,8 @@ record JavaLint(Project tools, Project project, PrintStream out) {
                             + " -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true")
                     .split(" ", -1)));
             arguments.addAll(files);
-            var command = new ArrayList<>(List.of(Programs.jdkTool("javac"), "-J-XX:+UseSerialGC", "-J-Duser.language=en"));
+            var command =
+                    new ArrayList<>(List.of(Programs.jdkTool("javac"), "-J-XX:+UseSerialGC", "-J-Duser.language=en"));
             // The options that open the compiler to Error Prone are the same as for Maven.
             for (String option : Files.readAllLines(tools.file(".mvn/jvm.config"))) {
                 command.add("-J" + option.replace(' ', '='));

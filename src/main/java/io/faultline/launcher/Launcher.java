@@ -1,12 +1,12 @@
 package io.faultline.launcher;
 
-import java.util.ArrayList;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Runs the commands of a checkout that the jar does not have, and prepares the jar for the others.
 public final class Launcher {
@@ -45,9 +45,7 @@ public final class Launcher {
         Runtime.getRuntime().addShutdownHook(new Thread(Launcher::stopChildren));
         int status;
         try {
-            status = recompileIfChanged(project)
-                    ? restart(project, args)
-                    : new Launcher(project).run(List.of(args));
+            status = recompileIfChanged(project) ? restart(project, args) : new Launcher(project).run(List.of(args));
         } catch (LauncherException failure) {
             System.err.println(failure.getMessage());
             status = 1;
@@ -133,8 +131,7 @@ public final class Launcher {
         }
         var command = new ArrayList<>(List.of(Programs.jdkTool("java"), "@src/dist/server.options"));
         TestPrograms.findBrowser().ifPresent(browser -> command.add("-Dfaultline.chromium=" + browser));
-        String classPath =
-                Maven.CLASSES + File.pathSeparator + Files.readString(project.target("test-class-path.txt"));
+        String classPath = Maven.CLASSES + File.pathSeparator + Files.readString(project.target("test-class-path.txt"));
         // In a file, because the class path is longer than a command line on Windows may be.
         Path file = Programs.writeArguments(project.target("bench.options"), List.of("-cp", classPath));
         command.addAll(List.of("@" + file, "io.faultline.bench.Bench"));
@@ -149,7 +146,8 @@ public final class Launcher {
         if (Boolean.getBoolean("faultline.recompiled") || FileTrees.isUpToDate(compiled, List.of(sources))) {
             return false;
         }
-        var command = new ArrayList<>(List.of(Programs.jdkTool("javac"), "-encoding", "UTF-8", "-d", "target/launcher"));
+        var command =
+                new ArrayList<>(List.of(Programs.jdkTool("javac"), "-encoding", "UTF-8", "-d", "target/launcher"));
         for (Path source : FileTrees.files(sources)) {
             if (source.toString().endsWith(".java") && !source.endsWith("package-info.java")) {
                 command.add(source.toString());

@@ -1,13 +1,13 @@
 package io.faultline.launcher;
 
-import java.util.stream.Collectors;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Tells new source files from those that `.lint/baseline.txt` exempts from the linters.
 ///
@@ -35,7 +35,8 @@ final class LintBaseline {
                 }
             }
         }
-        int deepest = unlisted.stream().mapToInt(name -> parts(name).size()).max().orElse(0);
+        int deepest =
+                unlisted.stream().mapToInt(name -> parts(name).size()).max().orElse(0);
         for (int depth = deepest; depth >= 0; depth--) {
             matchMoves(missing, unlisted, depth);
         }

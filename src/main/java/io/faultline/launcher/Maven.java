@@ -1,14 +1,13 @@
 package io.faultline.launcher;
 
-import java.util.Optional;
-
-import java.util.ArrayList;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Runs the Maven wrapper of the project.
@@ -66,7 +65,8 @@ final class Maven {
     private void report(String line, Progress progress) {
         var goal = GOAL.matcher(line);
         if (goal.find()) {
-            Optional.ofNullable(PHASES.getOrDefault(goal.group(1), PHASES.get(goal.group(2)))).ifPresent(progress::phase);
+            Optional.ofNullable(PHASES.getOrDefault(goal.group(1), PHASES.get(goal.group(2))))
+                    .ifPresent(progress::phase);
         } else if (line.contains("Downloaded from") && downloads++ % DOWNLOADS_PER_MESSAGE == 0) {
             progress.phase("Downloading libraries (files so far: " + downloads + ")");
         }

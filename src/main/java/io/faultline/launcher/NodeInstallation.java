@@ -1,11 +1,11 @@
 package io.faultline.launcher;
 
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /// Provides the Node version that Vaadin needs. On Linux and macOS, an older Node's npm can install it into `.node/`.

@@ -1,14 +1,14 @@
 package io.faultline.launcher;
 
-import java.nio.charset.Charset;
-import java.util.function.Consumer;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Finds and runs other programs, on Windows and elsewhere.
@@ -33,7 +33,8 @@ final class Programs {
 
     /// Looks for a program on the `PATH`.
     static Optional<Path> find(String name) {
-        for (String folder : System.getenv().getOrDefault("PATH", System.getenv().getOrDefault("Path", ""))
+        for (String folder : System.getenv()
+                .getOrDefault("PATH", System.getenv().getOrDefault("Path", ""))
                 .split(File.pathSeparator, -1)) {
             try {
                 Optional<Path> found = findIn(Path.of(folder.replace("\"", "")), name);
@@ -80,7 +81,8 @@ final class Programs {
         return Files.write(
                 file,
                 arguments.stream()
-                        .map(argument -> '"' + argument.strip().replace("\\", "\\\\").replace("\"", "\\\"") + '"')
+                        .map(argument ->
+                                '"' + argument.strip().replace("\\", "\\\\").replace("\"", "\\\"") + '"')
                         .toList(),
                 Charset.forName(System.getProperty("native.encoding")));
     }

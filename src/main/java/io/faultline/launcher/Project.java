@@ -1,9 +1,9 @@
 package io.faultline.launcher;
 
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /// A checkout of Faultline.
@@ -45,7 +45,8 @@ record Project(Path root) {
         }
         var result = Programs.capture(
                 process(List.of("git", "describe", "--always", "--abbrev=8", "--long", "--dirty=-modified")));
-        var id = Pattern.compile("([0-9a-f]{8,}(-modified)?)$").matcher(result.output().strip());
+        var id = Pattern.compile("([0-9a-f]{8,}(-modified)?)$")
+                .matcher(result.output().strip());
         return result.succeeded() && id.find() ? id.group(1) : "unknown";
     }
 }

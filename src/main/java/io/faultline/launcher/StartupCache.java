@@ -1,12 +1,12 @@
 package io.faultline.launcher;
 
-import java.util.ArrayList;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// An ahead-of-time cache of the JVM, trained by running one command. The JVM loads all classes of a cache when it

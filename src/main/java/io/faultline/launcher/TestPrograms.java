@@ -1,12 +1,12 @@
 package io.faultline.launcher;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.nio.file.Files;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// Finds the browser and the PostgreSQL that the tests use, and installs them where `apt-get` needs no password.
@@ -18,7 +18,8 @@ final class TestPrograms {
                 .flatMap(name -> Programs.find(name).stream());
         Stream<Path> onMac = Stream.of("Google Chrome", "Chromium")
                 .map(name -> Path.of("/Applications", name + ".app", "Contents/MacOS", name));
-        Stream<Path> onWindows = Stream.of("Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe")
+        Stream<Path> onWindows = Stream.of(
+                        "Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe")
                 .flatMap(name -> windowsProgramFolders().map(folder -> folder.resolve(name)));
         return Stream.of(onPath, onMac, onWindows)
                 .flatMap(paths -> paths)
@@ -83,7 +84,8 @@ final class TestPrograms {
         if (Programs.find("apt-get").isEmpty()
                 || (!root
                         && (Programs.find("sudo").isEmpty()
-                                || !Programs.capture(new ProcessBuilder("sudo", "-n", "true")).succeeded()))) {
+                                || !Programs.capture(new ProcessBuilder("sudo", "-n", "true"))
+                                        .succeeded()))) {
             return;
         }
         System.err.println("Installing " + debianPackage + " for " + purpose + " ...");

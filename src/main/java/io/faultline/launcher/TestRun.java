@@ -1,20 +1,21 @@
 package io.faultline.launcher;
 
-import java.util.concurrent.CompletableFuture;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
-import java.io.UncheckedIOException;
 
-/// Runs the tests and the linters, and prints one total. A failed build, linter, format check or cache training counts
-/// as one failed test.
+/// Runs the tests and the linters, and prints one total. A failed build, linter, format check or cache training
+/// counts as one failed test.
 final class TestRun {
-    private static final String FORMAT_HINT = "Fix the errors above. If they are about formatting, run ./faultline format.";
+    private static final String FORMAT_HINT =
+            "Fix the errors above. If they are about formatting, run ./faultline format.";
     private static final String IGNORE_FAILURES = "-Dmaven.test.failure.ignore=true";
     private static final List<String> REPORTS = List.of("surefire-reports", "failsafe-reports");
 
@@ -44,7 +45,12 @@ final class TestRun {
         require(fresh, FrontendBundle.STALE);
         if (quick || !fresh) {
             unitTests(
-                    List.of("test", "spotless:check", "-DexcludedGroups=long", "-P-postgresql", "-Dvaadin.skip=" + !fresh),
+                    List.of(
+                            "test",
+                            "spotless:check",
+                            "-DexcludedGroups=long",
+                            "-P-postgresql",
+                            "-Dvaadin.skip=" + !fresh),
                     quick ? JavaLint.Scope.CHANGED : JavaLint.Scope.ALL);
         } else {
             Path browser = TestPrograms.requireBrowser();
@@ -67,7 +73,10 @@ final class TestRun {
     private void unitTests(List<String> goals, JavaLint.Scope scope) throws IOException {
         // It uses the core that is idle while Maven compiles.
         var typeScript = new TypeScriptLint(project, project, System.err).start(Programs.find("node"));
-        require(maven.run(Stream.concat(goals.stream(), Stream.of(IGNORE_FAILURES)).toList()), FORMAT_HINT);
+        require(
+                maven.run(Stream.concat(goals.stream(), Stream.of(IGNORE_FAILURES))
+                        .toList()),
+                FORMAT_HINT);
         require(typeScript.join(), "");
         // Without reports the sources did not compile, which Maven has reported.
         if (Files.isDirectory(project.target("surefire-reports"))) {
@@ -127,7 +136,9 @@ final class TestRun {
 
     private static String suiteElement(Path report) throws IOException {
         try (Stream<String> lines = Files.lines(report, StandardCharsets.ISO_8859_1)) {
-            return lines.filter(line -> line.contains("<testsuite ")).findFirst().orElse("");
+            return lines.filter(line -> line.contains("<testsuite "))
+                    .findFirst()
+                    .orElse("");
         }
     }
 

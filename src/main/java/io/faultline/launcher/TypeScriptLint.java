@@ -1,12 +1,12 @@
 package io.faultline.launcher;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.io.PrintStream;
+import java.util.concurrent.CompletableFuture;
 
 /// Type-checks `frontend/` and runs Biome on its new files. Installs the pinned tools when the lock file has changed.
 ///
@@ -31,19 +31,24 @@ record TypeScriptLint(Project tools, Project project, PrintStream out) {
     boolean check(Optional<Path> node) throws IOException {
         Optional<Path> npm = Programs.find("npm");
         if (node.isEmpty() || npm.isEmpty() || NodeInstallation.version(node.get()) < OLDEST_NODE) {
-            out.println("Skipped Biome and the TypeScript check: they need Node " + OLDEST_NODE + " or newer, with npm.");
+            out.println(
+                    "Skipped Biome and the TypeScript check: they need Node " + OLDEST_NODE + " or newer, with npm.");
             return true;
         }
         if (!install(npm.get())) {
             return false;
         }
-        boolean typesPassed =
-                run(node.get(), "The TypeScript check", "typescript/bin/tsc", List.of("--project", ".lint/tsconfig.json"));
+        boolean typesPassed = run(
+                node.get(), "The TypeScript check", "typescript/bin/tsc", List.of("--project", ".lint/tsconfig.json"));
         List<String> files = LintBaseline.newFiles(project).stream()
                 .filter(name -> !name.endsWith(".java"))
                 .toList();
         var arguments = new ArrayList<>(List.of(
-                "lint", "--config-path=.lint/biome.json", "--error-on-warnings", "--max-diagnostics=none", "--colors=off"));
+                "lint",
+                "--config-path=.lint/biome.json",
+                "--error-on-warnings",
+                "--max-diagnostics=none",
+                "--colors=off"));
         arguments.addAll(files);
         return (files.isEmpty() || run(node.get(), "Biome", "@biomejs/biome/bin/biome", arguments)) && typesPassed;
     }
@@ -60,11 +65,18 @@ record TypeScriptLint(Project tools, Project project, PrintStream out) {
             return true;
         }
         var result = Programs.capture(new ProcessBuilder(
-                        npm.toString(), "ci", "--ignore-scripts", "--include=optional", "--no-audit", "--no-fund", "--loglevel=error")
+                        npm.toString(),
+                        "ci",
+                        "--ignore-scripts",
+                        "--include=optional",
+                        "--no-audit",
+                        "--no-fund",
+                        "--loglevel=error")
                 .directory(tools.file(".lint").toFile()));
         if (!result.succeeded()) {
             out.print(result.output());
-            out.println("Could not install Biome and TypeScript from .lint/package-lock.json. See npm's message above.");
+            out.println(
+                    "Could not install Biome and TypeScript from .lint/package-lock.json. See npm's message above.");
             return false;
         }
         FileTrees.write(marker, wanted);
@@ -72,8 +84,8 @@ record TypeScriptLint(Project tools, Project project, PrintStream out) {
     }
 
     private boolean run(Path node, String title, String script, List<String> arguments) throws IOException {
-        var command = new ArrayList<>(
-                List.of(node.toString(), tools.file(".lint/node_modules/" + script).toString()));
+        var command = new ArrayList<>(List.of(
+                node.toString(), tools.file(".lint/node_modules/" + script).toString()));
         command.addAll(arguments);
         var result = Programs.capture(project.process(command));
         if (!result.succeeded()) {

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Recognizes findings that follow from a simulation result which a later release corrected. Such a lab passed when it
-/// was written, so it gets one warning (W020) instead of an error for every solution and seed.
+/// Recognizes findings that follow from a simulation result which a later release corrected. Such a lab passed when
+/// it was written, so it gets one warning (W020) instead of an error for every solution and seed.
 final class CorrectedResults {
     /// @param event    name of the event whose time has changed; a question depends on it if its truth names it
     /// @param affects  whether an event of a run is a case of the correction

@@ -1,9 +1,8 @@
 package io.faultline.upkeep;
 
-import io.faultline.database.DatabaseCheck;
-
 import io.faultline.account.LostPassword;
 import io.faultline.database.DataFolder;
+import io.faultline.database.DatabaseCheck;
 import io.faultline.database.Restore;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;

@@ -1,18 +1,17 @@
 package io.faultline.upkeep;
 
-import io.faultline.database.DiskErrors;
-import java.util.Optional;
-import io.faultline.database.OwnerOnly;
-import io.faultline.source.ProblemException;
-
 import io.faultline.database.Backup;
 import io.faultline.database.DataFolder;
+import io.faultline.database.DiskErrors;
+import io.faultline.database.OwnerOnly;
+import io.faultline.source.ProblemException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.faultline.upkeep;
 
-import java.util.ArrayList;
 import io.faultline.database.DataFolder;
+import java.util.ArrayList;
 import java.util.List;
 
 /// What an instructor should pass on to whoever runs the server, before it costs the class any work.

@@ -1,18 +1,17 @@
 package io.faultline.upkeep;
 
 import io.faultline.database.DataFolder;
-import java.nio.file.Files;
-import java.io.IOException;
 import io.faultline.database.OwnerOnly;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-
+import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /// Where the server listens: in a folder that only its owner may open, because the socket hands out passwords.
 ///
-/// The path of a socket is limited to about 100 bytes. If the folder's is too long, the socket is in a temporary folder,
-/// and the file `socket.txt` names it.
+/// The path of a socket is limited to about 100 bytes. If the folder's is too long, the socket is in a temporary
+/// folder, and the file `socket.txt` names it.
 record SocketPlace(Path folder) {
     /// macOS allows 104 bytes with the terminator; Linux and Windows allow 108.
     private static final int LONGEST_BYTES = 100;
@@ -36,15 +35,15 @@ record SocketPlace(Path folder) {
     }
 
     UnixDomainSocketAddress address() throws IOException {
-        return UnixDomainSocketAddress.of(
-                Files.exists(pointer()) ? Files.readString(pointer()) : socket().toString());
+        return UnixDomainSocketAddress.of(Files.exists(pointer()) ? Files.readString(pointer()) : socket().toString());
     }
 
     void clear() throws IOException {
         if (Files.exists(pointer())) {
             Path elsewhere = address().getPath();
             Path temporary = elsewhere.resolveSibling("");
-            if (elsewhere.endsWith("socket") && String.valueOf(temporary.getFileName()).startsWith(TEMPORARY_PREFIX)) {
+            if (elsewhere.endsWith("socket")
+                    && String.valueOf(temporary.getFileName()).startsWith(TEMPORARY_PREFIX)) {
                 Files.deleteIfExists(elsewhere);
                 Files.deleteIfExists(temporary);
             }

@@ -1,9 +1,8 @@
 package io.faultline.upkeep;
 
-import io.faultline.database.RecoveringDataSource;
-
 import io.faultline.account.LostPassword;
 import io.faultline.database.DataFolder;
+import io.faultline.database.RecoveringDataSource;
 import java.time.Clock;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.health.contributor.Health;

@@ -1,7 +1,6 @@
 package io.faultline.upkeep;
 
 import io.faultline.database.DiskErrors;
-
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.DataInputStream;
@@ -97,7 +96,9 @@ final class UpkeepSocket implements SmartLifecycle {
                 refuse(out, refused.problems());
             } catch (RuntimeException fault) {
                 LOG.error("{} failed", verb, fault);
-                refuse(out, List.of(Problem.at(verb, 0, "", "The command failed: " + DiskErrors.describe(fault) + ".")));
+                refuse(
+                        out,
+                        List.of(Problem.at(verb, 0, "", "The command failed: " + DiskErrors.describe(fault) + ".")));
             }
         } catch (IOException fault) {
             LOG.warn("Somebody asked for upkeep and did not wait: {}", fault.getMessage());

@@ -139,7 +139,8 @@ final class Journal {
         return late;
     }
 
-    /// Stores the entries together if possible, else each writer's together, else one by one. Throws only in an outage.
+    /// Stores the entries together if possible, else each writer's together, else one by one. Throws only in an
+    /// outage.
     private void store(List<Entry> group) {
         if (write(group).isEmpty()) {
             return;

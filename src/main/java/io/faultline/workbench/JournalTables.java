@@ -108,8 +108,8 @@ final class JournalTables {
         }
     }
 
-    /// Writes what a commit with an unknown outcome may have stored already. A row with the same key and other content
-    /// is still a duplicate.
+    /// Writes what a commit with an unknown outcome may have stored already. A row with the same key and other
+    /// content is still a duplicate.
     void writeAgain(List<Write> writes) {
         write(writes.stream()
                 .filter(write -> !isStored(write))

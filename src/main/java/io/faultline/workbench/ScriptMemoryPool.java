@@ -26,8 +26,8 @@ final class ScriptMemoryPool {
         return new ScriptMemoryPool(Runtime.getRuntime().maxMemory() / 4);
     }
 
-    /// Changes what one attempt holds. The last quarter of the pool goes only to attempts that hold at most 1/32 of it,
-    /// so that a few large consoles cannot block ordinary scripts.
+    /// Changes what one attempt holds. The last quarter of the pool goes only to attempts that hold at most 1/32 of
+    /// it, so that a few large consoles cannot block ordinary scripts.
     ///
     /// @return false when the increase is refused
     synchronized boolean resize(long from, long to) {

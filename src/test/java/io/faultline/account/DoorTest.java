@@ -1,10 +1,9 @@
 package io.faultline.account;
 
-import java.time.Duration;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.servlet.http.Cookie;
+import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -97,7 +96,8 @@ class DoorTest {
         }
         room.clock.pass(Duration.ofDays(30).plusSeconds(1));
 
-        assertThat(Objects.requireNonNull(visit(held).getCookie(TOKEN)).getMaxAge()).isZero();
+        assertThat(Objects.requireNonNull(visit(held).getCookie(TOKEN)).getMaxAge())
+                .isZero();
         assertThat(room.current.get()).isEmpty();
     }
 

@@ -1,12 +1,12 @@
 package io.faultline.advisor;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.drools.RuleBase;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.faultline.advisor.drools.RuleBase;
 
 /// The rules that the build compiled, against the run-time compiler that `--rules` uses.
 @Tag("long")
@@ -15,7 +15,8 @@ class PrecompiledRulesTest {
 
     @Test
     void bothCompilersConcludeTheSameInEveryCaseOfEverySuite() {
-        RuleBase precompiled = RuleBase.precompiled(LIBRARY.revision(), id -> id).orElseThrow();
+        RuleBase precompiled =
+                RuleBase.precompiled(LIBRARY.revision(), id -> id).orElseThrow();
         RuleBase compiledNow = RuleBase.of(LIBRARY.texts(), id -> id);
         Set<String> fired = new HashSet<>();
         for (RuleFile rule : LIBRARY.rules()) {

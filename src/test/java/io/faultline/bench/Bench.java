@@ -65,12 +65,13 @@ public final class Bench {
                         bench migrations                   1,000 live migrations queued over 64 nodes
                         bench lab                          replay, heap and cost of attempts, size of the journal
                         bench learners [--pages N]         a class of 1,000 open lab pages beside one of 20
+                        bench learners --costly N          200 pages, with and without N of them running costly scripts
                         bench desk                         regrade, grid and export of a large class
                         bench advise                       a review beside bare Drools; ten times the workloads or VMs
                         bench designs [--seeds N --from N --full-size N]   random scenarios, each design replayed
                         bench console                      Tab in a large fabric, and what a line costs
                         bench fuzz [--seeds N]             a million drawn scripts for the console
-                        bench start                        time to ready of the built application
+                        bench start [--baseline DIR]       whole processes of run, advise and simulate, beside another checkout
                         bench journeys [WINDOW] [LAB...]   every lab to its result in a browser, at 1280x720 and 1440x900
                         bench swarm [--seeds N]            random lives of a cluster, laws on
                         bench kill [N]                     kills under load; every acknowledged line is looked up

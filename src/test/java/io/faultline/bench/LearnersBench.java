@@ -14,8 +14,7 @@ import java.util.Map;
 
 /// A typed line's answer with a whole class at work beside the same with a few, in one run of a server with two cores
 /// and a heap of 4 GiB. With `--costly N`: the same in a class of 200 in which N learners run costly scripts, beside
-/// that
-/// class without them.
+/// that class without them.
 final class LearnersBench {
     private static final int FEW = 20;
     private static final double MIB = 1024 * 1024;

@@ -2,8 +2,8 @@ package io.faultline.bench;
 
 import java.io.IOException;
 
-/// A server with 24 of the drives under 64 volumes is lost, and all is made whole again: at most 4 times as long as the
-/// loss of a node of 64 with its 125 VMs.
+/// A server with 24 of the drives under 64 volumes is lost, and all is made whole again: at most 4 times as long as
+/// the loss of a node of 64 with its 125 VMs.
 final class PoolBench {
     private PoolBench() {}
 

@@ -1,16 +1,16 @@
 package io.faultline.bench;
-import java.net.URI;
 
+import io.faultline.bench.learners.Learner;
+import io.faultline.bench.learners.PageVisit;
+import io.faultline.journeys.FaultlineServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.faultline.journeys.FaultlineServer;
-import org.springframework.util.FileSystemUtils;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.faultline.bench.learners.Learner;
 import java.util.List;
-import io.faultline.bench.learners.PageVisit;
-import java.nio.file.Path;
+import org.springframework.util.FileSystemUtils;
 
 /// Times whole processes of `./faultline`, in turns with a built checkout of another commit.
 final class StartBench {
@@ -30,10 +30,8 @@ final class StartBench {
 
     static void run(Options options) throws Exception {
         var checkouts = new ArrayList<>(List.of(Path.of("").toAbsolutePath()));
-        int baseline = options.words().indexOf("--baseline");
-        if (baseline >= 0 && baseline + 1 < options.words().size()) {
-            checkouts.add(Path.of(options.words().get(baseline + 1)).toAbsolutePath());
-        }
+        options.value("--baseline")
+                .ifPresent(folder -> checkouts.add(Path.of(folder).toAbsolutePath()));
         int times = options.number("--times", 5);
         double[][][] seconds = new double[checkouts.size()][STEPS.size()][times];
         for (Path checkout : checkouts) {

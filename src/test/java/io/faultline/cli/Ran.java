@@ -17,7 +17,7 @@ record Ran(int code, String out, String err) {
                 PrintStream other = new PrintStream(wrong, true, StandardCharsets.UTF_8)) {
             System.setOut(one);
             System.setErr(other);
-            int code = Main.commands().execute(line);
+            int code = Main.execute(line);
             return new Ran(code, text(told), text(wrong));
         } finally {
             System.setOut(out);

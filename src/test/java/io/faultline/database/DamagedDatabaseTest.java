@@ -1,17 +1,18 @@
 package io.faultline.database;
 
-import java.util.Arrays;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import io.faultline.source.ProblemException;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.source.ProblemException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class DamagedDatabaseTest {
@@ -59,12 +60,14 @@ class DamagedDatabaseTest {
     void withoutABackupTheRefusalSaysHowToStartOver() throws IOException {
         Files.write(data.database(), new byte[0]);
 
-        assertThatThrownBy(() -> RecoveringDataSource.open(data)).hasMessageContaining("there is none in", "move the file away");
+        assertThatThrownBy(() -> RecoveringDataSource.open(data))
+                .hasMessageContaining("there is none in", "move the file away");
     }
 
     @Test
     void aSemicolonInThePathCannotChangeDatabaseSettings() {
-        assertThatThrownBy(() -> RecoveringDataSource.open(new DataFolder(data.path().resolve("a;WRITE_DELAY=500"))))
+        assertThatThrownBy(() ->
+                        RecoveringDataSource.open(new DataFolder(data.path().resolve("a;WRITE_DELAY=500"))))
                 .hasMessageContaining("semicolon");
     }
 }

@@ -1,21 +1,22 @@
 package io.faultline.database;
 
-import org.junit.jupiter.api.AfterEach;
-import org.springframework.dao.DataAccessException;
-import javax.sql.DataSource;
-import java.nio.file.FileSystem;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import org.springframework.jdbc.core.JdbcTemplate;
-import java.util.List;
-import java.nio.file.Path;
-import io.faultline.source.ProblemException;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.source.ProblemException;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /// The server's database on a disk that really fills up.
 @Tag("long")
@@ -86,7 +87,9 @@ class FullDiskTest {
         fillDisk();
         assertThatThrownBy(() -> RecoveringDataSource.open(data))
                 .isInstanceOf(ProblemException.class)
-                .satisfies(refusal -> assertThat(refusal.getMessage()).contains("disk is full").hasLineCount(2));
+                .satisfies(refusal -> assertThat(refusal.getMessage())
+                        .contains("disk is full")
+                        .hasLineCount(2));
 
         Files.delete(filler);
         try (var source = RecoveringDataSource.open(data)) {
@@ -131,7 +134,9 @@ class FullDiskTest {
             try {
                 write(sql, id);
             } catch (DataAccessException failure) {
-                assertThat(DatabaseUnavailableException.caused(failure)).as("%s is an outage", failure).isTrue();
+                assertThat(DatabaseUnavailableException.caused(failure))
+                        .as("%s is an outage", failure)
+                        .isTrue();
                 return id - 1;
             }
         }
@@ -146,6 +151,8 @@ class FullDiskTest {
     }
 
     private void fillDisk() throws IOException {
-        Files.write(filler, new byte[(int) Files.getFileStore(filler.resolveSibling("")).getUsableSpace()]);
+        Files.write(
+                filler,
+                new byte[(int) Files.getFileStore(filler.resolveSibling("")).getUsableSpace()]);
     }
 }

@@ -1,20 +1,18 @@
 package io.faultline.database;
 
-import java.util.ArrayList;
+import java.io.IOException;
 import java.net.URI;
-
 import java.nio.channels.FileChannel;
-import org.h2.store.fs.FilePath;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-
+import java.util.ArrayList;
+import java.util.List;
 import org.h2.message.DbException;
+import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FileUtils;
+import org.jspecify.annotations.Nullable;
 
 /// Lets H2 use a Jimfs file system, whose files it names by their URI.
 public final class JimfsPath extends FilePath {
@@ -91,7 +89,8 @@ public final class JimfsPath extends FilePath {
     public List<FilePath> newDirectoryStream() {
         return call(path -> {
             try (var files = Files.list(path)) {
-                return files.map(file -> getPath(file.toUri().toString())).collect(java.util.stream.Collectors.toCollection(ArrayList::new));
+                return files.map(file -> getPath(file.toUri().toString()))
+                        .collect(java.util.stream.Collectors.toCollection(ArrayList::new));
             }
         });
     }

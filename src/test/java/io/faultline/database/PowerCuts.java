@@ -1,8 +1,4 @@
 package io.faultline.database;
-import org.h2.jdbc.JdbcConnection;
-import org.h2.engine.SessionLocal;
-
-import org.h2.store.fs.FilePath;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -13,7 +9,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
 import org.h2.jdbcx.JdbcConnectionPool;
+import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FileUtils;
 import org.slf4j.LoggerFactory;
 
@@ -83,7 +82,8 @@ public final class PowerCuts {
 
     private static void compact(JdbcConnectionPool pool) throws SQLException {
         try (var connection = pool.getConnection()) {
-            Compaction.step(((SessionLocal) connection.unwrap(JdbcConnection.class).getSession()).getDatabase());
+            Compaction.step(
+                    ((SessionLocal) connection.unwrap(JdbcConnection.class).getSession()).getDatabase());
         }
     }
 

@@ -1,17 +1,18 @@
 package io.faultline.database;
 
-import java.nio.file.attribute.AclEntryFlag;
-import java.nio.file.attribute.AclFileAttributeView;
-import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
-import java.io.IOException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import java.util.List;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclEntryFlag;
+import java.nio.file.attribute.AclFileAttributeView;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /// The data folder on a file system with drive letters, backslashes and access control lists, and without POSIX.
 @Tag("long")
@@ -39,7 +40,9 @@ class WindowsFileSystemTest {
         assertThat(data.dailyBackups()).containsExactly(backup);
 
         try (var restore = Restore.of(backup, data)) {
-            assertThat(restore.takeOver()).hasValueSatisfying(replaced -> assertThat(replaced).startsWithRaw(data.path()).exists());
+            assertThat(restore.takeOver())
+                    .hasValueSatisfying(replaced ->
+                            assertThat(replaced).startsWithRaw(data.path()).exists());
         }
 
         try (var source = RecoveringDataSource.open(data)) {
@@ -52,7 +55,8 @@ class WindowsFileSystemTest {
                     .extracting(entry -> entry.principal().getName())
                     .containsOnly(acl.getOwner().getName(), System.getProperty("user.name"));
         }
-        assertThat(Files.getFileAttributeView(data.path(), AclFileAttributeView.class).getAcl())
+        assertThat(Files.getFileAttributeView(data.path(), AclFileAttributeView.class)
+                        .getAcl())
                 .allMatch(entry -> entry.flags().contains(AclEntryFlag.FILE_INHERIT));
     }
 
@@ -60,7 +64,8 @@ class WindowsFileSystemTest {
     void aFolderWithOtherFilesKeepsItsPermissionsAndLosesOnlyLeftovers() throws IOException {
         Path leftover = Files.createDirectories(data.path().resolve("making-123"));
         Files.writeString(leftover.resolve("faultline.mv.db"), "half a copy");
-        Path own = Files.writeString(Files.createDirectories(data.path().resolve("making-2027")).resolve("plan.txt"), "text");
+        Path own = Files.writeString(
+                Files.createDirectories(data.path().resolve("making-2027")).resolve("plan.txt"), "text");
         Files.writeString(data.path().resolve("notes.txt"), "text");
         data.open().dispose();
 
@@ -68,7 +73,11 @@ class WindowsFileSystemTest {
 
         assertThat(leftover).doesNotExist();
         assertThat(own).exists();
-        assertThat(Files.getFileAttributeView(data.path(), AclFileAttributeView.class).getAcl()).isEmpty();
-        assertThat(Files.getFileAttributeView(data.database(), AclFileAttributeView.class).getAcl()).isNotEmpty();
+        assertThat(Files.getFileAttributeView(data.path(), AclFileAttributeView.class)
+                        .getAcl())
+                .isEmpty();
+        assertThat(Files.getFileAttributeView(data.database(), AclFileAttributeView.class)
+                        .getAcl())
+                .isNotEmpty();
     }
 }

@@ -1,11 +1,10 @@
 package io.faultline.journeys;
 
-import java.time.Duration;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -62,7 +61,8 @@ public final class FaultlineServer implements AutoCloseable {
 
     /// Returns a command of the packaged program, not yet started.
     static ProcessBuilder command(List<String> jvm, List<String> arguments) {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        var command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(jvm);
         command.addAll(List.of("-jar", JAR));
         command.addAll(arguments);

@@ -1,30 +1,30 @@
 package io.faultline.journeys;
-import java.net.URI;
 
-import java.util.ArrayList;
-import java.nio.charset.Charset;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.bench.learners.Learner;
 import io.faultline.database.DataFolder;
-import java.time.Duration;
-import java.nio.file.Files;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.io.IOException;
-import java.net.InetAddress;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import tools.jackson.databind.json.JsonMapper;
-import io.faultline.bench.learners.Learner;
-import java.util.List;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.net.ServerSocket;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Every command of the packaged jar, in a process of its own.
 class PackagedCommandsIT {
@@ -85,7 +85,9 @@ class PackagedCommandsIT {
         String[] where = {"--data", data.toString()};
         Path backups = Files.createDirectory(folder.resolve("other disk"));
         Path newest = backups.resolve("faultline-2026-12-24.zip");
-        assertThat(run(where, "restore", "src/test/resources/released/51d5e79/data/teaching.mv.db").exitCode()).isZero();
+        assertThat(run(where, "restore", "src/test/resources/released/51d5e79/data/teaching.mv.db")
+                        .exitCode())
+                .isZero();
         assertThat(run(where, "backup", newest.toString()).exitCode()).isZero();
         Files.copy(newest, backups.resolve("faultline-2026-12-01.zip"));
         List<String> names = names(data);
@@ -114,16 +116,21 @@ class PackagedCommandsIT {
 
     @Test
     void simulateAdviseAndLintAnswer() throws Exception {
-        assertThat(run("simulate", EXAMPLES + "simulate.yaml").out()).contains("\"event\":\"NodeIsolated\"", "\"state\":");
+        assertThat(run("simulate", EXAMPLES + "simulate.yaml").out())
+                .contains("\"event\":\"NodeIsolated\"", "\"state\":");
         assertThat(run("advise", EXAMPLES + "advise.yaml").out()).contains("\"recommended\":[\"FAILOVER_CLUSTERING\"]");
-        assertThat(run("lint", LAB, "--seeds", "1").out()).startsWith(LAB + ": ").doesNotContain("finding");
+        assertThat(run("lint", LAB, "--seeds", "1").out())
+                .startsWith(LAB + ": ")
+                .doesNotContain("finding");
         Path rules = Files.createDirectories(folder.resolve("rules/pool"));
         String rule = "before-2019-no-mirror-is-nested";
         Files.writeString(rules.resolveSibling("index.txt"), "pool/" + rule + "\n");
         for (String extension : List.of(".drl", ".md", ".suite.yaml")) {
             Files.copy(Path.of("rules/pool", rule + extension), rules.resolve(rule + extension));
         }
-        assertThat(run("lint", "rules", "--rules", folder.resolve("rules").toString()).out()).contains("1 rule: ");
+        assertThat(run("lint", "rules", "--rules", folder.resolve("rules").toString())
+                        .out())
+                .contains("1 rule: ");
         assertFails(run("simulate", "missing.yaml"), "missing.yaml");
     }
 
@@ -134,18 +141,22 @@ class PackagedCommandsIT {
         List<String> legacy = List.of("-Dstdout.encoding=IBM850", "-Dstderr.encoding=IBM850");
 
         Files.writeString(scenario, example.replace("A host dies at night", "Zürich 東京"));
-        String json = run(legacy, Charset.forName("IBM850"), "advise", scenario.toString()).out();
+        String json = run(legacy, Charset.forName("IBM850"), "advise", scenario.toString())
+                .out();
         assertThat(json).matches("\\p{ASCII}+");
-        assertThat(JsonMapper.shared().readTree(json).path("scenario").asString()).isEqualTo("Zürich 東京");
+        assertThat(JsonMapper.shared().readTree(json).path("scenario").asString())
+                .isEqualTo("Zürich 東京");
 
         Files.writeString(scenario, example + "größe: 1\n");
-        assertThat(run(legacy, Charset.forName("IBM850"), "advise", scenario.toString()).err()).contains("größe");
+        assertThat(run(legacy, Charset.forName("IBM850"), "advise", scenario.toString())
+                        .err())
+                .contains("größe");
     }
 
     /// Fails when a command is added, so that it gets a test in this class.
     @Test
     void everyCommandIsKnownHereAndHasAVersion() throws Exception {
-        assertThat(Stream.of(io.faultline.cli.Main.class.getAnnotation(Command.class).subcommands())
+        assertThat(io.faultline.cli.Main.COMMANDS.stream()
                         .map(type -> type.getAnnotation(Command.class).name()))
                 .containsExactly("run", "backup", "restore", "password", "simulate", "advise", "lint", "help");
         assertThat(run("help").out()).contains("simulate", "restore");
@@ -169,7 +180,11 @@ class PackagedCommandsIT {
     private static List<String> names(Path data) {
         var pool = new DataFolder(data).open();
         try {
-            return JdbcClient.create(pool).sql("select name from person order by name").query(String.class).list().stream()
+            return JdbcClient.create(pool)
+                    .sql("select name from person order by name")
+                    .query(String.class)
+                    .list()
+                    .stream()
                     .map(String::valueOf)
                     .toList();
         } finally {
@@ -179,7 +194,8 @@ class PackagedCommandsIT {
 
     private static HttpResponse<String> get(String address) throws IOException, InterruptedException {
         try (var client = HttpClient.newHttpClient()) {
-            return client.send(HttpRequest.newBuilder(URI.create(address)).build(), HttpResponse.BodyHandlers.ofString());
+            return client.send(
+                    HttpRequest.newBuilder(URI.create(address)).build(), HttpResponse.BodyHandlers.ofString());
         }
     }
 
@@ -201,11 +217,15 @@ class PackagedCommandsIT {
                 .redirectError(err.toFile())
                 .start();
         try {
-            assertThat(process.waitFor(Duration.ofMinutes(2))).as("%s ends", List.of(arguments)).isTrue();
+            assertThat(process.waitFor(Duration.ofMinutes(2)))
+                    .as("%s ends", List.of(arguments))
+                    .isTrue();
         } finally {
             process.destroyForcibly();
         }
         return new Outcome(
-                process.exitValue(), new String(Files.readAllBytes(out), console), new String(Files.readAllBytes(err), console));
+                process.exitValue(),
+                new String(Files.readAllBytes(out), console),
+                new String(Files.readAllBytes(err), console));
     }
 }

@@ -1,19 +1,20 @@
 package io.faultline.launcher;
-import java.net.URI;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.bench.learners.Learner;
 import io.faultline.journeys.FaultlineServer;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.io.IOException;
-import io.faultline.bench.learners.Learner;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Both archives, unpacked in a folder with a space in its name and started by their own script.
 class DistributionIT {
@@ -51,7 +52,8 @@ class DistributionIT {
                     home.resolve("own/quorum").resolve(file.getFileName()),
                     Files.readString(file) + (file.toString().endsWith(".drl") ? "// changed\n" : ""));
         }
-        assertThat(run(home, "none", "advise", "examples/advise.yaml", "--rules", "own").output())
+        assertThat(run(home, "none", "advise", "examples/advise.yaml", "--rules", "own")
+                        .output())
                 .as("rules compiled at run time")
                 .contains("\"recommended\":[\"FAILOVER_CLUSTERING\"]");
     }
@@ -60,7 +62,8 @@ class DistributionIT {
         assertThat(run(home, javaHome, "advise", "examples/advise.yaml").output())
                 .contains("\"recommended\":[\"FAILOVER_CLUSTERING\"]");
         try (var server = FaultlineServer.started(script(home, javaHome, "run", "--port", "0"))) {
-            var learner = Learner.join(URI.create(server.url()), server.classCode(), "Ada", "patch-a-host-without-downtime");
+            var learner =
+                    Learner.join(URI.create(server.url()), server.classCode(), "Ada", "patch-a-host-without-downtime");
             assertThat(learner.type("Get-ClusterNode")).isPositive();
             assertThat(home.resolve(".data/faultline.mv.db")).isNotEmptyFile();
             return server.process().info();
@@ -73,7 +76,9 @@ class DistributionIT {
 
     private static ProcessBuilder script(Path home, String javaHome, String... arguments) {
         var command = new ArrayList<>(
-                Programs.WINDOWS ? List.of("cmd", "/c", ".\\faultline.cmd") : List.of(home.resolve("faultline").toString()));
+                Programs.WINDOWS
+                        ? List.of("cmd", "/c", ".\\faultline.cmd")
+                        : List.of(home.resolve("faultline").toString()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).directory(home.toFile());
         builder.environment().put("JAVA_HOME", javaHome);
@@ -95,7 +100,8 @@ class DistributionIT {
                 }
             }
         } else {
-            var result = Programs.capture(new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", target.toString()));
+            var result =
+                    Programs.capture(new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", target.toString()));
             assertThat(result.succeeded()).as(result.output()).isTrue();
         }
         try (var children = Files.list(target)) {

@@ -2,10 +2,10 @@ package io.faultline.launcher;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.Optional;
-import java.nio.file.Path;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /// A temporary project on which tests run the linters.
 record LintFixture(Path root) {

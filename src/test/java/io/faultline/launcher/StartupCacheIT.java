@@ -1,14 +1,15 @@
 package io.faultline.launcher;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The startup caches that the test command has trained beside the extracted jar.
 class StartupCacheIT {
@@ -34,7 +35,10 @@ class StartupCacheIT {
                 "src/test/resources/examples/" + command + ".yaml")));
 
         assertThat(result.exitCode()).isZero();
-        assertThat(result.output().lines().filter(line -> line.contains("] " + className)).findFirst())
+        assertThat(result.output()
+                        .lines()
+                        .filter(line -> line.contains("] " + className))
+                        .findFirst())
                 .hasValueSatisfying(line -> assertThat(line).endsWith("source: shared objects file"));
     }
 

@@ -1,7 +1,5 @@
 package io.faultline.launcher;
 
-import java.util.Optional;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,6 +8,7 @@ import io.faultline.launcher.LintFixture.LintResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,7 +83,8 @@ class TypeScriptLintTest {
     }
 
     private LintResult check() throws Exception {
-        assumeTrue(Files.exists(LintFixture.TOOLS.file(".lint/node_modules/.installed")), "The tools are not installed.");
+        assumeTrue(
+                Files.exists(LintFixture.TOOLS.file(".lint/node_modules/.installed")), "The tools are not installed.");
         for (var name : List.of("biome.json", "tsconfig.json")) {
             project.write(".lint/" + name, Files.readString(LintFixture.TOOLS.file(".lint/" + name)));
         }

@@ -1,17 +1,17 @@
 package io.faultline.launcher;
 
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Checks out the tracked files as Git for Windows does by default.
 @Tag("long")
@@ -22,7 +22,13 @@ class WindowsCheckoutTest {
         var project = new Project(Path.of(""));
         assumeTrue(Files.exists(project.file(".git")) && Programs.find("git").isPresent(), "This is no Git checkout.");
         var result = Programs.capture(project.process(List.of(
-                "git", "-c", "core.autocrlf=true", "-c", "core.eol=crlf", "checkout-index", "--all",
+                "git",
+                "-c",
+                "core.autocrlf=true",
+                "-c",
+                "core.eol=crlf",
+                "checkout-index",
+                "--all",
                 "--prefix=" + checkout.toString().replace('\\', '/') + "/")));
         assertThat(result.succeeded()).as(result.output()).isTrue();
 

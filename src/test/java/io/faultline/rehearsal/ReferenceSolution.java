@@ -3,8 +3,8 @@ package io.faultline.rehearsal;
 import io.faultline.lab.Lab;
 import io.faultline.lab.LabLibrary;
 
-/// The `golden.yaml` of a lab. `bench fabric` also runs this class against release 2caa9699, so it may only use API of
-/// that release.
+/// The `golden.yaml` of a lab. `bench fabric` also runs this class against release 2caa9699, so it may only use API
+/// of that release.
 public final class ReferenceSolution {
     private final Lab lab;
     private final LabSolution solution;

@@ -1,17 +1,18 @@
 package io.faultline.upkeep;
 
-import java.time.Clock;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.faultline.database.DataFolder;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
 import io.faultline.database.JimfsPath;
-import java.nio.file.Path;
 import io.faultline.database.RecoveringDataSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import java.time.ZoneOffset;
-import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag("long")
 class ServerWarningsTest {
@@ -30,12 +31,15 @@ class ServerWarningsTest {
             assertThat(warnings.current())
                     .satisfiesExactly(
                             space -> assertThat(space).containsPattern("only 18\\d MB free"),
-                            failed -> assertThat(failed).startsWith("Today's backup failed").contains("D:\\share"));
+                            failed -> assertThat(failed)
+                                    .startsWith("Today's backup failed")
+                                    .contains("D:\\share"));
 
             Files.delete(obstacle);
             backup.round();
             assertThat(warnings.current()).isEmpty();
-            assertThat(data.dailyBackups()).containsExactly(disk.getPath("D:\\share\\backups\\faultline-2027-01-09.zip"));
+            assertThat(data.dailyBackups())
+                    .containsExactly(disk.getPath("D:\\share\\backups\\faultline-2027-01-09.zip"));
         }
     }
 }

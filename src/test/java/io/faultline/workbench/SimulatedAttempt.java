@@ -12,7 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// The simulation of an attempt as the server holds it (stage, grader, event log and volume speeds), without threads
-/// and database. `bench fabric` also runs this class against release 2caa9699, so it may only use API of that release.
+/// and database. `bench fabric` also runs this class against release 2caa9699, so it may only use API of that
+/// release.
 public final class SimulatedAttempt {
     private final Run run;
     private final Optional<Play> play;

@@ -1,30 +1,29 @@
 package io.faultline.advisor.drools;
-import java.util.zip.CRC32C;
 
-import java.util.ArrayList;
-import org.springframework.util.FileSystemUtils;
-import java.nio.file.Files;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
 import java.io.IOException;
 import java.io.InputStream;
-import org.kie.api.KieBase;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.faultline.source.Problem;
-import io.faultline.source.ProblemException;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.drools.compiler.kie.builder.impl.InternalKieModule;
 import org.drools.model.Model;
 import org.drools.model.codegen.ExecutableModelProject;
 import org.drools.modelcompiler.KieBaseBuilder;
+import org.kie.api.KieBase;
 import org.kie.api.KieServices;
 import org.kie.api.builder.KieBuilder;
 import org.kie.api.builder.KieFileSystem;
 import org.kie.api.builder.Message;
+import org.springframework.util.FileSystemUtils;
 
 /// Writes rules as classes of the Drools executable model at build time, and loads them at run time.
 public final class PrecompiledRules {
@@ -42,13 +41,18 @@ public final class PrecompiledRules {
         try (InputStream in = PrecompiledRules.class.getResourceAsStream("/" + INDEX)) {
             List<String> index = in == null
                     ? List.of()
-                    : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+                    : new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList();
             if (index.isEmpty() || !index.getFirst().equals(revision)) {
                 return Optional.empty();
             }
             List<Model> models = new ArrayList<>();
             for (String name : index.subList(HEADER_LINES, index.size())) {
-                models.add(Class.forName(name).asSubclass(Model.class).getConstructor().newInstance());
+                models.add(Class.forName(name)
+                        .asSubclass(Model.class)
+                        .getConstructor()
+                        .newInstance());
             }
             return Optional.of(KieBaseBuilder.createKieBaseFromModel(models));
         } catch (IOException | ReflectiveOperationException failure) {

@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Accounts for everything that one console holds, across commands.
 ///
-/// It works like a tracing garbage collector. Allocations only raise an estimate. When the estimate reaches the amount
-/// reserved from the host, the reachable values are measured: those of the session, of its unfinished scripts, and the
-/// temporary values of the expressions being evaluated. Released values are thus freed without any bookkeeping.
+/// It works like a tracing garbage collector. Allocations only raise an estimate. When the estimate reaches the
+/// amount reserved from the host, the reachable values are measured: those of the session, of its unfinished scripts,
+/// and the temporary values of the expressions being evaluated. Released values are thus freed without any
+/// bookkeeping.
 public final class ConsoleMemory implements ValueHolder {
     /// Room to allocate in that an idle console keeps.
     private static final long IDLE_HEADROOM = 128 << 10;

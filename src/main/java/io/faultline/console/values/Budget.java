@@ -15,12 +15,13 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What one script may use: operations, memory, nesting, output and simulated time. A script that exceeds a limit ends
-/// there, whatever it would catch.
+/// What one script may use: operations, memory, nesting, output and simulated time. A script that exceeds a limit
+/// ends there, whatever it would catch.
 ///
-/// The budget of the running script is bound to its thread, so the static methods work anywhere below the interpreter;
-/// outside a script they do nothing. The classes that every operator and cmdlet needs (`Cells`, `Compare`, `Objects`,
-/// `Row`, `Listing`, `Wildcard`, `ShellError`) call them, so new code pays without calls of its own.
+/// The budget of the running script is bound to its thread, so the static methods work anywhere below the
+/// interpreter; outside a script they do nothing. The classes that every operator and cmdlet needs (`Cells`,
+/// `Compare`, `Objects`, `Row`, `Listing`, `Wildcard`, `ShellError`) call them, so new code pays without calls of its
+/// own.
 public final class Budget {
     public static final Duration TIME = Duration.ofDays(7);
     /// The operations that a statement, an expression, or an object in a pipeline costs.

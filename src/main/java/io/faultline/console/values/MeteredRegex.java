@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 /// A regular expression whose matching is paid from the script's [Budget] and limited in depth.
 ///
 /// `java.util.regex` has no hook for this, except that it reads its input through a [CharSequence]. Backtracking over
-/// empty matches, as in `(|)(|)(|)`, reads nothing. So an empty lookahead is inserted after every quantifier and at the
-/// end of every alternative: with transparent bounds, each lookahead asks the input for its length.
+/// empty matches, as in `(|)(|)(|)`, reads nothing. So an empty lookahead is inserted after every quantifier and at
+/// the end of every alternative: with transparent bounds, each lookahead asks the input for its length.
 final class MeteredRegex {
     private static final String PROBE = "(?=)";
     /// Stack frames of the matcher. A repeated group with alternatives takes about eight for each repetition.

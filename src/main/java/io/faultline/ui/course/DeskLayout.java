@@ -1,7 +1,5 @@
 package io.faultline.ui.course;
 
-import io.faultline.upkeep.ServerWarnings;
-
 import com.vaadin.flow.component.HasElement;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -13,6 +11,7 @@ import io.faultline.account.Role;
 import io.faultline.course.Courses;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.upkeep.ServerWarnings;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,8 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
     private @Nullable Around drawn;
 
     DeskLayout(Courses courses, Desk desk, Optional<ServerWarnings> server) {
-        warnings = new ServerWarningBanner(() -> server.map(ServerWarnings::current).orElse(List.of()));
+        warnings = new ServerWarningBanner(
+                () -> server.map(ServerWarnings::current).orElse(List.of()));
         this.courses = courses;
         this.desk = desk;
         addClassName("teach");

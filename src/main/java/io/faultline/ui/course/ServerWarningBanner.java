@@ -1,8 +1,8 @@
 package io.faultline.ui.course;
 
 import com.vaadin.flow.component.html.Div;
-import java.util.List;
 import com.vaadin.flow.component.html.Paragraph;
+import java.util.List;
 import java.util.function.Supplier;
 
 /// Shows an instructor the problems of the server: low disk space and a failed backup.

@@ -1,7 +1,5 @@
 package io.faultline.ui.shell;
 
-import io.faultline.database.DatabaseUnavailableException;
-
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.ErrorParameter;
@@ -9,6 +7,7 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.HasErrorParameter;
 import com.vaadin.flow.router.ParentLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
+import io.faultline.database.DatabaseUnavailableException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Optional;
 
@@ -21,7 +20,8 @@ class FaultView extends Div implements HasErrorParameter<Exception>, HasDynamicT
     public int setErrorParameter(BeforeEnterEvent event, ErrorParameter<Exception> error) {
         removeAll();
         if (DatabaseUnavailableException.caused(error.getCaughtException())) {
-            add(Trouble.databaseUnavailable("/" + event.getLocation().getPathWithQueryParameters().replaceFirst("^[./\\\\]+", "")));
+            add(Trouble.databaseUnavailable(
+                    "/" + event.getLocation().getPathWithQueryParameters().replaceFirst("^[./\\\\]+", "")));
             return HttpServletResponse.SC_SERVICE_UNAVAILABLE;
         }
         var report = Faults.report("/" + event.getLocation().getPath(), error.getException());

@@ -35,7 +35,12 @@ class SecurityConfiguration {
                         .dispatcherTypeMatchers(DispatcherType.ERROR)
                         .permitAll()
                         // What a page looks like, and by whose work, is no secret, and a stranger needs it too.
-                        .requestMatchers("/*.css", "/notices.txt", "/java-libraries.txt", "/actuator/health", "/actuator/health/*")
+                        .requestMatchers(
+                                "/*.css",
+                                "/notices.txt",
+                                "/java-libraries.txt",
+                                "/actuator/health",
+                                "/actuator/health/*")
                         .permitAll())
                 // Whoever is signed in gets our page for an address that does not exist; a stranger signs in first.
                 .with(

@@ -61,7 +61,8 @@ public final class Lesson implements AutoCloseable {
     private final AtomicInteger unanswered = new AtomicInteger();
     private final Random phases = new Random(15);
 
-    /// @param scripterSeats how many of the first learners run costly scripts when told to; their answers are not timed
+    /// @param scripterSeats how many of the first learners run costly scripts when told to; their answers are not
+    ///     timed
     public Lesson(FaultlineServer server, int scripterSeats) {
         this.server = server;
         this.scripterSeats = scripterSeats;

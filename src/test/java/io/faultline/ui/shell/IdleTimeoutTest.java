@@ -1,23 +1,23 @@
 package io.faultline.ui.shell;
-import java.net.URI;
 
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.io.IOException;
-import java.util.Objects;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.server.VaadinSession;
 import com.vaadin.flow.server.WrappedSession;
 import com.vaadin.flow.spring.SpringServlet;
 import io.faultline.Application;
+import java.io.IOException;
 import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
@@ -38,10 +38,14 @@ class IdleTimeoutTest {
     }
 
     @Test
-    void heartbeatsOfAnOpenPageDoNotKeepAnIdleSession(@Autowired ServletRegistrationBean<SpringServlet> vaadin) throws Exception {
+    void heartbeatsOfAnOpenPageDoNotKeepAnIdleSession(@Autowired ServletRegistrationBean<SpringServlet> vaadin)
+            throws Exception {
         var created = new CompletableFuture<VaadinSession>();
-        var listener = Objects.requireNonNull(vaadin.getServlet()).getService().addSessionInitListener(event -> created.complete(event.getSession()));
-        try (var browser = HttpClient.newBuilder().cookieHandler(new CookieManager()).build()) {
+        var listener = Objects.requireNonNull(vaadin.getServlet())
+                .getService()
+                .addSessionInitListener(event -> created.complete(event.getSession()));
+        try (var browser =
+                HttpClient.newBuilder().cookieHandler(new CookieManager()).build()) {
             assertThat(send(browser, "GET", "/?v-r=init&location=&query=")).isEqualTo(200);
             VaadinSession session = created.get(30, TimeUnit.SECONDS);
             WrappedSession http = session.getSession();
@@ -68,12 +72,15 @@ class IdleTimeoutTest {
     }
 
     private static void idleFor(VaadinSession session, Duration time) {
-        session.accessSynchronously(() -> session.setLastRequestTimestamp(System.currentTimeMillis() - time.toMillis()));
+        session.accessSynchronously(
+                () -> session.setLastRequestTimestamp(System.currentTimeMillis() - time.toMillis()));
     }
 
     private int send(HttpClient client, String method, String path) throws IOException, InterruptedException {
         return client.send(
-                        HttpRequest.newBuilder(URI.create(address + path)).method(method, HttpRequest.BodyPublishers.noBody()).build(),
+                        HttpRequest.newBuilder(URI.create(address + path))
+                                .method(method, HttpRequest.BodyPublishers.noBody())
+                                .build(),
                         HttpResponse.BodyHandlers.discarding())
                 .statusCode();
     }
