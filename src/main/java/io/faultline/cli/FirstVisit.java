@@ -19,7 +19,7 @@ final class FirstVisit {
             + "&v-np=&v-cs=light&v-pv=VISIBLE&v-fs=NOT_FULLSCREEN";
     private static final String GO = """
             {"csrfToken": "%s", "syncId": %d, "clientId": %d, "rpc": [{"type": "event", "node": 1,
-             "event": "ui-navigate", "data": {"route": "%s", "query": "", "appShellTitle": "", "historyState": null,
+             "event": "ui-navigate", "data": {"route": "%s", "query": "%s", "appShellTitle": "", "historyState": null,
              "trigger": ""}}]}""";
     private static final Pattern PAGE = Pattern.compile("\"v-uiId\":(\\d+)");
     private static final Pattern KEY = Pattern.compile("\"Vaadin-Security-Key\":\"([^\"]+)");
@@ -32,7 +32,7 @@ final class FirstVisit {
         this.address = address;
     }
 
-    /// @return what the server sent for the start page and the page to join a class
+    /// @return what the server sent for the start page, the page to join a class and an example of the advisor
     /// @throws IOException when it answers otherwise than with pages
     static String to(String address) throws IOException, InterruptedException {
         try (var browser =
@@ -46,11 +46,14 @@ final class FirstVisit {
         var begun = ask(HttpRequest.newBuilder(URI.create(address + BEGIN)));
         var page = found(PAGE, begun);
         var key = found(KEY, begun);
-        return go(page, key, 0, "") + go(page, key, 1, "join");
+        return go(page, key, 0, "", "")
+                + go(page, key, 1, "join", "")
+                + go(page, key, 2, "advisor", "case=host-failure");
     }
 
-    private String go(String page, String key, int message, String route) throws IOException, InterruptedException {
-        var where = String.format(Locale.ROOT, GO, key, message, message, route);
+    private String go(String page, String key, int message, String route, String query)
+            throws IOException, InterruptedException {
+        var where = String.format(Locale.ROOT, GO, key, message, message, route, query);
         return ask(HttpRequest.newBuilder(URI.create(address + "/?v-r=uidl&v-uiId=" + page))
                 .header("Content-Type", "application/json; charset=UTF-8")
                 .POST(BodyPublishers.ofString(where)));

@@ -51,6 +51,7 @@ enum StartupCache {
         var command = new ArrayList<>(List.of(
                 Programs.jdkTool("java"),
                 "@src/dist/" + optionsFile,
+                "-XX:TieredStopAtLevel=1", // Trains a third faster; the cache works with any compiler.
                 "-XX:AOTCacheOutput=" + project.nameOf(cache),
                 "-jar",
                 app.resolve("faultline.jar").toString(),
