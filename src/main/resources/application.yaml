@@ -26,8 +26,6 @@ server:
       same-site: lax
 
 vaadin:
-  # The search for the application shell does not use ComponentIndex, so it skips the largest packages of views.
-  blocked-packages: io/faultline/ui/advisor,io/faultline/ui/course,io/faultline/ui/fabric,io/faultline/ui/lab
   launch-browser: false
   # Heartbeats of an open page do not count as activity. The live class page polls, which does.
   closeIdleSessions: true

@@ -210,6 +210,10 @@ final class ScaleWarnings {
     }
 
     /// Rounds up, so that a size above a limit never reads as equal to it.
+    private static String size(long bytes) {
+        return size((double) bytes);
+    }
+
     private static String size(double bytes) {
         double terabytes = Math.ceil(bytes / (1L << 40) * 10) / 10;
         if (terabytes % 1_024 == 0) {

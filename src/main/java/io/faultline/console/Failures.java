@@ -1,8 +1,8 @@
 package io.faultline.console;
 
-import io.faultline.console.memory.ValueHolder;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.rows.ErrorRecords;
-import io.faultline.console.values.Budget;
 import io.faultline.console.values.Growing;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package io.faultline.console;
 
-import io.faultline.console.memory.SizeEstimator;
-import io.faultline.console.memory.ValueHolder;
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.SizeEstimator;
+import io.faultline.console.budget.ValueHolder;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

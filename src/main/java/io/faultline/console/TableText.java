@@ -1,6 +1,6 @@
 package io.faultline.console;
 
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.faultline.console;
 
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.ConsoleMemory;
+import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Jobs;
-import io.faultline.console.memory.ConsoleMemory;
-import io.faultline.console.memory.ValueHolder;
-import io.faultline.console.values.Budget;
 import io.faultline.console.values.Faults;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -194,7 +194,7 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
 
     /// Does one step of [Compaction] if there has been enough writing since the last one. An idle server writes
     /// nothing.
-    synchronized void compact() {
+    private synchronized void compact() {
         Opened current = opened;
         if (current == null || problem().isPresent() || current.file().writeCount() < nextCompaction) {
             return;

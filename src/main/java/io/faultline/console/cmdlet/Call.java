@@ -5,7 +5,7 @@ import io.faultline.console.ShellError.Kind;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.Variables;
 import io.faultline.console.Where;
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
 import io.faultline.fabric.Event;
 import io.faultline.fabric.FabricState;
 import io.faultline.kernel.Flow;

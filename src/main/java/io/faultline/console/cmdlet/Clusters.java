@@ -2,11 +2,11 @@ package io.faultline.console.cmdlet;
 
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
+import io.faultline.console.budget.Budget;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
-import io.faultline.console.values.Budget;
 import io.faultline.fabric.Cluster;
 import io.faultline.fabric.FabricState;
 import io.faultline.fabric.HostId;

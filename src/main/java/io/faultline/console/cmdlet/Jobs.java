@@ -1,10 +1,10 @@
 package io.faultline.console.cmdlet;
 
-import io.faultline.console.memory.SizeEstimator;
-import io.faultline.console.memory.ValueHolder;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.SizeEstimator;
+import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Row;
-import io.faultline.console.values.Budget;
 import io.faultline.fabric.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

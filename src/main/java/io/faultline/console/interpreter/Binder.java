@@ -1,5 +1,6 @@
 package io.faultline.console.interpreter;
 
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Parameter;
@@ -13,7 +14,6 @@ import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Invocation;
 import io.faultline.console.syntax.Numbers;
 import io.faultline.console.syntax.Span;
-import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

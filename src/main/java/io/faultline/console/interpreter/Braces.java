@@ -1,10 +1,10 @@
 package io.faultline.console.interpreter;
 
 import io.faultline.console.Moment;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.cmdlet.ScriptBlock;
-import io.faultline.console.memory.ValueHolder;
 import io.faultline.console.syntax.Routine;
-import io.faultline.console.values.Budget;
 import io.faultline.fabric.Directory;
 import io.faultline.fabric.DirectoryCommand;
 import io.faultline.fabric.HostId;

@@ -1,6 +1,7 @@
 package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellFailure;
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Moments;
 import io.faultline.console.cmdlet.Parameter;
@@ -10,7 +11,6 @@ import io.faultline.console.rows.DateTime;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.syntax.Numbers;
 import io.faultline.console.syntax.Span;
-import io.faultline.console.values.Budget;
 import io.faultline.kernel.SimTime;
 import java.util.List;
 import java.util.Locale;

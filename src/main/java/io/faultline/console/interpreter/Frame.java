@@ -1,7 +1,7 @@
 package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellError;
-import io.faultline.console.memory.ValueHolder;
+import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.rows.ErrorRecords;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.syntax.Block;

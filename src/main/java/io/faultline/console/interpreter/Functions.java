@@ -1,5 +1,6 @@
 package io.faultline.console.interpreter;
 
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -13,7 +14,6 @@ import io.faultline.console.syntax.Block;
 import io.faultline.console.syntax.Routine;
 import io.faultline.console.syntax.Routine.Declaration;
 import io.faultline.console.syntax.Span;
-import io.faultline.console.values.Budget;
 import io.faultline.console.values.Members;
 import io.faultline.console.values.Numeric;
 import java.util.ArrayList;

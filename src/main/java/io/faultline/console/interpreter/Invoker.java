@@ -2,6 +2,7 @@ package io.faultline.console.interpreter;
 
 import io.faultline.console.Moment;
 import io.faultline.console.ShellError;
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -13,7 +14,6 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Invocation;
-import io.faultline.console.values.Budget;
 import io.faultline.fabric.Event;
 import io.faultline.kernel.Recorded;
 import java.util.ArrayList;

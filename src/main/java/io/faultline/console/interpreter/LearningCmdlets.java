@@ -2,6 +2,7 @@ package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -14,7 +15,6 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
 import io.faultline.console.syntax.Span;
-import io.faultline.console.values.Budget;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,8 @@ package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
-import io.faultline.console.memory.ValueHolder;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
@@ -10,7 +11,6 @@ import io.faultline.console.syntax.Block;
 import io.faultline.console.syntax.Pipeline;
 import io.faultline.console.syntax.Span;
 import io.faultline.console.syntax.Statement;
-import io.faultline.console.values.Budget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,12 +2,12 @@ package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellError.Kind;
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.RealCmdlet;
 import io.faultline.console.syntax.Span;
-import io.faultline.console.values.Budget;
 import io.faultline.source.Nearest;
 import java.util.Collection;
 import java.util.List;

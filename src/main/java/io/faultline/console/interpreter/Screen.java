@@ -1,12 +1,12 @@
 package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellError;
-import io.faultline.console.memory.ValueHolder;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
-import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -2,11 +2,11 @@ package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
+import io.faultline.console.budget.Budget;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.syntax.Routine.Declaration;
 import io.faultline.console.syntax.Span;
-import io.faultline.console.values.Budget;
 import io.faultline.console.values.Numeric;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.faultline.console.rows;
 
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;

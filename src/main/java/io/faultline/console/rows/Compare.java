@@ -1,7 +1,7 @@
 package io.faultline.console.rows;
 
+import io.faultline.console.budget.Budget;
 import io.faultline.console.syntax.Numbers;
-import io.faultline.console.values.Budget;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

@@ -2,18 +2,22 @@ package io.faultline.console.rows;
 
 import io.faultline.console.Rows;
 import io.faultline.console.ShellError;
-import io.faultline.console.memory.SizeEstimator;
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.SizeEstimator;
+import io.faultline.console.budget.ValueHolder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// What flows through a pipe.
 ///
 /// @param columns what to show; empty means what the kind shows
 /// @param format  how to show it, when somebody said so
 /// @param errors  what went wrong beside it: PowerShell goes on after such errors
-public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, List<ShellError> errors) {
+public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, List<ShellError> errors)
+        implements ValueHolder {
     public Listing {
         Budget.allocate(SizeEstimator.shallow(rows) + SizeEstimator.shallow(errors));
         rows = List.copyOf(rows);
@@ -120,5 +124,16 @@ public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, 
 
     private boolean isFree(Row row) {
         return row.kind().columns().isEmpty();
+    }
+
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(rows());
+        visitor.accept(errors());
+    }
+
+    @Override
+    public long ownBytes() {
+        return SizeEstimator.shallow(List.of());
     }
 }

@@ -1,7 +1,7 @@
 package io.faultline.console.rows;
 
-import io.faultline.console.memory.SizeEstimator;
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.SizeEstimator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.faultline.console.rows;
 
 import io.faultline.console.Rows;
 import io.faultline.console.ShellError;
-import io.faultline.console.memory.SizeEstimator;
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.SizeEstimator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

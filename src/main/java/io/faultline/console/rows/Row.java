@@ -1,18 +1,20 @@
 package io.faultline.console.rows;
 
-import io.faultline.console.memory.SizeEstimator;
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.SizeEstimator;
+import io.faultline.console.budget.ValueHolder;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One object of a result: its properties with raw values, so that numbers compare as numbers.
 ///
 /// @param values by the property's name, in order; enumerations as their words
 /// @param known  name by which it goes on through a pipe, where the one that it shows could be another's; else empty
-public record Row(Kind kind, Map<String, @Nullable Object> values, String known) {
+public record Row(Kind kind, Map<String, @Nullable Object> values, String known) implements ValueHolder {
 
     private static final String NAME = ".Name";
     private static final List<String> NAMES =
@@ -80,5 +82,22 @@ public record Row(Kind kind, Map<String, @Nullable Object> values, String known)
     public @Nullable Object get(String property) {
         String name = spelled(property);
         return name == null ? null : values.get(name);
+    }
+
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(known);
+        values.forEach((name, property) -> {
+            // Short property names are shared by all objects of a kind.
+            if (name.length() >= SizeEstimator.SHORT_STRING) {
+                visitor.accept(name);
+            }
+            visitor.accept(property);
+        });
+    }
+
+    @Override
+    public long ownBytes() {
+        return SizeEstimator.shallow(values);
     }
 }

@@ -1,6 +1,6 @@
 package io.faultline.console.rows;
 
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
 import java.util.Locale;
 
 /// PowerShell's wildcards: `*` any text, `?` one character, `[a-c]` one of some; case-blind.

@@ -1,6 +1,6 @@
 package io.faultline.console.syntax;
 
-import io.faultline.console.values.Budget;
+import io.faultline.console.budget.Budget;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,6 +1,9 @@
 package io.faultline.console.syntax;
 
+import io.faultline.console.budget.SizeEstimator;
+import io.faultline.console.budget.ValueHolder;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +16,7 @@ public record Routine(
         List<Declaration> parameters,
         @Nullable Block begin,
         @Nullable Block process,
-        Block end) {
+        Block end) implements ValueHolder {
     public Routine {
         parameters = List.copyOf(parameters);
     }
@@ -31,4 +34,9 @@ public record Routine(
     /// @param otherwise what it is unless said
     public record Declaration(
             String name, String said, String type, @Nullable Expression otherwise) {}
+
+    @Override
+    public void visitValues(Consumer<@Nullable Object> visitor) {
+        visitor.accept(new SizeEstimator.ParsedScript(end().span().line()));
+    }
 }

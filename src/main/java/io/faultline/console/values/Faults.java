@@ -4,6 +4,7 @@ import io.faultline.console.ShellError;
 import io.faultline.console.ShellError.Kind;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.Where;
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.syntax.Span;
 import java.util.Collection;

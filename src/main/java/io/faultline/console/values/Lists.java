@@ -1,6 +1,7 @@
 package io.faultline.console.values;
 
-import io.faultline.console.memory.SizeEstimator;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.SizeEstimator;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Compare;
 import io.faultline.console.rows.Objects;

@@ -1,6 +1,7 @@
 package io.faultline.console.values;
 
 import io.faultline.console.ShellFailure;
+import io.faultline.console.budget.Budget;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

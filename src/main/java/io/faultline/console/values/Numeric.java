@@ -1,5 +1,6 @@
 package io.faultline.console.values;
 
+import io.faultline.console.budget.Budget;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Compare;
 import io.faultline.console.rows.DateTime;

@@ -1,6 +1,7 @@
 package io.faultline.console.cmdlet.pipe;
 
 import io.faultline.console.ShellError.Kind;
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -11,7 +12,6 @@ import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
-import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

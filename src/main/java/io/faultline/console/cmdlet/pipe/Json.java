@@ -1,9 +1,9 @@
 package io.faultline.console.cmdlet.pipe;
 
-import io.faultline.console.memory.ValueHolder;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Row;
-import io.faultline.console.values.Budget;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;

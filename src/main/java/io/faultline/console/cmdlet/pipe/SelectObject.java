@@ -1,6 +1,7 @@
 package io.faultline.console.cmdlet.pipe;
 
 import io.faultline.console.Rows;
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -13,7 +14,6 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
-import io.faultline.console.values.Budget;
 import io.faultline.console.values.Numeric;
 import io.faultline.console.values.Texts;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.faultline.console.memory;
+package io.faultline.console.budget;
 
 import io.faultline.console.ScriptHost;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.faultline.console.values;
+package io.faultline.console.budget;
 
 import io.faultline.console.ScriptHost;
 import io.faultline.console.ScriptLimits;
@@ -6,8 +6,6 @@ import io.faultline.console.ShellError;
 import io.faultline.console.ShellError.Kind;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.Where;
-import io.faultline.console.memory.ConsoleMemory;
-import io.faultline.console.memory.SizeEstimator;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,9 +1,6 @@
-package io.faultline.console.memory;
+package io.faultline.console.budget;
 
 import io.faultline.console.ShellError;
-import io.faultline.console.rows.Listing;
-import io.faultline.console.rows.Row;
-import io.faultline.console.syntax.Routine;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
@@ -30,13 +27,16 @@ public final class SizeEstimator {
     private static final int LIST_BYTES = 40;
     private static final int REFERENCE_BYTES = 4;
     /// Shorter strings count at every use: remembering them would take more memory than they do.
-    private static final int SHORT_STRING = 64;
+    public static final int SHORT_STRING = 64;
 
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Object> seenScripts = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Deque<Object> pending = new ArrayDeque<>();
     private long bytes;
     private long visited;
+
+    /// Stands for the syntax tree of a script, which all of its functions and blocks share.
+    public record ParsedScript(String text) {}
 
     private SizeEstimator() {}
 
@@ -87,36 +87,19 @@ public final class SizeEstimator {
                     add(key);
                     add(entry);
                 });
-            case Row row -> addRow(row);
-            case Listing listing -> {
-                bytes += LIST_BYTES;
-                add(listing.rows());
-                add(listing.errors());
-            }
             case ShellError error -> {
                 bytes += ROW_BYTES;
                 add(error.text());
                 add(error.maybe());
                 add(error.where().line());
             }
-            case Routine routine -> {
-                String script = routine.end().span().line();
+            case ParsedScript(String script) ->
                 bytes += seenScripts.add(script) ? (long) SYNTAX_BYTES * script.length() : 0;
+            case ValueHolder holder -> {
+                bytes += holder.ownBytes();
+                holder.visitValues(this::add);
             }
-            case ValueHolder holder -> holder.visitValues(this::add);
             default -> bytes += 2 * SCALAR_BYTES;
         }
-    }
-
-    /// Short property names are shared by all objects of a kind.
-    private void addRow(Row row) {
-        bytes += shallow(row.values());
-        add(row.known());
-        row.values().forEach((name, property) -> {
-            if (name.length() >= SHORT_STRING) {
-                add(name);
-            }
-            add(property);
-        });
     }
 }
