@@ -23,7 +23,7 @@ class CompactionTest {
 
     private static long fileSizeAfterCommits(boolean compacted) throws IOException, SQLException {
         try (var disk = JimfsPath.windows(100 << 20)) {
-            var data = new DataFolder(disk.getPath("C:\\data"));
+            var data = new DataFolder(Files.createDirectory(disk.getPath("C:\\data")));
             // With a retention time, the size would depend on how many commits this machine does in it.
             String url = data.url().replace("RETENTION_TIME=2000", "RETENTION_TIME=0");
             try (var connection = new JdbcConnection(url, new Properties(), "sa", "", false)) {
