@@ -48,4 +48,6 @@ logging:
     org.flywaydb: error
     # RecoveringDataSource reports an outage once; the pool would report it for each connection.
     com.zaxxer.hikari: error
+    # It warns about each open page when the server stops.
+    org.atmosphere: error
   pattern.console: "%d{yyyy-MM-dd HH:mm:ss} %-5level %msg%n%wEx"

@@ -3,10 +3,13 @@ package io.faultline;
 import com.vaadin.flow.spring.annotation.EnableVaadin;
 import io.faultline.advisor.Advisor;
 import io.faultline.database.DataFolder;
+import io.faultline.database.DiskErrors;
 import io.faultline.database.RecoveringDataSource;
 import io.faultline.lab.LabLibrary;
 import io.faultline.upkeep.Restart;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ApplicationContext;
@@ -23,6 +26,7 @@ import org.springframework.context.support.GenericApplicationContext;
         })
 @EnableVaadin("io.faultline.ui")
 public class Application {
+    private static final Logger LOG = LoggerFactory.getLogger(Application.class);
 
     /// Starts the server and returns its address once it answers.
     ///
@@ -63,17 +67,29 @@ public class Application {
             context.registerBean(DataFolder.class, settings::data);
             context.registerBean(Restart.class, () -> meanwhile -> {
                 int samePort = port(context);
+                LOG.info("Restarting to restore a backup.");
                 context.close();
                 try {
                     meanwhile.run();
                 } finally {
-                    serve(settings.withPort(samePort));
+                    restart(settings.withPort(samePort));
                 }
             });
         });
         int port = port(application.run(settings.arguments()));
         limiter.started();
         return port;
+    }
+
+    /// If the server does not come back, the process ends with a failure code, so that a service manager notices.
+    private static void restart(ServerSettings settings) {
+        try {
+            serve(settings);
+            LOG.info("The server is ready again.");
+        } catch (RuntimeException failure) {
+            System.err.println("The server could not restart after the restore: " + DiskErrors.describe(failure) + ".");
+            System.exit(2);
+        }
     }
 
     private static int port(ApplicationContext context) {

@@ -95,7 +95,7 @@ final class SimulateCommand implements Callable<Integer> {
             try {
                 return Quantity.duration(text);
             } catch (IllegalArgumentException refused) {
-                throw new TypeConversionException(refused.getMessage() + "\nMaybe --until 10m.");
+                throw new TypeConversionException(refused.getMessage() + "\nMaybe a time such as 10m.");
             }
         }
     }

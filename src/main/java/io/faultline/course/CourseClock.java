@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.transaction.CannotCreateTransactionException;
 
 /// What this room does by itself: it goes on with regrades that a restart cut off, and comes round to deadlines.
 final class CourseClock implements SmartLifecycle {
@@ -45,8 +47,10 @@ final class CourseClock implements SmartLifecycle {
     private void round() {
         try {
             deadlines.collect();
+        } catch (DataAccessResourceFailureException | CannotCreateTransactionException outage) {
+            LOG.debug("Deadlines are checked again when the database is available", outage);
         } catch (Throwable fault) {
-            LOG.error("The course's clock stumbled and goes on", fault);
+            LOG.error("Checking deadlines failed and is tried again", fault);
         }
     }
 }

@@ -57,6 +57,7 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
     public static RecoveringDataSource open(DataFolder data) {
         var source = new RecoveringDataSource(data);
         boolean isNew = !Files.exists(data.database());
+        String _ = data.url(); // refuses an unusable path before the folder is created
         try {
             data.create();
             if (data.isInUse()) {

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
@@ -28,6 +29,9 @@ public final class Restore implements AutoCloseable {
 
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
 
+    /// Closing the present database and opening the restored one both write.
+    private static final long SPACE_TO_START = 20 << 20;
+
     private final DataFolder data;
     private final ScratchFolder place;
 
@@ -47,12 +51,19 @@ public final class Restore implements AutoCloseable {
             try {
                 restore.unpack(file);
                 restore.check(file);
+                if (data.freeBytes() < SPACE_TO_START) {
+                    throw Backup.refused(
+                            file,
+                            "The disk of " + data.path()
+                                    + " has too little free space to start with the restored data.",
+                            "free " + (SPACE_TO_START >> 20) + " MB more. Nothing was changed.");
+                }
                 return restore;
             } catch (IOException | RuntimeException | SQLException fault) {
                 restore.close();
                 throw fault;
             }
-        } catch (IOException | SQLException | FlywayException | DataAccessException fault) {
+        } catch (IOException | SQLException | FlywayException | DataAccessException | ProviderNotFoundException fault) {
             throw DiskErrors.isSystemFailure(fault)
                     ? Backup.refused(
                             file,
@@ -123,7 +134,8 @@ public final class Restore implements AutoCloseable {
             return;
         }
         if (isZip(file)) {
-            throw damaged(file);
+            FileSystems.newFileSystem(file).close(); // fails if the archive is damaged
+            throw foreign(file);
         }
         try (var bare = FileChannel.open(file)) {
             if (!StoreHeader.of(bare).orElseThrow(() -> foreign(file)).isTrueOf(bare)) {

@@ -1,11 +1,15 @@
 package io.faultline.fabric;
 
 /// What a name may look like: 1 to 64 printable characters, as NetBIOS and Hyper-V names are at their longest.
-final class Names {
+public final class Names {
     private Names() {}
 
+    public static boolean isValid(String name) {
+        return !name.isBlank() && name.length() <= 64 && name.chars().noneMatch(Character::isISOControl);
+    }
+
     static void check(String kind, String name, int index) {
-        if (name.isBlank() || name.length() > 64 || name.chars().anyMatch(Character::isISOControl)) {
+        if (!isValid(name)) {
             throw new IllegalArgumentException("A " + kind + " cannot be called '" + name
                     + "'.\nMaybe it is empty, longer than 64 characters, or holds a control character.");
         }

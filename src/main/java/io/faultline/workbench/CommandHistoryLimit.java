@@ -11,6 +11,9 @@ import java.util.Optional;
 final class CommandHistoryLimit {
     /// Replay parses every stored command again, so this is also the limit of the console's parser.
     static final int LONGEST_COMMAND = 40_000;
+    /// So that one endless loop does not use up the whole attempt.
+    static final int MOST_PER_SCRIPT = 20_000;
+
     static final int MOST_COMMANDS = 100_000;
     static final long MOST_CHARACTERS = 5_000_000;
 
@@ -35,15 +38,22 @@ final class CommandHistoryLimit {
 
     /// Returns why a command may not run.
     ///
+    /// @param ofScript       the commands of its script so far, including this one
     /// @param moreLines      the commands of its statement so far, including this one
     /// @param moreCharacters their length
-    Optional<ShellError> refusal(String command, int moreLines, long moreCharacters) {
+    Optional<ShellError> refusal(String command, int ofScript, int moreLines, long moreCharacters) {
         Optional<String> problem = StorableText.problem(command, LONGEST_COMMAND);
         if (problem.isPresent()) {
             return error(
                     "CommandNotStorable",
                     "With its arguments filled in, the command " + problem.get() + ".",
                     "Maybe use a shorter or simpler value.");
+        }
+        if (ofScript > MOST_PER_SCRIPT) {
+            return error(
+                    "TooManyCommands",
+                    String.format(Locale.ROOT, "A script may run at most %,d commands.", MOST_PER_SCRIPT),
+                    "Maybe a loop never ends.");
         }
         if (lines + moreLines > MOST_COMMANDS || characters + moreCharacters > MOST_CHARACTERS) {
             return error(

@@ -124,7 +124,8 @@ final class GivenLines {
             characters += text.length();
             Optional<Outcome> refusal = !host.checkpoint()
                     ? Optional.of(TypedLine.STOPPED)
-                    : limit.refusal(text, canonical.size(), characters).map(Outcome.Failed::new);
+                    : limit.refusal(text, typed.countCommand(), canonical.size(), characters)
+                            .map(Outcome.Failed::new);
             if (refusal.isPresent()) {
                 typed.end();
                 return new TypedLine.Given(refusal.get(), step.commands());

@@ -35,6 +35,7 @@ final class Turns {
     private final TaskTyping tasks;
     private final Pacer pacer;
     private Run run;
+    private boolean stepQueued;
     private volatile long dueAt = Long.MAX_VALUE;
 
     /// @param post asks for another turn, in which a letter is read
@@ -208,8 +209,10 @@ final class Turns {
         }
         letter.run();
         tasks.type(run);
-        if (console.goOn(run)) {
-            post.accept(() -> {}); // whoever waits comes first
+        // Only one next step is queued. If every turn added one, Ctrl+C would wait behind an ever longer queue.
+        if (!stepQueued && console.goOn(run)) {
+            stepQueued = true;
+            post.accept(() -> stepQueued = false); // whoever waits comes first
         }
         console.answer(run);
         await();

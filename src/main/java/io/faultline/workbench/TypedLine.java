@@ -25,6 +25,7 @@ final class TypedLine {
     private Awaited awaited = Awaited.NOTHING;
     private List<Answer> answers = List.of();
     private boolean ended;
+    private int commands;
 
     TypedLine(Variables variables, String typed) {
         this.script = new ScriptRun(variables, typed);
@@ -44,6 +45,11 @@ final class TypedLine {
 
     boolean isOver() {
         return script.isOver();
+    }
+
+    /// Counts one more command of this line, and returns how many it has given.
+    int countCommand() {
+        return ++commands;
     }
 
     /// What its last step waits for.

@@ -83,6 +83,17 @@ class FullDiskTest {
     }
 
     @Test
+    void aRestoreThatWouldLeaveNoRoomToStartIsRefusedFirst(@TempDir Path other) throws IOException {
+        try (var source = RecoveringDataSource.open(data)) {
+            Backup.write(data, other.resolve("all.zip"));
+
+            assertThatThrownBy(() -> Restore.of(other.resolve("all.zip"), data))
+                    .hasMessageContaining("too little free space");
+            assertThat(source.problem()).isEmpty();
+        }
+    }
+
+    @Test
     void aFirstStartOnAFullDiskIsRefusedAndDoesNotBlockTheNext() throws IOException {
         fillDisk();
         assertThatThrownBy(() -> RecoveringDataSource.open(data))

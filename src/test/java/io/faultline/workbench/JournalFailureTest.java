@@ -227,10 +227,12 @@ class JournalFailureTest {
         CommandHistoryLimit limit = new CommandHistoryLimit(ScriptHost.STANDALONE, List.of());
         limit.added("Stop-VM -Name SQL01");
 
-        assertThat(limit.refusal("x", CommandHistoryLimit.MOST_COMMANDS - 1, 1)).isEmpty();
-        assertThat(limit.refusal("x", CommandHistoryLimit.MOST_COMMANDS, 1))
+        assertThat(limit.refusal("x", 1, CommandHistoryLimit.MOST_COMMANDS - 1, 1))
+                .isEmpty();
+        assertThat(limit.refusal("x", 1, CommandHistoryLimit.MOST_COMMANDS, 1))
                 .map(ShellError::reason)
                 .contains("CommandHistoryFull");
-        assertThat(limit.refusal("x", 1, CommandHistoryLimit.MOST_CHARACTERS)).isPresent();
+        assertThat(limit.refusal("x", 1, 1, CommandHistoryLimit.MOST_CHARACTERS))
+                .isPresent();
     }
 }

@@ -59,6 +59,23 @@ public record Call(
         return texts(parameter).stream().findFirst();
     }
 
+    /// Returns the name for a new VM, cluster, pool or volume.
+    ///
+    /// @throws ShellFailure if the simulator cannot use it
+    public Optional<String> newName(String parameter) {
+        Optional<String> name = text(parameter);
+        if (name.isPresent() && !io.faultline.fabric.Names.isValid(name.get())) {
+            throw fails(
+                    Kind.PARAMETER,
+                    "ParameterArgumentValidationError",
+                    "InvalidName",
+                    "Cannot validate argument on parameter '" + parameter + "'. In this simulator a name has 1 to 64"
+                            + " characters, not only spaces, and no control characters.",
+                    "Maybe like this: " + cmdlet.example());
+        }
+        return name;
+    }
+
     public Optional<Number> number(String parameter) {
         return Optional.ofNullable(bound.get(parameter)).map(Number.class::cast);
     }

@@ -1,7 +1,9 @@
 package io.faultline.ui.course;
 
+import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.shared.Registration;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -14,6 +16,16 @@ final class ServerWarningBanner extends Div {
         this.warnings = warnings;
         addClassName("server-warnings");
         getElement().setAttribute("role", "status");
+    }
+
+    /// The live view stays open for hours and polls the server, so the warnings follow its polls.
+    @Override
+    protected void onAttach(AttachEvent event) {
+        Registration polling = event.getUI().addPollListener(_ -> refresh());
+        addDetachListener(detached -> {
+            polling.remove();
+            detached.unregisterListener();
+        });
     }
 
     void refresh() {

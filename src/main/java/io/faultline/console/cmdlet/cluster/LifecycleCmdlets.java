@@ -26,7 +26,7 @@ public final class LifecycleCmdlets {
                         "Makes a cluster of hosts that stand alone.",
                         "New-Cluster -Name CLU1 -Node HV01,HV02 -NoStorage",
                         (Body.Action) call -> List.of(new OperatorCommand.CreateCluster(
-                                call.text("Name").orElse(""),
+                                call.newName("Name").orElse(""),
                                 call.texts("Node").stream()
                                         .map(name -> Lookup.host(call, name))
                                         .toList(),

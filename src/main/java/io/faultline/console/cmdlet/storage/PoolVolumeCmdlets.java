@@ -150,7 +150,7 @@ public final class PoolVolumeCmdlets {
         }
         boolean ntfs = call.text(FORMAT).filter("CSVFS_NTFS"::equals).isPresent();
         VolumePlan plan = new VolumePlan(
-                call.text("FriendlyName").orElseThrow(),
+                call.newName("FriendlyName").orElseThrow(),
                 asked.sizeBytes(),
                 resiliency,
                 ntfs ? FileSystem.NTFS : FileSystem.REFS,

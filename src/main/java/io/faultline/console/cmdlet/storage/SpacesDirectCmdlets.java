@@ -86,7 +86,7 @@ public final class SpacesDirectCmdlets {
     private static List<Command> enable(Call call) {
         return List.of(new PoolCommand.EnableSpacesDirect(
                 Clusters.cluster(call).id(),
-                call.text("PoolFriendlyName").orElse(""),
+                call.newName("PoolFriendlyName").orElse(""),
                 call.text("CacheState").filter("Disabled"::equals).isEmpty(),
                 call.has("SkipEligibilityChecks")));
     }

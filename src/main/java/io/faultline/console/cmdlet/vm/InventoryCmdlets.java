@@ -89,7 +89,7 @@ public final class InventoryCmdlets {
             throw call.oneSet();
         }
         return List.of(new HardwareCommand.NewVm(
-                call.text("Name").orElseThrow(),
+                call.newName("Name").orElseThrow(),
                 host,
                 place(call, host),
                 call.number("MemoryStartupBytes").map(Number::longValue).orElse(MEMORY),
