@@ -1,27 +1,11 @@
 package io.faultline.lab;
 
-import io.faultline.connectivity.CsvAccess;
-import io.faultline.fabric.Cluster;
-import io.faultline.fabric.ClusterProperty;
-import io.faultline.fabric.Delegation;
 import io.faultline.fabric.FabricState;
-import io.faultline.fabric.Host;
-import io.faultline.fabric.HostId;
-import io.faultline.fabric.Migration;
-import io.faultline.fabric.Nic;
-import io.faultline.fabric.Node;
-import io.faultline.fabric.Quorum;
-import io.faultline.fabric.Vm;
-import io.faultline.fabric.VmHardware;
-import io.faultline.fabric.Volume;
-import io.faultline.fabric.Witness;
 import io.faultline.kernel.SimTime;
 import io.faultline.pool.ThinGrowth;
-import io.faultline.quorum.QuorumArithmetic;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// The fabric as the expressions of a lab see it: text, whole numbers, decimals, true or false, lists and maps
 /// by name. Public API of every lab: it may grow, and nothing in it may change its name or meaning. Words are
@@ -50,20 +34,6 @@ public record LabView(
         Map<String, ReplicationView> replications,
         Map<String, Map<String, SiteLineView>> siteLines,
         double now) {
-
-    private static final ClusterView NO_CLUSTER = new ClusterView(
-            "",
-            false,
-            "",
-            new VotesView(0, 0, 0),
-            "",
-            List.of(),
-            Map.of(),
-            new WitnessView("None", "", false, 0),
-            false,
-            "",
-            UpdatingView.NONE,
-            PoolView.NONE);
 
     /// @param coreGroupOwner empty when nobody owns the core group
     /// @param preferredSite  empty when none is set
@@ -191,15 +161,15 @@ public record LabView(
 
     public static LabView of(FabricState counted, SimTime now) {
         FabricState state = ThinGrowth.at(counted, now);
-        Map<String, ClusterView> clusters = clustersOf(state);
-        ClusterView first = firstCluster(state, clusters);
+        Map<String, ClusterView> clusters = LabViewFactory.clustersOf(state);
+        ClusterView first = LabViewFactory.firstCluster(state, clusters);
         return new LabView(
                 first,
                 clusters,
-                nodesOf(state),
-                hostsOf(state),
-                vmsOf(state),
-                csvsOf(state),
+                LabViewFactory.nodesOf(state),
+                LabViewFactory.hostsOf(state),
+                LabViewFactory.vmsOf(state),
+                LabViewFactory.csvsOf(state),
                 first.updating(),
                 first.pool(),
                 PoolView.disks(state),
@@ -212,68 +182,6 @@ public record LabView(
     /// expression first reads it, so the scene is not thread-safe.
     public static Scene scene(FabricState state, SimTime now, Variant variant) {
         return Scene.of(new LabViewValues(state, now)).with(variant.values());
-    }
-
-    static Map<String, ClusterView> clustersOf(FabricState state) {
-        Map<String, ClusterView> clusters = new TreeMap<>();
-        state.clusters().forEach(cluster -> clusters.put(cluster.id().name(), view(state, cluster)));
-        return clusters;
-    }
-
-    static ClusterView firstCluster(FabricState state, Map<String, ClusterView> clusters) {
-        String oldest = state.clusters().isEmpty()
-                ? ""
-                : state.clusters().getFirst().id().name();
-        return clusters.getOrDefault(oldest, NO_CLUSTER);
-    }
-
-    static Map<String, NodeView> nodesOf(FabricState state) {
-        long[] roles = new long[state.hosts().size()];
-        for (Vm vm : state.vms()) {
-            roles[vm.owner().index()] += vm.isClustered() ? 1 : 0;
-        }
-        Map<String, NodeView> nodes = new TreeMap<>();
-        for (Host host : state.hosts()) {
-            Node node = host.node();
-            if (node != null) {
-                nodes.put(host.id().name(), view(host, node, roles[host.id().index()]));
-            }
-        }
-        return nodes;
-    }
-
-    static Map<String, HostView> hostsOf(FabricState state) {
-        long[] owned = new long[state.hosts().size()];
-        for (Vm vm : state.vms()) {
-            owned[vm.owner().index()]++;
-        }
-        Map<String, HostView> hosts = new TreeMap<>();
-        for (Host host : state.hosts()) {
-            hosts.put(host.id().name(), view(state, host, owned[host.id().index()]));
-        }
-        return hosts;
-    }
-
-    static Map<String, VmView> vmsOf(FabricState state) {
-        Map<String, String> moving = new TreeMap<>();
-        for (Migration migration : state.migrations()) {
-            moving.put(migration.vm().name(), migration.phase().toString());
-        }
-        Map<String, VmView> vms = new TreeMap<>();
-        for (Vm vm : state.vms()) {
-            vms.put(vm.id().name(), view(state, vm, moving.getOrDefault(vm.id().name(), "")));
-        }
-        return vms;
-    }
-
-    static Map<String, CsvView> csvsOf(FabricState state) {
-        Map<String, CsvView> csvs = new TreeMap<>();
-        for (Volume volume : state.volumes()) {
-            if (volume.cluster() != null) {
-                csvs.put(volume.id().name(), view(state, volume));
-            }
-        }
-        return csvs;
     }
 
     /// The values by the names that expressions use.
@@ -292,125 +200,5 @@ public record LabView(
         values.put("siteLines", siteLines);
         values.put("now", now);
         return values;
-    }
-
-    private static ClusterView view(FabricState state, Cluster cluster) {
-        QuorumArithmetic votes = QuorumArithmetic.of(state, cluster);
-        Map<String, Long> settings = new TreeMap<>();
-        for (ClusterProperty property : ClusterProperty.values()) {
-            settings.put(property.toString(), (long) cluster.settings().get(property));
-        }
-        return new ClusterView(
-                cluster.id().name(),
-                cluster.up(),
-                cluster.version().toString(),
-                new VotesView(votes.total(), votes.needed(), votes.held()),
-                name(cluster.coreGroupOwner()),
-                state.members(cluster).stream().map(HostId::name).toList(),
-                settings,
-                witness(cluster.quorum()),
-                cluster.quorum().forced(),
-                cluster.settings().preferredSite() == null
-                        ? ""
-                        : cluster.settings().preferredSite(),
-                UpdatingView.of(state, cluster.id()),
-                PoolView.of(state, cluster.id()));
-    }
-
-    private static WitnessView witness(Quorum quorum) {
-        Witness witness = quorum.witness();
-        if (witness == null) {
-            return new WitnessView("None", "", false, 0);
-        }
-        String kind = switch (witness.kind()) {
-            case DISK -> "Disk";
-            case FILE_SHARE -> "FileShare";
-            case CLOUD -> "Cloud";
-        };
-        return new WitnessView(kind, witness.name(), witness.online(), quorum.witnessWeight());
-    }
-
-    private static NodeView view(Host host, Node node, long roles) {
-        return new NodeView(
-                host.id().name(),
-                node.cluster().name(),
-                node.state().toString(),
-                node.paused(),
-                node.drain().status().toString(),
-                node.weight(),
-                node.vote(),
-                roles,
-                host.site().name());
-    }
-
-    private static HostView view(FabricState state, Host host, long owned) {
-        Delegation delegation = state.directory().account(host.id()).set();
-        return new HostView(
-                host.id().name(),
-                host.power().toString(),
-                host.isRunning(),
-                host.windows().toString(),
-                host.updates(),
-                owned,
-                host.memoryBytes(),
-                state.memoryFree(host.id()),
-                host.cpu().name(),
-                host.cpu().features().names(),
-                host.software().hyperV().migration().authentication().toString(),
-                delegation.services(),
-                delegation.anyProtocol(),
-                state.directory().session().isSignedInAt(host.id()),
-                host.nics().stream()
-                        .filter(Nic::isWhole)
-                        .map(nic -> nic.network().name())
-                        .toList(),
-                state.volumes().stream()
-                        .filter(disk -> disk.isOnSharedStorage() && !disk.share())
-                        .filter(disk -> disk.trouble().hasPath(host.id()))
-                        .map(disk -> disk.id().name())
-                        .toList());
-    }
-
-    private static VmView view(FabricState state, Vm vm, String migration) {
-        VmHardware hardware = vm.spec().hardware();
-        return new VmView(
-                vm.id().name(),
-                vm.owner().name(),
-                vm.state().toString(),
-                vm.isRunning(),
-                vm.role().toString(),
-                vm.heartbeatOk(),
-                vm.isClustered(),
-                vm.spec().policy().priority(),
-                vm.spec().memory().bytes(),
-                migration,
-                vm.starts(),
-                vm.spec().volume().name(),
-                state.maintenance().move(vm.id()).map(move -> move.to().name()).orElse(""),
-                vm.features() == null ? List.of() : vm.features().names(),
-                hardware.compatible() ? hardware.mode().toString() : "Off");
-    }
-
-    private static CsvView view(FabricState state, Volume volume) {
-        Map<String, String> access = new TreeMap<>();
-        if (volume.isCsv() && volume.cluster() != null) {
-            state.cluster(volume.cluster())
-                    .nodes()
-                    .forEach(node -> access.put(
-                            node.name(),
-                            CsvAccess.of(state, volume, node).state().toString()));
-        }
-        return new CsvView(
-                volume.id().name(),
-                name(volume.coordinator()),
-                volume.coordinator() != null && !volume.trouble().lost(),
-                volume.trouble().full(),
-                volume.isCsv(),
-                volume.fileSystem().toString(),
-                access);
-    }
-
-    private static String name(@Nullable HostId host) {
-        return host == null ? "" : host.name();
     }
 }

@@ -3,6 +3,7 @@ package io.faultline.lab;
 import io.faultline.fabric.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.pool.ThinGrowth;
+import io.faultline.rehearsal.Entry;
 import java.util.AbstractMap;
 import java.util.Collections;
 import java.util.List;
@@ -51,14 +52,14 @@ final class LabViewValues extends AbstractMap<String, Object> {
 
     private @Nullable Object calculate(String name) {
         return switch (name) {
-            case "cluster" -> LabView.firstCluster(state, clusters());
+            case "cluster" -> LabViewFactory.firstCluster(state, clusters());
             case "clusters" -> clusters();
-            case "nodes" -> LabView.nodesOf(state);
-            case "hosts" -> LabView.hostsOf(state);
-            case "vms" -> LabView.vmsOf(state);
-            case "csvs" -> LabView.csvsOf(state);
-            case "updating" -> LabView.firstCluster(state, clusters()).updating();
-            case "pool" -> LabView.firstCluster(state, clusters()).pool();
+            case "nodes" -> LabViewFactory.nodesOf(state);
+            case "hosts" -> LabViewFactory.hostsOf(state);
+            case "vms" -> LabViewFactory.vmsOf(state);
+            case "csvs" -> LabViewFactory.csvsOf(state);
+            case "updating" -> LabViewFactory.firstCluster(state, clusters()).updating();
+            case "pool" -> LabViewFactory.firstCluster(state, clusters()).pool();
             case "virtualDisks" -> PoolView.disks(state);
             case "replications" -> ReplicationView.all(state, now);
             case "siteLines" -> SiteLineView.all(state);
@@ -69,7 +70,7 @@ final class LabViewValues extends AbstractMap<String, Object> {
 
     private Map<String, LabView.ClusterView> clusters() {
         if (clusters == null) {
-            clusters = LabView.clustersOf(state);
+            clusters = LabViewFactory.clustersOf(state);
         }
         return clusters;
     }
