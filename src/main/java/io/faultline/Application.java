@@ -6,6 +6,8 @@ import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
 import io.faultline.database.RecoveringDataSource;
 import io.faultline.lab.LabLibrary;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
 import io.faultline.upkeep.Restart;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -53,6 +55,10 @@ public class Application {
         application.addInitializers((GenericApplicationContext context) -> {
             if (!Boolean.getBoolean("faultline.debug")) {
                 limiter.install();
+            }
+            if (context.getEnvironment().containsProperty("spring.datasource.url")) {
+                throw ProblemException.of(Problem.at("spring.datasource.url", 0, "", "This setting is not supported.")
+                        .maybe("remove it, and name the folder of the database with --data."));
             }
             context.setResourceLoader(new ComponentIndex());
             // These log, so they start only now that logging is configured.

@@ -7,7 +7,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.slf4j.LoggerFactory;
@@ -15,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /// Keeps the log small when a failure repeats, so that the log cannot fill the disk.
 ///
 /// Each logger may write [#BURST] warnings or errors at once, and then one per [#INTERVAL]. During the start,
-/// failures with a stack trace are dropped, because the `run` command reports a failed start itself.
+/// stack traces and Spring's warnings are held back: the `run` command reports a failed start itself, in two lines.
+/// After a successful start they are written.
 final class LogLimiter extends Filter<ILoggingEvent> {
     static final int BURST = 20;
     static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -25,7 +28,8 @@ final class LogLimiter extends Filter<ILoggingEvent> {
 
     private final Map<String, Allowance> byLogger = new HashMap<>();
     private final BiConsumer<String, Long> droppedMessages;
-    private volatile boolean starting = true;
+    private final List<ILoggingEvent> heldBack = new ArrayList<>();
+    private boolean starting = true;
 
     /// Creates a filter.
     ///
@@ -43,8 +47,16 @@ final class LogLimiter extends Filter<ILoggingEvent> {
         });
     }
 
+    /// Ends the start, and passes the messages that were held back to their loggers again.
     void started() {
-        starting = false;
+        List<ILoggingEvent> events;
+        synchronized (this) {
+            starting = false;
+            events = List.copyOf(heldBack);
+            heldBack.clear();
+        }
+        var context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        events.forEach(event -> context.getLogger(event.getLoggerName()).callAppenders(event));
     }
 
     @Override
@@ -54,6 +66,7 @@ final class LogLimiter extends Filter<ILoggingEvent> {
         }
         if (starting
                 && (event.getThrowableProxy() != null || event.getLoggerName().startsWith("org.springframework."))) {
+            heldBack.add(event);
             return FilterReply.DENY;
         }
         long now = event.getTimeStamp();

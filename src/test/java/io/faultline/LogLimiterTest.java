@@ -3,14 +3,18 @@ package io.faultline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
+import ch.qos.logback.core.read.ListAppender;
 import ch.qos.logback.core.spi.FilterReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class LogLimiterTest {
     private static final ThrowableProxy FAILURE = new ThrowableProxy(new IOException("No space left on device"));
@@ -32,9 +36,19 @@ class LogLimiterTest {
     }
 
     @Test
-    void stackTracesAreDroppedOnlyDuringTheStart() {
+    void stackTracesAreHeldBackUntilTheStartHasSucceeded() {
+        var written = new ListAppender<ILoggingEvent>();
+        written.start();
+        var logger = (Logger) LoggerFactory.getLogger("tomcat");
+        logger.setAdditive(false);
+        logger.addAppender(written);
         assertThat(passes("tomcat", Level.ERROR, 0)).isFalse();
+        assertThat(written.list).isEmpty();
+
         limiter.started();
+
+        logger.detachAppender(written);
+        assertThat(written.list).extracting(ILoggingEvent::getThrowableProxy).containsExactly(FAILURE);
         assertThat(passes("tomcat", Level.ERROR, 0)).isTrue();
     }
 

@@ -109,6 +109,10 @@ class PackagedCommandsIT {
         assertFails(run("run", "--port", "0", "--data", file.toString()), "is a file");
         assertFails(run("run", "--port", "0", "--data", file.resolve("below").toString()), "cannot be opened");
         assertFails(run(where, "run", "--port", "0", "--labs", folder.toString()), "catalog.yaml:1");
+        List<String> otherDatabase = List.of("-Dspring.datasource.url=jdbc:h2:mem:other");
+        assertFails(
+                run(otherDatabase, StandardCharsets.UTF_8, "run", "--port", "0", "--data", data.toString()),
+                "spring.datasource.url");
         try (var taken = new ServerSocket(0, 1, InetAddress.getByName("localhost"))) {
             assertFails(run(where, "run", "--port", String.valueOf(taken.getLocalPort())), "is in use");
         }
