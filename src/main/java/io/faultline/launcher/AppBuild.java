@@ -55,7 +55,7 @@ final class AppBuild {
             setJarTimes(app);
             if (!Files.exists(ready)) {
                 progress.phase("Training the startup cache for " + cache.label());
-                cache.train(project, app, cache.options())
+                cache.train(project, app)
                         .ifPresent(problem -> System.err.println(
                                 "Warning: " + problem + " Faultline works without it, but starts more slowly."));
             }

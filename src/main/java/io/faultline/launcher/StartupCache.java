@@ -16,6 +16,7 @@ enum StartupCache {
     ADVISE("cli.options"),
     SIMULATE("cli.options");
 
+    /// The file in `src/dist` with the JVM options. A cache works only with the same collector and object headers.
     private final String options;
 
     StartupCache(String options) {
@@ -33,16 +34,10 @@ enum StartupCache {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// Returns the name of the file in `src/dist` that has the JVM options of the command.
-    String options() {
-        return options;
-    }
-
     /// Writes the cache beside the extracted jar.
     ///
-    /// @param optionsFile in `src/dist`; the cache works only with the same garbage collector and object headers
     /// @return a sentence about the failure; empty if the command succeeded and the JVM wrote the cache
-    Optional<String> train(Project project, Path app, String optionsFile) throws IOException {
+    Optional<String> train(Project project, Path app) throws IOException {
         Path cache = app.resolve(label() + ".aot");
         Path log = app.resolve(label() + ".log");
         Path data = app.resolve("training-data");
@@ -50,8 +45,8 @@ enum StartupCache {
         FileTrees.delete(data);
         var command = new ArrayList<>(List.of(
                 Programs.jdkTool("java"),
-                "@src/dist/" + optionsFile,
-                "-XX:TieredStopAtLevel=1", // Trains a third faster; the cache works with any compiler.
+                "@src/dist/" + options,
+                "-XX:TieredStopAtLevel=1", // Trains faster; the cache works with any compiler.
                 "-XX:AOTCacheOutput=" + project.nameOf(cache),
                 "-jar",
                 app.resolve("faultline.jar").toString(),

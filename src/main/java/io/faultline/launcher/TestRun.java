@@ -96,8 +96,7 @@ final class TestRun {
         Path app = project.target("journeys/app");
         AppBuild.extract(project, app);
         for (StartupCache cache : StartupCache.values()) {
-            // The server of a test ends as soon as a command does, so it gets the same options.
-            cache.train(project, app, "cli.options").ifPresent(problem -> require(false, problem));
+            cache.train(project, app).ifPresent(problem -> require(false, problem));
         }
         require(formatted.join(), FORMAT_HINT);
         require(

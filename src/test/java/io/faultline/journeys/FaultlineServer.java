@@ -38,16 +38,12 @@ public final class FaultlineServer implements AutoCloseable {
         return with(jvm(), data, options);
     }
 
-    /// As `./faultline` starts its quick verbs: a journey is over before better code would pay.
+    /// The options of `./faultline run`, without the optimizing compiler: a journey is over before that would pay.
     static List<String> jvm() {
-        var all = new ArrayList<>(List.of(
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow"));
+        var all = new ArrayList<>(List.of("@src/dist/server.options", "-XX:TieredStopAtLevel=1"));
         var cache = Path.of(JAR).resolveSibling("run.aot");
         if (Files.exists(cache)) {
-            all.add("-XX:AOTCache=" + cache);
+            all.addAll(List.of("-XX:AOTCache=" + cache, "-XX:AOTMode=on")); // fails if the cache is unusable
         }
         return all;
     }

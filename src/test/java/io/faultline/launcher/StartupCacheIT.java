@@ -47,7 +47,7 @@ class StartupCacheIT {
         FileTrees.write(root.resolve("src/dist/cli.options"), "");
         Path app = Files.createDirectory(root.resolve("app"));
 
-        assertThat(StartupCache.SIMULATE.train(new Project(root), app, "cli.options"))
+        assertThat(StartupCache.SIMULATE.train(new Project(root), app))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("failed", "simulate.log"));
         assertThat(app.resolve("simulate.aot")).doesNotExist();
         assertThat(app.resolve("simulate.log")).content().contains("faultline.jar");
