@@ -35,13 +35,20 @@ public final class FaultlineServer implements AutoCloseable {
     ///
     /// @param options more of what `run` takes
     public static FaultlineServer on(Path data, String... options) {
-        return with(jvm(), data, options);
+        return with(jvm("run"), data, options);
     }
 
-    /// The options of `./faultline run`, without the optimizing compiler: a journey is over before that would pay.
-    static List<String> jvm() {
-        var all = new ArrayList<>(List.of("@src/dist/server.options", "-XX:TieredStopAtLevel=1"));
-        var cache = Path.of(JAR).resolveSibling("run.aot");
+    /// Returns the options and the startup cache that `./faultline` uses for a command, without the optimizing
+    /// compiler: a test is over before that would pay.
+    static List<String> jvm(String command) {
+        String name = switch (command) {
+            case "run" -> "run";
+            case "advise", "lint" -> "advise";
+            default -> "simulate";
+        };
+        var all = new ArrayList<>(List.of(
+                name.equals("run") ? "@src/dist/server.options" : "@src/dist/cli.options", "-XX:TieredStopAtLevel=1"));
+        var cache = Path.of(JAR).resolveSibling(name + ".aot");
         if (Files.exists(cache)) {
             all.addAll(List.of("-XX:AOTCache=" + cache, "-XX:AOTMode=on")); // fails if the cache is unusable
         }

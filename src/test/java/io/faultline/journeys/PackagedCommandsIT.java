@@ -214,7 +214,7 @@ class PackagedCommandsIT {
     private Outcome run(List<String> jvm, Charset console, String... arguments) throws Exception {
         Path out = folder.resolve("out.txt");
         Path err = folder.resolve("err.txt");
-        var options = new ArrayList<>(FaultlineServer.jvm());
+        var options = new ArrayList<>(FaultlineServer.jvm(arguments[0]));
         options.addAll(jvm);
         Process process = FaultlineServer.command(options, List.of(arguments))
                 .redirectOutput(out.toFile())
