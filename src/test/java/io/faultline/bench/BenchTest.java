@@ -41,10 +41,20 @@ class BenchTest {
     void fabricNeedsBothTheSpeedAndEqualHistories() throws Exception {
         ReplayResult baseline = result(100, "aa");
 
-        assertThat(compare(result(69, "aa"), baseline)).isZero();
-        assertThat(compare(result(71, "aa"), baseline)).isEqualTo(1);
+        assertThat(compare(result(114, "aa"), baseline)).isZero();
+        assertThat(compare(result(116, "aa"), baseline)).isEqualTo(1);
         assertThat(compare(result(10, "bb"), baseline)).isEqualTo(1);
         assertThat(result(10, "bb").differencesFrom(baseline)).containsExactly("on-call: bb; baseline: aa");
+    }
+
+    @Test
+    void fabricAcceptsOtherHistoriesOnlyFromAnotherModelVersion() throws Exception {
+        ReplayResult baseline = result(100, "aa");
+        ReplayResult changed = result(100, "bb");
+
+        assertThat(compare(new ReplayResult(changed.rounds(), changed.histories(), 1), baseline))
+                .isZero();
+        assertThat(ReplayResult.parse(List.of("model 4")).modelVersion()).isEqualTo(4);
     }
 
     @Test

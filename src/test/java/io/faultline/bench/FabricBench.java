@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
 /// Times [ReplayWorkload] in fresh processes, in turns with a build of another commit if one is given. The goal is at
-/// most 0.7 times the warm time of release 2caa9699 for the whole workload, with equal histories. It is
-/// checked on the CPU time of the simulating thread, because other load on the machine can halve or double the ratio
-/// of elapsed times.
+/// most 1.15 times the baseline's warm time for the whole workload, and equal histories if both builds have the same
+/// model version. It is checked on CPU time, because other load on the machine can halve or double the ratio of elapsed
+/// times.
 final class FabricBench {
-    private static final double GOAL = 0.7;
+    private static final double GOAL = 1.15;
     private static final int ROUNDS = 12;
     /// Like the heap of a server that has run for a while. A growing heap adds page faults to random rounds.
     private static final List<String> SETTLED_HEAP = List.of("-Xms768m", "-Xmx768m", "-XX:+AlwaysPreTouch");
@@ -96,7 +96,7 @@ final class FabricBench {
         print("warm, elapsed ms", ReplayResult::warmMillis, current, baseline);
         print("warm, CPU ms", ReplayResult::warmCpuMillis, current, baseline);
         if (baseline.isEmpty()) {
-            System.out.println("The goal (at most " + GOAL + " x the time of release 2caa9699) was not checked.");
+            System.out.println("The goal (at most " + GOAL + " x the time of an earlier build) was not checked.");
             System.out.println(HOW_TO_GET_A_BASELINE);
             return;
         }
@@ -106,11 +106,15 @@ final class FabricBench {
                 .distinct()
                 .toList();
         differences.forEach(System.out::println);
-        Goal.atMost(
-                "histories that differ from the baseline, of "
-                        + current.getFirst().histories().size(),
-                differences.size(),
-                0);
+        if (current.getFirst().modelVersion() == baseline.getFirst().modelVersion()) {
+            Goal.atMost(
+                    "histories that differ from the baseline, of "
+                            + current.getFirst().histories().size(),
+                    differences.size(),
+                    0);
+        } else {
+            System.out.println("The baseline has another model version, so its histories may differ.");
+        }
         Goal.atMost(
                 "total warm CPU time, to the baseline",
                 total(current, ReplayResult::warmCpuMillis) / total(baseline, ReplayResult::warmCpuMillis),

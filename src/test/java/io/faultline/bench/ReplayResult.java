@@ -14,18 +14,21 @@ import java.util.stream.Stream;
 ///
 /// @param rounds    the times of each part, in the order of the rounds
 /// @param histories event count and fingerprint of each simulation, by name
-record ReplayResult(Map<Part, List<Timing>> rounds, SortedMap<String, String> histories) {
-    /// @param cpuMillis of the simulating thread, which other load on the machine distorts less
+record ReplayResult(Map<Part, List<Timing>> rounds, SortedMap<String, String> histories, int modelVersion) {
+    /// @param cpuMillis of the simulating thread and the script threads, which other load on the machine distorts less
     record Timing(double elapsedMillis, double cpuMillis) {}
 
-    /// Parses `time PART ELAPSED_NANOS CPU_NANOS` and `history NAME TEXT`, and ignores other lines such as logs.
+    /// Parses `model VERSION`, `time PART ELAPSED_NANOS CPU_NANOS` and `history NAME TEXT`, and ignores other lines.
     ///
     /// @throws IllegalStateException if a simulation has different histories in two rounds
     static ReplayResult parse(List<String> lines) {
         Map<Part, List<Timing>> rounds = new EnumMap<>(Part.class);
         SortedMap<String, String> histories = new TreeMap<>();
+        int modelVersion = 0;
         for (String line : lines) {
-            if (line.startsWith("time ")) {
+            if (line.startsWith("model ")) {
+                modelVersion = Integer.parseInt(line.substring("model ".length()));
+            } else if (line.startsWith("time ")) {
                 String[] words = line.split(" ", 4);
                 rounds.computeIfAbsent(Part.valueOf(words[1]), _ -> new ArrayList<>())
                         .add(new Timing(Long.parseLong(words[2]) / 1e6, Long.parseLong(words[3]) / 1e6));
@@ -38,7 +41,7 @@ record ReplayResult(Map<Part, List<Timing>> rounds, SortedMap<String, String> hi
                 }
             }
         }
-        return new ReplayResult(rounds, histories);
+        return new ReplayResult(rounds, histories, modelVersion);
     }
 
     /// Returns the elapsed time of the first round, which includes class loading and compiling.

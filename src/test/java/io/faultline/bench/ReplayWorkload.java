@@ -8,6 +8,7 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.rehearsal.ReferenceSolution;
 import io.faultline.workbench.SimulatedAttempt;
 import io.faultline.workbench.model.Speed;
+import io.faultline.workbench.model.ModelVersion;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// The workload of `bench fabric`. Its `main` also runs against release 2caa9699, so it may only use API of that
 /// release. Files are parsed before the clock starts, because the server parses them once.
@@ -50,21 +52,30 @@ final class ReplayWorkload {
     }
 
     /// Takes the number of rounds, and prints the lines that [ReplayResult] parses.
-    public static void main(String[] args) {
+    public static void main(String[] args) throws ReflectiveOperationException {
+        // The compiler would inline the constant of this build.
+        System.out.println("model " + ModelVersion.class.getField("CURRENT").getInt(null));
         ReplayWorkload workload = new ReplayWorkload();
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         for (int round = 0; round < Integer.parseInt(args[0]); round++) {
             for (Part part : Part.values()) {
-                long cpuStart = threads.getCurrentThreadCpuTime();
+                long cpuStart = cpuNanos();
                 long start = System.nanoTime();
                 Map<String, History<Event>> histories = workload.run(part);
                 long elapsed = System.nanoTime() - start;
-                long cpu = threads.getCurrentThreadCpuTime() - cpuStart;
+                long cpu = cpuNanos() - cpuStart;
                 System.out.println("time " + part + " " + elapsed + " " + cpu);
                 histories.forEach((name, history) -> System.out.println(
                         "history " + name + " " + history.count() + " events, " + history.fingerprint()));
             }
         }
+    }
+
+    /// Returns the CPU time of the live application threads, which excludes the JIT compilers and the collector.
+    private static long cpuNanos() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        return LongStream.of(threads.getAllThreadIds())
+                .map(id -> Math.max(0, threads.getThreadCpuTime(id)))
+                .sum();
     }
 
     /// Returns the history of each simulation in the part, by name.

@@ -45,7 +45,7 @@ public final class Turns {
     private final Showing showing;
     private final Presence presence;
     private final Notices notices = new Notices();
-    private final CommandQueue queue = new CommandQueue();
+    private final PromptState prompt;
     private final ClockMarks marks;
     private final ConsoleSide console;
     private final Written written;
@@ -79,6 +79,7 @@ public final class Turns {
         this.written = loaded.written();
         ConsoleOptions options = beginning.play().map(Play::consoleOptions).orElse(ConsoleOptions.INTERACTIVE);
         this.given = new GivenLines(opening.id(), written.lines(), notices, host, options);
+        this.prompt = new PromptState(given, notices);
         ConsoleLog log = new ConsoleLog(loaded.typed());
         this.console = new ConsoleSide(opening.id(), given, log, showing, this::write, post);
         this.lab = new LabSide(opening, beginning, given, around.wall());
@@ -130,9 +131,9 @@ public final class Turns {
         if (!isAllowed(typed, result)) {
             return;
         }
-        if (queue.isEmpty() && !given.holdsPrompt(run)) {
+        if (prompt.isFree(run)) {
             console.carryOut(run, typed, true, result);
-        } else if (queue.offer(typed)) {
+        } else if (prompt.queue().offer(typed)) {
             result.complete(new Outcome.Told(""));
         } else {
             console.tell(run, typed, CommandQueue.FULL, result);
@@ -169,7 +170,7 @@ public final class Turns {
 
     void handIn(Consumer<Receipt> committed) {
         act();
-        queue.clear();
+        prompt.queue().clear();
         LabSide.HandedIn handedIn = lab.handIn(run);
         write(handedIn.writes(), () -> committed.accept(handedIn.receipt()));
         if (pacer.pace().running()) {
@@ -198,7 +199,7 @@ public final class Turns {
     /// Ends the line that has not come back yet; what it has told the fabric is done all the same.
     void interrupt() {
         act();
-        queue.clear();
+        prompt.queue().clear();
         console.interrupt(run);
     }
 
@@ -297,7 +298,7 @@ public final class Turns {
 
     /// Starts the oldest queued line if the prompt is free, and returns whether it did.
     private boolean startQueued() {
-        if (queue.isEmpty() || given.holdsPrompt(run)) {
+        if (!prompt.isQueuedCommandDue(run)) {
             return false;
         }
         console.answer(run);
@@ -306,31 +307,15 @@ public final class Turns {
             passTo(run.now());
             return true;
         });
-        console.carryOut(run, queue.remove(), true, new CompletableFuture<>());
+        console.carryOut(run, prompt.queue().remove(), true, new CompletableFuture<>());
         return true;
     }
 
-    /// Publishes what holds the prompt. A line that waits starts the clock, unless the console is a blocking one:
-    /// there most commands wait, and the learner could never step through them.
     private void showPrompt() {
-        boolean held = (given.holdsPrompt(run) || !queue.isEmpty()) && !run.isHandedIn();
-        boolean asks = held && given.isAsking();
-        boolean waits = held && !asks;
-        if (waits
-                && !notices.has(Kind.WAITING)
-                && !given.isBlocking()
-                && !pacer.pace().running()) {
+        if (prompt.startsClock(run) && !pacer.pace().running()) {
             setPace(pacer.pace().started(), Mark.Why.PACE, () -> {});
         }
-        boolean changed = notices.set(Kind.WAITING, waits ? Optional.of(given.progress(run)) : Optional.empty());
-        changed |= notices.set(Kind.QUEUED, queue.toNotice());
-        if (asks && !notices.has(Kind.CONFIRMING)) {
-            notices.add(Kind.CONFIRMING, run.now(), "The console is waiting for your answer.");
-            changed = true;
-        } else if (!asks) {
-            changed |= notices.set(Kind.CONFIRMING, Optional.empty());
-        }
-        if (changed) {
+        if (prompt.updateNotices(run)) {
             showing.changed();
         }
     }
