@@ -660,12 +660,12 @@ behaviours:
     note: Processor time is not simulated. The value is 1% for every 10 MB/s that the guest writes to memory, regardless of other VMs on the host. Status shows only normal operation, migration and critical I/O errors. The number of virtual processors does not affect placement.
 
   - id: vm.disk
-    behaviour: Virtual hard disks are files on volumes. They can be created, attached, detached, resized, mounted and moved singly. A VM needs all of its volumes.
+    behaviour: Virtual hard disks are files on volumes. They can be created, deleted, attached, detached, resized, mounted and moved singly. A VM needs all of its volumes.
     status: simplified
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 05_replica/online grow
     test: io.faultline.rehearsal.ReplicaCasesTest#theAnswerIsThatOfThePages
-    note: A dynamically expanding disk that is created with its VM has its full size from the start; one from New-VHD stays empty. Fixed disks are created instantly, and files cannot be deleted. DiskIdentifier is derived from the path below the volume. Disks cannot be added or removed while a VM has checkpoints or is replicated. Thin growth, saved states and checkpoint merges count on the volume of the VM's configuration.
+    note: A dynamically expanding disk that is created with its VM has its full size from the start; one from New-VHD stays empty. Fixed disks are created instantly. Remove-Item deletes only files that no VM has attached. DiskIdentifier is derived from the path below the volume. Disks cannot be added or removed while a VM has checkpoints or is replicated. Thin growth, saved states and checkpoint merges count on the volume of the VM's configuration.
 
   - id: replica.space
     behaviour: Replication logs and recovery points take space. Replication to a full volume stops with Critical health and event 32022, and can be resumed when there is space.
@@ -1146,7 +1146,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 02_heartbeat_failover/network roles
     test: io.faultline.rehearsal.WiringScriptsTest#theClusterNetworkWithTheDefaultGatewayServesClientsToo
-    note: The first cluster network has the default gateway and must keep its role. The role and name of other networks can be changed, and setting the role to None excludes a network from live migration. A network that a blueprint reserves for migration shows None and still carries live migrations. Clusters that share a network share its role and name.
+    note: The first cluster network has the default gateway and must keep its role. The role and name of other networks can be changed, and setting the role to None excludes a network from live migration. A network that a blueprint reserves for migration shows None and still carries live migrations, and Get-ClusterNetwork warns of this. Clusters that share a network share its role and name.
 
   - id: network.metric
     behaviour: Get-ClusterNetwork shows the metric of each network. The cluster prefers the lowest metric.
@@ -1452,7 +1452,23 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 09_cmdlets/Get-VM
     test: io.faultline.console.cmdlet.vm.InventoryCmdletsTest#aNewVmBecomesARoleThatFailsOver
-    note: A new VM has a bootable guest. Remove-VM also deletes the disks that were created with the VM, which a real host keeps. VM names must be unique.
+    note: A new VM has a bootable guest. VM names must be unique. In older labs and in scripts, New-VM overwrites the disk of a removed VM with a warning.
+
+  - id: vm.automatic-actions
+    behaviour: A VM that is not clustered follows its automatic stop action when its host shuts down, and its automatic start action when the host starts. A clustered VM shows the start action Nothing.
+    status: simplified
+    versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
+    fact: 09_cmdlets/Set-VM
+    test: io.faultline.console.cmdlet.host.VmAdministrationTest#automaticActionsDecideWhatRunsAfterAHostRestart
+    note: Saving or shutting down a VM does not delay the host, so ShutDown has the same effect as TurnOff. A start delay is not supported.
+
+  - id: host.domain-join
+    behaviour: Add-Computer joins a host to a domain or a workgroup. The change takes effect when the host restarts.
+    status: simplified
+    versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
+    fact: 02_heartbeat_failover/workgroup cluster
+    test: io.faultline.console.cmdlet.host.VmAdministrationTest#aHostJoinsTheDomainWhenItRestarts
+    note: Domain controllers always answer, and every account may join hosts. Changing the domain of a cluster node is not supported.
 
   - id: group.core
     behaviour: Cluster Group and Available Storage can be moved. The cluster name, IP address and witness can be taken offline and brought online.

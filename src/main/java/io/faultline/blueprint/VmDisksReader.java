@@ -60,8 +60,7 @@ final class VmDisksReader {
                         type,
                         slot,
                         fields.own().optional("volume").flatMap(volumes).orElse(null),
-                        0,
-                        false),
+                        0),
                 fields.get("changeRate", n -> (double) n.bytesPerSecond(), 0.0));
     }
 

@@ -2,6 +2,7 @@ package io.faultline.console;
 
 import io.faultline.console.syntax.Quotes;
 import io.faultline.fabric.command.DirectoryCommand;
+import io.faultline.fabric.host.Directory;
 import java.util.stream.Collectors;
 
 /// Commands about accounts of hosts and about sessions, as lines.
@@ -33,6 +34,10 @@ final class DirectoryLines {
                 (install ? "Install" : "Uninstall") + "-WindowsFeature -Name "
                         + features.stream().map(Object::toString).collect(Collectors.joining(","))
                         + " -ComputerName " + q(host) + (restart ? " -Restart" : "");
+            case DirectoryCommand.JoinDomain(var host, String domain, boolean restart) ->
+                "Add-Computer -ComputerName " + q(host)
+                        + (domain.equals(Directory.WORKGROUP) ? " -WorkgroupName " : " -DomainName ") + q(domain)
+                        + (restart ? " -Restart" : "");
             case DirectoryCommand.EnterSession(var host, boolean credSsp) ->
                 "Enter-PSSession -ComputerName " + q(host) + (credSsp ? " -Authentication CredSSP" : "");
             case DirectoryCommand.LeaveSession() -> "Exit-PSSession";

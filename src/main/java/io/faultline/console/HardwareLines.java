@@ -61,6 +61,9 @@ final class HardwareLines {
             case HardwareCommand.SetProcessorCount(var vm, int count) ->
                 "Set-VMProcessor -VMName " + q(vm) + " -Count " + count;
             case HardwareCommand.SetNotes(var vm, String notes) -> "Set-VM -Name " + q(vm) + " -Notes " + q(notes);
+            case HardwareCommand.SetAutomaticActions(var vm, var start, var stop) ->
+                "Set-VM -Name " + q(vm) + option("AutomaticStartAction", start) + option("AutomaticStopAction", stop);
+            case HardwareCommand.DeleteVhd(var path) -> "Remove-Item -LiteralPath " + q(path);
             case HardwareCommand.NewVhd(var host, var path, long bytes, boolean fixed) ->
                 "New-VHD" + file(path, host) + " -SizeBytes " + Numbers.print(bytes)
                         + (fixed ? " -Fixed" : " -Dynamic");

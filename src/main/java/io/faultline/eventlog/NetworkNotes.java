@@ -5,6 +5,7 @@ import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.event.NetworkEvent;
 import io.faultline.fabric.network.Network;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// What nodes say of their networks. A host without a cluster says nothing.
@@ -14,10 +15,16 @@ final class NetworkNotes {
     /// Ports that carry nothing, as host and network.
     private final TreeSet<String> lost = new TreeSet<>();
 
+    /// The names of renamed networks at the time of the current event, by index.
+    private final TreeMap<Integer, String> renamed = new TreeMap<>();
+
     void write(NetworkEvent event, Standing who, Pen pen) {
         switch (event) {
-            case NetworkEvent.NetworkLost e -> pen.write(on(e.network(), who), Message.NETWORK_DOWN, e.network());
-            case NetworkEvent.NetworkReturned e -> pen.write(on(e.network(), who), Message.NETWORK_UP, e.network());
+            case NetworkEvent.ClusterNetworkRenamed(NetworkId network, String name) ->
+                renamed.put(network.index(), name);
+            case NetworkEvent.NetworkLost e -> pen.write(on(e.network(), who), Message.NETWORK_DOWN, name(e.network()));
+            case NetworkEvent.NetworkReturned e ->
+                pen.write(on(e.network(), who), Message.NETWORK_UP, name(e.network()));
             case NetworkEvent.PortLost e -> {
                 if (e.sends() || e.hears()) {
                     cluster(e.host(), e.network(), Message.INTERFACE_UNREACHABLE, who, pen);
@@ -29,16 +36,20 @@ final class NetworkNotes {
             case NetworkEvent.NetAdapterSet e -> port(e.host(), e.network(), e.enabled(), who, pen);
             case NetworkEvent.LineChanged e -> {
                 if (e.lossPercent() > MANY_LOST) {
-                    pen.write(on(e.network(), who), Message.HEARTBEATS_MISSED, e.network());
+                    pen.write(on(e.network(), who), Message.HEARTBEATS_MISSED, name(e.network()));
                 }
             }
             case NetworkEvent.SiteLineLost _ ->
                 who.state().networks().stream()
                         .filter(Network::usedByCluster)
                         .map(Network::id)
-                        .forEach(network -> pen.write(on(network, who), Message.NETWORK_PARTITIONED, network));
+                        .forEach(network -> pen.write(on(network, who), Message.NETWORK_PARTITIONED, name(network)));
             default -> {}
         }
+    }
+
+    private String name(NetworkId network) {
+        return renamed.getOrDefault(network.index(), network.name());
     }
 
     /// Members that have an adapter on it.
@@ -64,12 +75,12 @@ final class NetworkNotes {
                     .filter(node -> !lost.contains(node + " " + network))
                     .count();
             Message whole = hearing > 1 ? Message.NETWORK_PARTITIONED : Message.NETWORK_DOWN;
-            pen.write(witnesses(host, who), whole, network);
+            pen.write(witnesses(host, who), whole, name(network));
         }
     }
 
-    private static void cluster(HostId host, NetworkId network, Message message, Standing who, Pen pen) {
-        pen.write(witnesses(host, who), message, host, network);
+    private void cluster(HostId host, NetworkId network, Message message, Standing who, Pen pen) {
+        pen.write(witnesses(host, who), message, host, name(network));
     }
 
     /// Of a host that is off its cluster knows worse.

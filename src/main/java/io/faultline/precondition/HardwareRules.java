@@ -5,6 +5,7 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.fabric.host.WindowsFeature;
 import io.faultline.fabric.migration.MigrationType;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
@@ -15,6 +16,16 @@ import java.util.Optional;
 /// What a VM asks of a host besides room: its configuration version, its virtual switch, the image in its drive.
 public final class HardwareRules {
     private HardwareRules() {}
+
+    /// Checks that the Hyper-V role runs on a host that is to get a VM.
+    public static Optional<Refusal> role(FabricState state, HostId host) {
+        return HostValidation.hasFeature(state.host(host), WindowsFeature.HYPER_V)
+                ? Optional.empty()
+                : Optional.of(new Refusal(
+                        "Unspecified",
+                        "HyperVNotInstalled",
+                        "The Hyper-V role is not installed on the destination host '" + host + "'."));
+    }
 
     /// All that stands against it there; an image is asked of a VM that runs or is saved.
     static void refusals(FabricState state, Vm vm, HostId to, MigrationType type, List<Refusal> found) {

@@ -56,6 +56,7 @@ public final class HostMovePreconditions {
         if (vm.isPaused()) {
             found.add(MigrationPreconditions.paused(vm));
         }
+        HardwareRules.role(state, to).ifPresent(found::add);
         hosts(state, from, to, storage != null, found);
         limit(state, vm, to, storage != null, found);
         HardwareRules.version(state, vm, to).ifPresent(found::add);

@@ -129,7 +129,7 @@ public final class ReplicationPreconditions {
                             + ". Run Remove-VMReplication on that server too."));
         }
         return ReplicaReceiver.volume(state, from.id(), to.id()).isPresent()
-                ? Optional.empty()
+                ? HardwareRules.role(state, to.id())
                 : Optional.of(new Refusal(
                         "0x80070002",
                         "NoStorage",

@@ -97,6 +97,29 @@ public final class VhdPreconditions {
                                         + users.getFirst().id() + ". Attaching a disk twice"));
     }
 
+    /// Returns whether a running host can access the volume.
+    public static boolean isOnline(FabricState state, VolumeId volume) {
+        return state.hosts().stream()
+                .anyMatch(host ->
+                        host.isRunning() && reachable(state, host.id(), volume).isEmpty());
+    }
+
+    /// Checks that the file can be deleted.
+    public static Optional<Refusal> delete(FabricState state, VhdPath path) {
+        if (!isOnline(state, path.volume())) {
+            return Optional.of(notFound(path));
+        }
+        if (state.maintenance().vhds().find(path).isPresent()) {
+            return mounted(state, path);
+        }
+        return Optional.of(users(state, path).stream()
+                .findFirst()
+                .map(vm -> vm.holdsMemory()
+                        ? inUse(path, "attached to " + vm.id())
+                        : notSupported("DiskInUse", "Deleting '" + path + "' while it is attached to " + vm.id()))
+                .orElseGet(() -> notFound(path)));
+    }
+
     public static Optional<Refusal> mounted(FabricState state, VhdPath path) {
         return state.maintenance().vhds().findMount(path).map(VhdPreconditions::inUse);
     }

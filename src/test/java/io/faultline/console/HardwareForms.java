@@ -23,6 +23,8 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.CompatibilityMode;
 import io.faultline.fabric.vm.DriveSlot;
 import io.faultline.fabric.vm.DvdChange;
+import io.faultline.fabric.vm.StartAction;
+import io.faultline.fabric.vm.StopAction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,6 +63,9 @@ final class HardwareForms {
                 new HardwareCommand.SetHardDrive(vm, DriveSlot.boot(1), DriveSlot.scsi(2), path),
                 new OperatorCommand.MoveVmStorage(vm, List.of(new VhdMove(path, new VhdPath(volume, "B.vhdx")))),
                 new HardwareCommand.RemoveVm(vm),
+                new HardwareCommand.DeleteVhd(path),
+                new HardwareCommand.SetAutomaticActions(vm, StartAction.START, null),
+                new HardwareCommand.SetAutomaticActions(vm, null, StopAction.SHUT_DOWN),
                 new HardwareCommand.SetNotes(vm, host.name()),
                 new HardwareCommand.NewFaultDomain(
                         cluster, new FaultDomain(vm.name(), FaultDomain.Type.RACK, "", "Ours", "Turin, 2nd floor")),
@@ -111,6 +116,8 @@ final class HardwareForms {
                 new DirectoryCommand.ChangeFeatures(
                         host, List.of(WindowsFeature.HYPER_V, WindowsFeature.SMB_BANDWIDTH_LIMIT), true, true),
                 new DirectoryCommand.ChangeFeatures(host, List.of(WindowsFeature.FILE_SERVER), false, false),
+                new DirectoryCommand.JoinDomain(host, "fabrikam.com", true),
+                new DirectoryCommand.JoinDomain(host, "workgroup", false),
                 new DirectoryCommand.SetCredentialGuard(host, false),
                 new DirectoryCommand.EnterSession(host, true),
                 new DirectoryCommand.EnterSession(host, false),

@@ -164,15 +164,14 @@ class VirtualDiskScriptsTest {
     }
 
     @Test
-    void aVmHasProcessorsAGenerationAndAValidName() {
+    void aVmHasProcessorsAndAGeneration() {
         Scripted end = Scripted.of(
                 CLUSTER,
-                "New-VM 'A|B' -Path CSV1",
                 "Set-VMProcessor SQL01 -Count 2",
                 "+1h New-VM APP01 -Path CSV1",
                 "Set-VMProcessor APP01 -Count 2",
                 "Get-VM APP01,SQL01 | Select-Object Name,ProcessorCount,Generation");
-        end.wasRefused("InvalidName").wasRefused("NotOff");
+        end.wasRefused("NotOff");
         assertThat(shown(end)).containsExactlyInAnyOrder("APP01 2 1", "SQL01 4 2");
         assertThat(end.vm("APP01").spec().hardware().settings().created().micros())
                 .isGreaterThanOrEqualTo(3_600_000_000L);

@@ -31,6 +31,9 @@ final class DiskCommands {
         List<VhdFile> detached = state.maintenance().vhds().detached();
         List<HardDrive> drives = VmDrives.of(vm);
         int choice = dice.roll("vhd", "command", act, 10);
+        if (choice == 9 && coin && !detached.isEmpty()) {
+            return new HardwareCommand.DeleteVhd(detached.getFirst().path());
+        }
         if (choice < 3 && !detached.isEmpty()) {
             return new HardwareCommand.AddHardDrive(
                     id, DriveSlot.scsi(act % 8), detached.getLast().path());

@@ -156,7 +156,15 @@ final class MoveSwarm {
                         pick(List.of(DirectoryCommand.Change.values()), dice, "change", act),
                         services(host));
             case 15 -> new DirectoryCommand.SetLogonRight(host, dice.roll("right", "", act) < 0.7);
-            case 14 -> new DirectoryCommand.SetProtocolTransition(host, dice.roll("any", "", act) < 0.7);
+            case 14 ->
+                dice.roll("join", "", act) < 0.3
+                        ? new DirectoryCommand.JoinDomain(
+                                host,
+                                state.directory().nextDomainOf(host).equals(Directory.DOMAIN)
+                                        ? Directory.WORKGROUP
+                                        : Directory.DOMAIN,
+                                coin)
+                        : new DirectoryCommand.SetProtocolTransition(host, dice.roll("any", "", act) < 0.7);
             case 16 -> new DirectoryCommand.PurgeTickets(coin ? host : null);
             case 17 ->
                 dice.roll("features", "", act) < 0.5

@@ -70,7 +70,10 @@ public enum Names {
             case DRIVE -> state.storage().fitted().stream().map(d -> d.id().name());
             case STORAGE_POOL -> state.storage().pools().stream().map(p -> p.id().name());
             case VIRTUAL_DISK -> state.storage().disks().stream().map(d -> d.id().name());
-            case NETWORK -> state.networks().stream().map(n -> n.id().name());
+            case NETWORK ->
+                state.networks().stream()
+                        .flatMap(n -> Stream.of(n.clusterName(), n.id().name()))
+                        .distinct();
             case SUBNET -> state.networks().stream().map(Network::subnet);
             case SITE -> state.sites().stream().map(s -> s.id().name());
             case FAULT_DOMAIN ->

@@ -23,6 +23,7 @@ import io.faultline.console.cmdlet.host.AdapterCmdlets;
 import io.faultline.console.cmdlet.host.CimInstanceCmdlets;
 import io.faultline.console.cmdlet.host.CimSessionCmdlets;
 import io.faultline.console.cmdlet.host.DirectoryCmdlets;
+import io.faultline.console.cmdlet.host.DomainJoinCmdlet;
 import io.faultline.console.cmdlet.host.FeatureCmdlets;
 import io.faultline.console.cmdlet.host.HostCmdlets;
 import io.faultline.console.cmdlet.host.InvokeCommand;
@@ -74,6 +75,7 @@ import io.faultline.console.cmdlet.storage.TierCmdlets;
 import io.faultline.console.cmdlet.storage.VolumeCmdlets;
 import io.faultline.console.cmdlet.vm.CheckpointCmdlets;
 import io.faultline.console.cmdlet.vm.DiskFiles;
+import io.faultline.console.cmdlet.vm.FileCmdlets;
 import io.faultline.console.cmdlet.vm.HardwareCmdlets;
 import io.faultline.console.cmdlet.vm.HyperVQueries;
 import io.faultline.console.cmdlet.vm.InventoryCmdlets;
@@ -150,6 +152,8 @@ public final class Catalog {
                     FailoverAddressCmdlets.all(),
                     TestSwitchCmdlet.all(),
                     DiskFiles.all(),
+                    FileCmdlets.all(),
+                    DomainJoinCmdlet.all(),
                     ReplicationQueries.all(),
                     SnapshotCmdlet.all(),
                     ReplicaServerCmdlets.all(),

@@ -93,6 +93,14 @@ public enum Kind {
     MODULE,
     JOB,
     MEMBER,
+    GUID,
+    IP_ADDRESS,
+    NET_IP_ADDRESS,
+    PING_REPLY,
+    /// An element of `FeatureResult`.
+    INSTALLED_FEATURE,
+    /// An object of which only the name is simulated.
+    NAMED_OBJECT,
     DATE_TIME,
     TIME_SPAN,
     MEASURE,

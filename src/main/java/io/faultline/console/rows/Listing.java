@@ -75,7 +75,9 @@ public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, 
         if (!rows.isEmpty() && rows.getFirst().names().contains(Rows.SCALAR)) {
             return this; // numbers look the same in every format
         }
-        if (!rows.isEmpty() && rows.stream().allMatch(row -> Objects.value(row) instanceof Reference)) {
+        if (!rows.isEmpty()
+                && rows.stream()
+                        .allMatch(row -> Objects.value(row) instanceof Reference reference && !reference.isValue())) {
             Listing objects = with(rows.stream()
                     .map(row -> Objects.value(row) instanceof Reference reference ? reference.resolve() : row)
                     .toList());

@@ -58,6 +58,12 @@ public sealed interface DirectoryCommand extends Command {
         }
     }
 
+    /// `Add-Computer`
+    ///
+    /// @param domain  its DNS name, or "workgroup"
+    /// @param restart whether the host restarts to complete the change
+    record JoinDomain(HostId host, String domain, boolean restart) implements DirectoryCommand {}
+
     /// `Enter-PSSession`
     ///
     /// @param credSsp `-Authentication CredSSP`

@@ -13,9 +13,15 @@ import io.faultline.fabric.host.WindowsFeature;
 import io.faultline.fabric.migration.ClusterMigration;
 import io.faultline.fabric.migration.MigrationNetworkChange;
 import io.faultline.fabric.vm.CompatibilityMode;
+import io.faultline.fabric.vm.DataDisk;
 import io.faultline.fabric.vm.DriveSlot;
 import io.faultline.fabric.vm.DvdChange;
+import io.faultline.fabric.vm.StartAction;
+import io.faultline.fabric.vm.StopAction;
+import io.faultline.fabric.vm.VhdFile;
+import io.faultline.fabric.vm.VhdInventory;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What a VM asks of its host, and what a host offers to VMs that come.
@@ -105,6 +111,15 @@ public sealed interface HardwareCommand extends Command {
         public NewVm(String name, HostId host, VolumeId volume, long memoryBytes, long diskBytes, String switchName) {
             this(name, host, volume, memoryBytes, diskBytes, switchName, 1, null);
         }
+
+        /// Returns the file of a removed VM that the new disk overwrites. Earlier releases deleted such files, so
+        /// their scripts and journals expect the path to be free.
+        public Optional<VhdPath> replacedFile(VhdInventory vhds) {
+            return vhds.find(disk == null ? new VhdPath(volume, name + DataDisk.END) : disk)
+                    .filter(file -> diskBytes > 0 && file.orphan())
+                    .map(VhdFile::path)
+                    .filter(path -> vhds.findMount(path).isEmpty());
+        }
     }
 
     /// `Set-VMProcessor -Count`, `Set-VM -ProcessorCount`
@@ -112,6 +127,13 @@ public sealed interface HardwareCommand extends Command {
 
     /// `Set-VM -Notes`
     record SetNotes(VmId vm, String notes) implements HardwareCommand {}
+
+    /// `Set-VM -AutomaticStartAction -AutomaticStopAction`; what is null stays.
+    record SetAutomaticActions(
+            VmId vm, @Nullable StartAction start, @Nullable StopAction stop) implements HardwareCommand {}
+
+    /// `Remove-Item` of a virtual hard disk file.
+    record DeleteVhd(VhdPath path) implements HardwareCommand {}
 
     /// `New-VHD`
     record NewVhd(HostId host, VhdPath path, long bytes, boolean fixed) implements HardwareCommand {}
@@ -140,7 +162,7 @@ public sealed interface HardwareCommand extends Command {
             DriveSlot toSlot,
             @Nullable VhdPath path) implements HardwareCommand {}
 
-    /// `Remove-VM`, with its disks.
+    /// `Remove-VM`: its virtual hard disk files stay on their volumes.
     record RemoveVm(VmId vm) implements HardwareCommand {}
 
     /// `Connect-VMNetworkAdapter`, `Disconnect-VMNetworkAdapter`

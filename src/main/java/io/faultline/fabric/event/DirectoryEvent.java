@@ -35,6 +35,9 @@ public sealed interface DirectoryEvent extends Event {
         }
     }
 
+    /// The host is in another domain, or in a workgroup, from its next start on.
+    record DomainJoined(HostId host, String dnsDomain) implements DirectoryEvent {}
+
     /// @param credSsp the administrator's credentials came along
     record SessionEntered(HostId host, boolean credSsp) implements DirectoryEvent {}
 

@@ -13,6 +13,8 @@ import io.faultline.fabric.migration.ClusterMigration;
 import io.faultline.fabric.migration.HostMigration;
 import io.faultline.fabric.vm.CompatibilityMode;
 import io.faultline.fabric.vm.DriveSlot;
+import io.faultline.fabric.vm.StartAction;
+import io.faultline.fabric.vm.StopAction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +101,7 @@ public sealed interface HardwareEvent extends Event {
             boolean generation2)
             implements HardwareEvent {}
 
-    /// It is gone with its disks.
+    /// It is gone. Its virtual hard disk files stay on their volumes.
     record VmRemoved(VmId vm, HostId host) implements HardwareEvent {}
 
     /// Its adapter is on another virtual switch.
@@ -131,6 +133,12 @@ public sealed interface HardwareEvent extends Event {
     record VmProcessorCountSet(VmId vm, int processorCount) implements HardwareEvent {}
 
     record VmNotesSet(VmId vm, String vmNotes) implements HardwareEvent {}
+
+    record VmAutomaticActionsSet(VmId vm, StartAction automaticStartAction, StopAction automaticStopAction)
+            implements HardwareEvent {}
+
+    /// A virtual hard disk file that no VM used was deleted.
+    record VhdDeleted(VolumeId volume, String path) implements HardwareEvent {}
 
     /// An empty virtual hard disk file was created. No VM uses it yet.
     record VhdCreated(VolumeId volume, String path, long bytes, boolean fixedSize) implements HardwareEvent {}

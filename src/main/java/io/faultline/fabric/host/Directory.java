@@ -9,12 +9,14 @@ import java.util.List;
 ///
 /// @param accounts those that are not as usual, in order of their hosts
 /// @param outsiders the hosts that are not in [#DOMAIN]
-public record Directory(Session session, List<ComputerAccount> accounts, List<Outsider> outsiders) {
+/// @param joining the hosts that change their domain at their next start, with the new one
+public record Directory(
+        Session session, List<ComputerAccount> accounts, List<Outsider> outsiders, List<Outsider> joining) {
     public static final Directory NONE = new Directory(Session.AWAY, List.of());
     /// The default domain; chosen, as Microsoft's examples have it.
     public static final String DOMAIN = "contoso.com";
 
-    private static final String WORKGROUP = "workgroup";
+    public static final String WORKGROUP = "workgroup";
 
     /// A host in a workgroup or in another domain. No domain trusts another one.
     public record Outsider(HostId host, String domain) {}
@@ -22,10 +24,11 @@ public record Directory(Session session, List<ComputerAccount> accounts, List<Ou
     public Directory {
         accounts = List.copyOf(accounts);
         outsiders = List.copyOf(outsiders);
+        joining = List.copyOf(joining);
     }
 
     public Directory(Session session, List<ComputerAccount> accounts) {
-        this(session, accounts, List.of());
+        this(session, accounts, List.of(), List.of());
     }
 
     /// Returns the name of a host's domain, or "workgroup".
@@ -45,7 +48,38 @@ public record Directory(Session session, List<ComputerAccount> accounts, List<Ou
     }
 
     public Directory withOutsiders(List<Outsider> next) {
-        return new Directory(session, accounts, next);
+        return new Directory(session, accounts, next, joining);
+    }
+
+    /// Returns the domain that a host will be in after its next start.
+    public String nextDomainOf(HostId host) {
+        return joining.stream()
+                .filter(one -> one.host().equals(host))
+                .map(Outsider::domain)
+                .findFirst()
+                .orElseGet(() -> domainOf(host));
+    }
+
+    public Directory withJoining(HostId host, String domain) {
+        List<Outsider> next = without(joining, host);
+        next.add(new Outsider(host, domain));
+        return new Directory(session, accounts, outsiders, next);
+    }
+
+    /// Completes the pending domain change of a host.
+    public Directory joined(HostId host) {
+        String domain = nextDomainOf(host);
+        List<Outsider> next = without(outsiders, host);
+        if (!domain.equalsIgnoreCase(DOMAIN)) {
+            next.add(new Outsider(host, domain));
+        }
+        return new Directory(session, accounts, next, without(joining, host));
+    }
+
+    private static List<Outsider> without(List<Outsider> all, HostId host) {
+        List<Outsider> rest = new ArrayList<>(all);
+        rest.removeIf(one -> one.host().equals(host));
+        return rest;
     }
 
     public ComputerAccount account(HostId host) {
@@ -74,10 +108,10 @@ public record Directory(Session session, List<ComputerAccount> accounts, List<Ou
         all.removeIf(other -> other.host().equals(next.host()));
         all.add(next);
         all.sort(Comparator.comparingInt(account -> account.host().index()));
-        return new Directory(session, all, outsiders);
+        return new Directory(session, all, outsiders, joining);
     }
 
     public Directory with(Session next) {
-        return new Directory(next, accounts, outsiders);
+        return new Directory(next, accounts, outsiders, joining);
     }
 }

@@ -41,6 +41,11 @@ public record Network(
         return role != null && role == ROLE_NONE;
     }
 
+    /// Returns whether it carries live migrations but no heartbeats, which a blueprint can say and Windows cannot.
+    public boolean isMigrationOnly() {
+        return role == null && !initialClusterUse && usedForMigration;
+    }
+
     /// Returns whether a name is its name in the cluster or the name of its adapters, ignoring case.
     public boolean isCalled(String name) {
         return clusterName.equalsIgnoreCase(name) || id.name().equalsIgnoreCase(name);

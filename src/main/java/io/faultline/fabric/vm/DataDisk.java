@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /// @param share       the fraction of the guest's writes that goes to this disk, 0 to 1
 /// @param volume      where it is stored; null for the volume of the VM's configuration
 /// @param unallocated the part of `bytes` that takes no space on the volume
-/// @param kept        whether the file stays on its volume when the VM is removed
 public record DataDisk(
         String file,
         long bytes,
@@ -18,8 +17,7 @@ public record DataDisk(
         DiskType type,
         DriveSlot slot,
         @Nullable VolumeId volume,
-        long unallocated,
-        boolean kept) {
+        long unallocated) {
     public static final String END = ".vhdx";
 
     /// Whether a path means this file, wherever it is.
@@ -38,11 +36,11 @@ public record DataDisk(
     }
 
     public DataDisk withShare(double next) {
-        return new DataDisk(file, bytes, next, type, slot, volume, unallocated, kept);
+        return new DataDisk(file, bytes, next, type, slot, volume, unallocated);
     }
 
     /// Returns the disk on the volume of the VM's configuration.
     DataDisk atHome() {
-        return new DataDisk(file, bytes, share, type, slot, null, unallocated, kept);
+        return new DataDisk(file, bytes, share, type, slot, null, unallocated);
     }
 }

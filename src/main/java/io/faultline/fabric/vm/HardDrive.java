@@ -6,8 +6,7 @@ import io.faultline.fabric.VhdPath;
 ///
 /// @param share    its part of the changes that the guest writes, 0 to 1
 /// @param implicit whether it is the disk that is named after the VM, which has no [DataDisk]
-/// @param kept     whether the file stays on its volume when the VM is removed
-public record HardDrive(DriveSlot slot, VhdFile file, double share, boolean implicit, boolean kept) {
+public record HardDrive(DriveSlot slot, VhdFile file, double share, boolean implicit) {
     public VhdPath path() {
         return file.path();
     }

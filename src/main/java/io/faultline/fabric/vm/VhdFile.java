@@ -6,9 +6,14 @@ import io.faultline.fabric.VhdPath;
 ///
 /// @param bytes     the size that the guest sees
 /// @param fileBytes the space that the file takes on its volume
-public record VhdFile(VhdPath path, long bytes, long fileBytes, DiskType type) {
+/// @param orphan    whether `Remove-VM` left it behind and it has not been used since
+public record VhdFile(VhdPath path, long bytes, long fileBytes, DiskType type, boolean orphan) {
     /// The size of a new, empty dynamically expanding VHDX file.
     public static final long EMPTY_BYTES = 4L << 20;
+
+    public VhdFile(VhdPath path, long bytes, long fileBytes, DiskType type) {
+        this(path, bytes, fileBytes, type, false);
+    }
 
     public static VhdFile empty(VhdPath path, long bytes, boolean fixed) {
         return fixed
@@ -19,6 +24,10 @@ public record VhdFile(VhdPath path, long bytes, long fileBytes, DiskType type) {
     /// Returns the resized file. A fully allocated file stays fully allocated.
     public VhdFile resized(long next) {
         return new VhdFile(path, next, fileBytes == bytes ? next : Math.min(fileBytes, next), type);
+    }
+
+    public VhdFile asOrphan() {
+        return new VhdFile(path, bytes, fileBytes, type, true);
     }
 
     public VhdFile at(VhdPath next) {

@@ -24,14 +24,14 @@ public final class VmDrives {
         for (DataDisk disk : disks.data()) {
             VhdPath path = new VhdPath(disk.volumeOr(spec.volume()), disk.file());
             VhdFile file = new VhdFile(path, disk.bytes(), disk.bytes() - disk.unallocated(), disk.type());
-            drives.add(new HardDrive(disk.slot(), file, disk.share(), false, disk.kept()));
+            drives.add(new HardDrive(disk.slot(), file, disk.share(), false));
             rest -= disk.share();
         }
         if (disks.own() > 0) {
             VhdPath path = new VhdPath(spec.volume(), vm.id().title() + DataDisk.END);
             DriveSlot slot = DriveSlot.boot(spec.hardware().settings().generation());
             VhdFile file = new VhdFile(path, disks.own(), disks.own(), disks.type());
-            drives.add(new HardDrive(slot, file, Math.max(0, rest), true, false));
+            drives.add(new HardDrive(slot, file, Math.max(0, rest), true));
         }
         drives.sort(Comparator.comparing(HardDrive::slot));
         return drives;
@@ -48,7 +48,7 @@ public final class VmDrives {
     /// Attaches an existing file. It receives the guest's writes that no other disk receives.
     public static Vm attach(Vm vm, DriveSlot slot, VhdFile file) {
         double rest = 1 - of(vm).stream().mapToDouble(HardDrive::share).sum();
-        return plus(vm, new HardDrive(slot, file, Math.max(0, rest), false, true));
+        return plus(vm, new HardDrive(slot, file, Math.max(0, rest), false));
     }
 
     public static Vm detach(Vm vm, HardDrive drive) {
@@ -61,7 +61,7 @@ public final class VmDrives {
 
     /// Returns the VM with a moved or resized file in the given drive.
     public static Vm replace(Vm vm, HardDrive drive, VhdFile file) {
-        return plus(detach(vm, drive), new HardDrive(drive.slot(), file, drive.share(), false, drive.kept()));
+        return plus(detach(vm, drive), new HardDrive(drive.slot(), file, drive.share(), false));
     }
 
     /// Returns the VM with the files at their destinations.
@@ -96,8 +96,7 @@ public final class VmDrives {
                 file.type(),
                 drive.slot(),
                 volume.equals(vm.spec().volume()) ? null : volume,
-                file.bytes() - file.fileBytes(),
-                drive.kept()));
+                file.bytes() - file.fileBytes()));
         return vm.withSpec(vm.spec().withDisks(disks.withData(disks.own(), data)));
     }
 }

@@ -41,6 +41,7 @@ public final class AccountLife {
                 wait(c.host(), turn);
             }
             case DirectoryCommand.ChangeFeatures c -> FeatureInstallation.decide(c, turn);
+            case DirectoryCommand.JoinDomain c -> DomainJoin.decide(c, turn);
             case PurgeTickets c -> purge(c, turn);
             case SetCredentialGuard c -> {
                 if (Hardware.answers(c.host(), c.host(), turn)) {

@@ -49,7 +49,7 @@ public final class ClusterNetworkSettings {
                     "NotModelled",
                     "Removing client access from '" + network.clusterName()
                             + "', the network of the cluster IP address, is not supported in this simulator.");
-        } else if (NetworkRole.of(state, network).number() != c.role()) {
+        } else if (network.isMigrationOnly() || NetworkRole.of(state, network).number() != c.role()) {
             Wiring.change(new ClusterNetworkRoleSet(c.network(), c.role()), turn, Wiring.links(state, c.network()));
         }
     }

@@ -29,6 +29,8 @@ public final class DirectoryEvolution {
                 yield state.withHost(
                         host.withSoftware(host.software().changing(e.windowsFeatures(), e.featuresInstalled())));
             }
+            case DirectoryEvent.DomainJoined e ->
+                state.withDirectory(state.directory().withJoining(e.host(), e.dnsDomain()));
             case SessionEntered e -> session(state, s -> s.entering(e.host(), e.credSsp()));
             case SessionLeft e -> session(state, Session::leaving);
             case SignedIn e -> session(state, s -> new Session(e.host(), null, false));
@@ -37,13 +39,16 @@ public final class DirectoryEvolution {
         };
     }
 
-    /// A host that starts has new tickets, and completes the pending changes of its features.
+    /// A host that starts has new tickets, and completes the pending changes of its features and its domain.
     public static FabricState started(FabricState state, HostId host) {
         Software software = state.host(host).software();
         FabricState next = software.features().pending().isEmpty()
                 ? state
                 : state.withHost(state.host(host)
                         .withSoftware(software.withFeatures(software.features().afterRestart())));
+        if (!next.directory().joining().isEmpty()) {
+            next = next.withDirectory(next.directory().joined(host));
+        }
         return next.directory().knows(host) ? account(next, host, ComputerAccount::started) : next;
     }
 

@@ -42,6 +42,7 @@ import io.faultline.simulation.role.NodeDrain;
 import io.faultline.simulation.role.ResourceFailure;
 import io.faultline.simulation.storage.StorageFaults;
 import io.faultline.simulation.support.Reaction;
+import io.faultline.simulation.vm.AutomaticActions;
 import io.faultline.simulation.vm.VmLife;
 import java.time.Duration;
 import java.util.List;
@@ -277,7 +278,7 @@ public final class HostLife {
             turn.emit(new NodeRestarted(id, owned));
         }
         for (VmId vm : running(turn.state(), id)) {
-            if (turn.state().vm(vm).canBeSaved()) {
+            if (AutomaticActions.savesWithHost(turn.state().vm(vm))) {
                 turn.emit(new VmSaved(vm, id));
             }
         }
@@ -293,11 +294,10 @@ public final class HostLife {
         }
     }
 
-    /// Automatic start action of Hyper-V: what ran before runs again, as far as the memory goes.
+    /// Runs the automatic start action of Hyper-V for each VM, as far as the memory goes.
     private static void wakeStandalone(HostId id, Turn<FabricState, Event, Timer> turn) {
         for (Vm vm : turn.state().vmsOn(id)) {
-            boolean wakes = !vm.isClustered() && vm.wanted() && !vm.holdsMemory();
-            if (!wakes
+            if (!AutomaticActions.startsWithHost(turn.state(), vm)
                     || isOutOfReach(turn.state(), vm)
                     || !HostRights.has(turn.state(), vm, id)
                     || CpuCompatibility.savedRefusal(turn.state(), vm, id).isPresent()

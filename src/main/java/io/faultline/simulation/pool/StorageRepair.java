@@ -145,7 +145,7 @@ public final class StorageRepair {
         }
     }
 
-    /// `Repair-VirtualDisk`: normally not needed.
+    /// `Repair-VirtualDisk`: normally not needed. It does nothing if the disk is healthy or has a job.
     static void repair(RepairVirtualDisk c, Turn<FabricState, Event, Timer> turn) {
         VirtualDisk disk = turn.state().storage().disk(c.disk());
         if (!disk.isAttached()) {
@@ -156,11 +156,8 @@ public final class StorageRepair {
                     "Detached",
                     "The virtual disk " + c.disk()
                             + " is detached, so it cannot be repaired. Bring its drives back online first.");
-        } else if (!disk.health().degraded()) {
-            refuse(turn, c.disk(), "NothingToRepair", "NothingToRepair", c.disk() + " does not need repair.");
-        } else if (turn.state().storage().jobOn(c.disk()).isPresent()) {
-            refuse(turn, c.disk(), "AlreadyRepairing", "AlreadyRepairing", c.disk() + " is already being repaired.");
-        } else {
+        } else if (disk.health().degraded()
+                && turn.state().storage().jobOn(c.disk()).isEmpty()) {
             begin(disk, turn);
         }
     }

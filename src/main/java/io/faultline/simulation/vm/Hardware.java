@@ -73,6 +73,8 @@ public final class Hardware {
             case RemoveFaultDomain c -> FaultDomains.remove(c, turn);
             case ResizeDisk c -> DiskSize.set(c, turn);
             case HardwareCommand.NewVhd c -> VhdFiles.create(c, turn);
+            case HardwareCommand.DeleteVhd c -> VhdFiles.delete(c.path(), turn);
+            case HardwareCommand.SetAutomaticActions c -> AutomaticActions.set(c, turn);
             case HardwareCommand.ResizeVhd c -> VhdFiles.resize(c, turn);
             case HardwareCommand.MountVhd c -> VhdFiles.mount(c, turn);
             case HardwareCommand.DismountVhd c -> VhdFiles.dismount(c, turn);

@@ -1,6 +1,7 @@
 package io.faultline.simulation.vm;
 
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.VhdPath;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.ClusterSettings;
@@ -54,7 +55,7 @@ public final class HardwareEvolution {
             case VmMade e -> VmInventory.with(state, e, at);
             case VmMetered e -> Metering.metered(state, e, at);
             case VmConnected e -> vm(state, e.vm(), h -> h.withSwitch(e.switchName()));
-            case VmRemoved e -> state.withoutVm(e.vm());
+            case VmRemoved e -> VmInventory.without(state, e.vm());
             case VmCheckpointCreated e ->
                 disks(
                         state,
@@ -78,6 +79,8 @@ public final class HardwareEvolution {
             case FaultDomainRemoved e -> FaultDomains.removed(state, e);
             case VmDiskResized e -> VhdEvolution.resized(state, e);
             case HardwareEvent.VhdCreated e -> VhdEvolution.created(state, e);
+            case HardwareEvent.VhdDeleted e -> VhdEvolution.deleted(state, new VhdPath(e.volume(), e.path()));
+            case HardwareEvent.VmAutomaticActionsSet e -> AutomaticActions.evolve(state, e);
             case HardwareEvent.VhdPlaced e -> VhdEvolution.placed(state, e);
             case HardwareEvent.VhdAttached e -> VhdEvolution.attached(state, e);
             case HardwareEvent.VhdDetached e -> VhdEvolution.detached(state, e);

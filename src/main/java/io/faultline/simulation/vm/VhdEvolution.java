@@ -83,7 +83,11 @@ final class VhdEvolution {
         return update(state, vhds -> vhds.withoutMount(new VhdPath(e.volume(), e.path())));
     }
 
-    private static FabricState update(FabricState state, UnaryOperator<VhdInventory> change) {
+    static FabricState deleted(FabricState state, VhdPath path) {
+        return update(state, vhds -> vhds.without(path));
+    }
+
+    static FabricState update(FabricState state, UnaryOperator<VhdInventory> change) {
         return state.withMaintenance(
                 state.maintenance().with(change.apply(state.maintenance().vhds())));
     }

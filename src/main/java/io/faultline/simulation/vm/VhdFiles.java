@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Creates, resizes, mounts and dismounts virtual hard disk files (ledger `vm.disk`).
+/// Creates, deletes, resizes, mounts and dismounts virtual hard disk files (ledger `vm.disk`).
 final class VhdFiles {
     private VhdFiles() {}
 
@@ -39,6 +39,13 @@ final class VhdFiles {
                         .or(() -> VhdPreconditions.space(state, path.volume(), fileBytes, turn.now())),
                 new HardwareEvent.VhdCreated(path.volume(), path.file(), c.bytes(), c.fixed()),
                 turn);
+    }
+
+    static void delete(VhdPath path, Turn<FabricState, Event, Timer> turn) {
+        VhdPreconditions.delete(turn.state(), path)
+                .ifPresentOrElse(
+                        refusal -> refuse(turn, path, List.of(refusal)),
+                        () -> turn.emit(new HardwareEvent.VhdDeleted(path.volume(), path.file())));
     }
 
     static void resize(HardwareCommand.ResizeVhd c, Turn<FabricState, Event, Timer> turn) {

@@ -41,8 +41,6 @@ final class VmInventory {
     private static final int WORKING_PART = 8;
     private static final Duration BOOT = Duration.ofSeconds(45);
 
-    private static final String INVALID_CHARACTERS = "\\/:*?\"<>|";
-
     private VmInventory() {}
 
     static void make(NewVm c, Turn<FabricState, Event, Timer> turn) {
@@ -58,18 +56,14 @@ final class VmInventory {
                     "A VM named '" + c.name()
                             + "' already exists. Hyper-V allows duplicate names, but this simulator does not."));
         }
-        if (c.name().chars().anyMatch(character -> INVALID_CHARACTERS.indexOf(character) >= 0)) {
-            refusals.add(new Refusal(
-                    "0x8007007B",
-                    "InvalidName",
-                    "The name '" + c.name()
-                            + "' is not valid. The name of a VM is used for its folder and cannot contain any of these characters: "
-                            + INVALID_CHARACTERS));
-        }
+        HardwareRules.role(state, c.host()).ifPresent(refusals::add);
         MemorySettings.checkStartup(c.name(), c.memoryBytes(), state.host(c.host()))
                 .ifPresent(refusals::add);
+        Optional<VhdPath> replaced = c.replacedFile(state.maintenance().vhds());
+        FabricState cleared =
+                replaced.map(path -> VhdEvolution.deleted(state, path)).orElse(state);
         VhdPreconditions.reachable(state, c.host(), c.volume())
-                .or(() -> checkDisk(state, c, turn.now()))
+                .or(() -> checkDisk(cleared, c, turn.now()))
                 .ifPresent(refusals::add);
         if (!c.switchName().isEmpty()
                 && !state.host(c.host()).software().hyperV().has(c.switchName())) {
@@ -79,6 +73,7 @@ final class VmInventory {
             refuse(turn, c.name(), refusals);
             return;
         }
+        replaced.ifPresent(path -> turn.emit(new HardwareEvent.VhdDeleted(path.volume(), path.file())));
         VmId id = state.nextVm(c.name(), "");
         turn.emit(new VmMade(
                 id, c.host(), c.volume(), c.memoryBytes(), c.diskBytes(), c.switchName(), c.generation() == 2));
@@ -119,6 +114,17 @@ final class VmInventory {
                 e.host()));
     }
 
+    /// Leaves the files on their volumes. A pass-through disk is no file, and a path cannot hold two files.
+    static FabricState without(FabricState state, VmId id) {
+        FabricState next = state;
+        for (HardDrive drive : VmDrives.of(state.vm(id))) {
+            if (VhdPreconditions.detach(next, drive).isEmpty()) {
+                next = VhdEvolution.update(next, vhds -> vhds.with(drive.file().asOrphan()));
+            }
+        }
+        return next.withoutVm(id);
+    }
+
     static void remove(VmId id, Turn<FabricState, Event, Timer> turn) {
         FabricState state = turn.state();
         Vm vm = state.vm(id);
@@ -144,11 +150,6 @@ final class VmInventory {
                 || state.maintenance().export(id).isPresent()) {
             refuse(turn, id, "0x80071748", "AlreadyMigrating", id + " is being migrated or exported.");
         } else {
-            for (HardDrive drive : VmDrives.of(vm)) {
-                if (drive.kept() && VhdPreconditions.detach(turn.state(), drive).isEmpty()) {
-                    HardDrives.detach(id, drive, turn);
-                }
-            }
             turn.emit(new VmRemoved(id, vm.owner()));
         }
     }

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.cluster;
 
+import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Clusters;
@@ -10,13 +11,19 @@ import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
+import io.faultline.console.rows.Reference;
 import io.faultline.console.rows.Row;
+import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.cluster.CoreResource;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.HardwareCommand;
+import io.faultline.fabric.event.ClusterEvent;
+import io.faultline.fabric.event.Event;
 import io.faultline.fabric.migration.ClusterMigration;
 import io.faultline.fabric.network.Network;
+import io.faultline.kernel.Recorded;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -188,7 +195,7 @@ public final class ClusterParameters {
     private static Listing get(Call call) {
         Cluster cluster = Clusters.answering(call);
         Optional<String> resource = call.text("Resource");
-        String object = resource.orElse(TYPE);
+        String object = resource.or(() -> call.text("InputObject")).orElse(TYPE);
         Map<String, Object> all = new LinkedHashMap<>();
         if (resource.isPresent()) {
             ClusterResource.find(call.state(), cluster, object)
@@ -201,15 +208,36 @@ public final class ClusterParameters {
             }
         }
         List<String> names = call.texts("Name");
+        for (String name : names) {
+            if (!Wildcard.isPattern(name) && all.keySet().stream().noneMatch(name::equalsIgnoreCase)) {
+                throw ClusterObjects.notSupported(call, "The private property '" + name + "' of '" + object + "'");
+            }
+        }
+        if (object.equalsIgnoreCase(CoreResource.ADDRESS.toString()) && isFromNewCluster(call, cluster)) {
+            call.warn("In this simulator, the cluster IP address always comes from DHCP, even after -StaticAddress.");
+        }
+        Reference owner = new Reference(
+                resource.isPresent() ? Kind.RESOURCE : Kind.RESOURCE_TYPE,
+                object,
+                cluster.id().name());
         return Listing.of(all.entrySet().stream()
                 .filter(entry ->
                         names.isEmpty() || names.stream().anyMatch(name -> Clusters.matches(name, entry.getKey())))
                 .map(entry -> Row.of(Kind.CLUSTER_PARAMETER)
-                        .with("Object", object)
+                        .with("Object", owner)
+                        .with("ClusterObject", owner)
                         .with("Name", entry.getKey())
                         .with("Value", entry.getValue())
                         .with("Type", entry.getValue() instanceof String ? "String" : "UInt32"))
                 .toList());
+    }
+
+    private static boolean isFromNewCluster(Call call, Cluster cluster) {
+        List<Recorded<Event>> past = call.past().get();
+        Budget.work(past.size());
+        return past.stream()
+                .anyMatch(entry -> entry.event() instanceof ClusterEvent.ClusterFormed formed
+                        && formed.cluster().equals(cluster.id()));
     }
 
     private static String text(Call call, ClusterMigration told, ClusterMigration.Which which) {

@@ -11,6 +11,7 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.network.Network;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -73,7 +74,7 @@ public final class ClusterQueries {
                         "Gets the networks of a failover cluster.",
                         "Get-ClusterNetwork",
                         Names.NETWORK,
-                        (call, cluster) -> ClusterRows.networks(call.state(), cluster),
+                        ClusterQueries::networks,
                         "0x800713B5",
                         "The cluster network was not found."),
                 query(
@@ -103,6 +104,20 @@ public final class ClusterQueries {
                         "Get-ClusterQuorum",
                         (Body.Query) call -> Listing.of(ClusterRows.quorum(call, Clusters.answering(call))),
                         Clusters.parameter()));
+    }
+
+    private static List<Row> networks(Call call, Cluster cluster) {
+        List<String> names = call.texts("Name");
+        for (Network network : call.state().networks()) {
+            boolean listed =
+                    names.isEmpty() || names.stream().anyMatch(name -> Clusters.matches(name, network.clusterName()));
+            if (listed && network.isMigrationOnly()) {
+                call.warn("In this simulator, '" + network.clusterName()
+                        + "' carries live migrations with Role None. Windows requires Role Cluster or"
+                        + " ClusterAndClient, which also sends heartbeats over the network.");
+            }
+        }
+        return ClusterRows.networks(call.state(), cluster);
     }
 
     private static Parameter machine() {

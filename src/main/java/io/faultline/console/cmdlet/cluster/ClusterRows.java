@@ -272,7 +272,7 @@ final class ClusterRows {
     }
 
     /// `255.255.255.0` for `10.0.1.0/24`.
-    private static String mask(String subnet) {
+    static String mask(String subnet) {
         int ones = subnet.indexOf('/') < 0 ? 32 : Integer.parseInt(subnet.substring(subnet.indexOf('/') + 1));
         long bits = 0xFFFFFFFFL << (32 - ones);
         return IntStream.of(24, 16, 8, 0)

@@ -1,16 +1,20 @@
 package io.faultline.console.cmdlet.cluster;
 
+import io.faultline.connectivity.Addresses;
+import io.faultline.connectivity.Computer;
+import io.faultline.connectivity.NetworkRole;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.CoreResource;
 import io.faultline.fabric.host.Directory;
+import io.faultline.fabric.network.Network;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.CsvNames;
 import io.faultline.fabric.vm.Vm;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /// What Get-ClusterParameter shows of a resource: what follows from the fabric, and what is always so.
 final class ResourceParameters {
@@ -47,7 +51,13 @@ final class ResourceParameters {
             all.put("RegisterAllProvidersIP", 0);
             all.put("PublishPTRRecords", 0);
         } else if (resource.type().equals("IP Address")) {
-            all.put("Network", client(state));
+            client(state).ifPresent(network -> {
+                all.put("Network", network.clusterName());
+                if (resource.core() == CoreResource.ADDRESS) {
+                    all.put("Address", Addresses.of(state, new Computer.ClusterName(cluster.id())));
+                }
+                all.put("SubnetMask", ClusterRows.mask(network.subnet()));
+            });
             all.put("EnableDhcp", 1);
             all.put("ProbePort", 0);
         }
@@ -63,11 +73,10 @@ final class ResourceParameters {
     }
 
     /// The first network that clients use.
-    private static @Nullable String client(FabricState state) {
+    private static Optional<Network> client(FabricState state) {
         return state.networks().stream()
-                .map(network -> network.id().name())
-                .findFirst()
-                .orElse(null);
+                .filter(network -> NetworkRole.hasGateway(state, network))
+                .findFirst();
     }
 
     /// Real ones are random; these count.

@@ -18,7 +18,6 @@ import io.faultline.pool.VolumePlan;
 import io.faultline.precondition.PoolPreconditions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 
 /// Volumes and virtual disks are made on a pool, grow, and are repaired.
@@ -81,7 +80,7 @@ public final class PoolVolumeCmdlets {
                         Module.STORAGE,
                         "Starts the repair of a virtual disk. Repairs normally start automatically.",
                         "Get-VirtualDisk | Where-Object HealthStatus -ne Healthy | Repair-VirtualDisk",
-                        new Repair(),
+                        (Body.Action) call -> each(call, PoolCommand.RepairVirtualDisk::new),
                         disks()),
                 Cmdlet.of(
                         "Optimize-StoragePool",
@@ -92,20 +91,6 @@ public final class PoolVolumeCmdlets {
                                 .map(name -> (Command) new PoolCommand.OptimizePool(Pools.pool(call, name)))
                                 .toList(),
                         pool("FriendlyName").at(0).list().called("InputObject")));
-    }
-
-    /// Succeeds for a disk that is healthy or already being repaired. The simulator still refuses these commands, so
-    /// that stored journals replay unchanged.
-    private static final class Repair implements Body.Action {
-        @Override
-        public List<Command> commands(Call call) {
-            return each(call, PoolCommand.RepairVirtualDisk::new);
-        }
-
-        @Override
-        public Set<String> ignoredRefusals() {
-            return Set.of("NothingToRepair", "AlreadyRepairing");
-        }
     }
 
     private static List<Parameter> with(Parameter... own) {

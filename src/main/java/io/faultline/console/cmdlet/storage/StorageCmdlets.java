@@ -25,6 +25,8 @@ import io.faultline.fabric.command.StorageCommand;
 import io.faultline.fabric.storage.CsvNames;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.CriticalErrorAction;
+import io.faultline.fabric.vm.StartAction;
+import io.faultline.fabric.vm.StopAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -34,6 +36,10 @@ import org.jspecify.annotations.Nullable;
 public final class StorageCmdlets {
     /// A day: what the timeout of Set-VM takes at most is chosen.
     private static final int LONGEST = 24 * 60;
+
+    private static final String START_ACTION = "AutomaticStartAction";
+    private static final String STOP_ACTION = "AutomaticStopAction";
+    private static final String START_DELAY = "AutomaticStartDelay";
 
     private StorageCmdlets() {}
 
@@ -79,7 +85,7 @@ public final class StorageCmdlets {
                 Cmdlet.of(
                         "Set-VM",
                         Module.HYPER_V,
-                        "Configures the processors, memory and notes of a virtual machine and the action it takes when its storage becomes unavailable.",
+                        "Configures the processors, memory, notes and automatic actions of a virtual machine and the action it takes when its storage becomes unavailable.",
                         "Set-VM -Name WEB01 -AutomaticCriticalErrorActionTimeout 10",
                         (Body.Action) StorageCmdlets::set,
                         vms(),
@@ -95,6 +101,21 @@ public final class StorageCmdlets {
                                 "Specifies the startup memory. With static memory, this is the fixed amount."),
                         Parameter.amount("MemoryMinimumBytes", "Specifies the minimum memory for Dynamic Memory."),
                         Parameter.amount("MemoryMaximumBytes", "Specifies the maximum memory for Dynamic Memory."),
+                        Parameter.choice(
+                                START_ACTION,
+                                "Microsoft.HyperV.PowerShell.StartAction",
+                                StartAction.values(),
+                                "Specifies what a virtual machine that is not clustered does when its host starts."),
+                        Parameter.choice(
+                                STOP_ACTION,
+                                "Microsoft.HyperV.PowerShell.StopAction",
+                                StopAction.values(),
+                                "Specifies what a virtual machine that is not clustered does when its host shuts down."),
+                        Parameter.whole(
+                                START_DELAY,
+                                0,
+                                Integer.MAX_VALUE,
+                                "Specifies the delay of the automatic start, in seconds. Only 0 is supported in this simulator."),
                         Parameter.choice(
                                 "AutomaticCriticalErrorAction",
                                 "Microsoft.HyperV.PowerShell.CriticalErrorAction",
@@ -177,10 +198,30 @@ public final class StorageCmdlets {
                         commands.addAll(each(call, vm -> new HardwareCommand.SetProcessorCount(vm, count.intValue()))));
         call.text("Notes")
                 .ifPresent(notes -> commands.addAll(each(call, vm -> new HardwareCommand.SetNotes(vm, notes))));
-        if (commands.isEmpty()) {
+        commands.addAll(automaticActions(call));
+        if (commands.isEmpty() && !call.has(START_DELAY)) {
             throw call.oneSet();
         }
         return commands;
+    }
+
+    private static List<Command> automaticActions(Call call) {
+        if (call.number(START_DELAY).filter(delay -> delay.longValue() != 0).isPresent()) {
+            throw call.notSupported("An automatic start delay", "Omit -AutomaticStartDelay, or specify 0.");
+        }
+        StartAction start = call.has(START_ACTION) ? call.choice(START_ACTION, StartAction.NOTHING) : null;
+        StopAction stop = call.has(STOP_ACTION) ? call.choice(STOP_ACTION, StopAction.SAVE) : null;
+        if (start == null && stop == null) {
+            return List.of();
+        }
+        boolean unlikeCluster =
+                (start != null && start != StartAction.NOTHING) || (stop != null && stop != StopAction.SAVE);
+        return each(call, vm -> {
+            if (unlikeCluster && call.state().vm(vm).isClustered()) {
+                call.warn("The automatic actions of '" + vm.title() + "' have no effect while it is a clustered role.");
+            }
+            return new HardwareCommand.SetAutomaticActions(vm, start, stop);
+        });
     }
 
     private static List<Command> memory(Call call) {

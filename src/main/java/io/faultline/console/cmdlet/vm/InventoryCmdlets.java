@@ -21,6 +21,7 @@ import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.DataDisk;
+import io.faultline.fabric.vm.HardDrive;
 import io.faultline.fabric.vm.StopKind;
 import io.faultline.fabric.vm.VmDrives;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class InventoryCmdlets {
     /// What New-VM gives unless it is told otherwise.
     private static final long MEMORY = 512L << 20;
 
+    private static final String INVALID_CHARACTERS = "\\/:*?\"<>|";
     private static final String DISK = "NewVHDPath";
     private static final String SIZE = "NewVHDSizeBytes";
     private static final String EXISTING = "VHDPath";
@@ -70,7 +72,7 @@ public final class InventoryCmdlets {
                 Cmdlet.of(
                         "Remove-VM",
                         Module.HYPER_V,
-                        "Deletes virtual machines that are off and not clustered. In this simulator, virtual hard disks that were created with a virtual machine are deleted too.",
+                        "Deletes virtual machines that are off and not clustered. Their virtual hard disk files stay on the volume.",
                         "Remove-VM -Name WEB01 -Force",
                         (Body.Action) call -> each(call, vm -> Stream.of(remove(call, vm))),
                         VmCmdlets.name(),
@@ -99,9 +101,11 @@ public final class InventoryCmdlets {
     }
 
     private static Command remove(Call call, VmId id) {
-        if (VmDrives.of(call.state().vm(id)).stream().anyMatch(drive -> !drive.kept())) {
-            call.warn("Unlike Windows, this simulator deletes the virtual hard disks that were created with '"
-                    + id.title() + "'. To keep one, run Remove-VMHardDiskDrive first.");
+        for (HardDrive drive : VmDrives.of(call.state().vm(id))) {
+            if (call.state().maintenance().vhds().find(drive.path()).isPresent()) {
+                call.warn("Another file has the path '" + VhdPaths.format(call.state(), drive.path())
+                        + "'. Unlike Windows, this simulator deletes this disk with its virtual machine.");
+            }
         }
         return new HardwareCommand.RemoveVm(id);
     }
@@ -112,6 +116,10 @@ public final class InventoryCmdlets {
             throw call.oneSet();
         }
         String name = call.newName("Name").orElseThrow();
+        if (name.chars().anyMatch(character -> INVALID_CHARACTERS.indexOf(character) >= 0)) {
+            call.warn("Windows can refuse the name '" + name + "', because it is used for the folder of the virtual"
+                    + " machine. Avoid these characters: " + INVALID_CHARACTERS);
+        }
         long bytes = call.number(SIZE).map(Number::longValue).orElse(0L);
         Optional<VhdPath> full = call.text(EXISTING)
                 .map(text -> VhdPaths.require(call, text, host))
@@ -127,7 +135,7 @@ public final class InventoryCmdlets {
                     + VhdPaths.format(call.state(), standard) + "'.");
             disk = null;
         }
-        return List.of(new HardwareCommand.NewVm(
+        HardwareCommand.NewVm command = new HardwareCommand.NewVm(
                 name,
                 host,
                 volume,
@@ -135,7 +143,20 @@ public final class InventoryCmdlets {
                 bytes,
                 call.text("SwitchName").orElse(""),
                 call.number("Generation").map(Number::intValue).orElse(1),
-                disk));
+                disk);
+        command.replacedFile(call.state().maintenance().vhds()).ifPresent(path -> reportExisting(call, path));
+        return List.of(command);
+    }
+
+    /// Windows refuses to overwrite the disk of a removed VM. Older labs and scripts only get a warning.
+    private static void reportExisting(Call call, VhdPath path) {
+        String file = VhdPaths.format(call.state(), path);
+        String advice = "Delete it with Remove-Item first, or attach it with -VHDPath.";
+        if (call.variables().options().strictNames()) {
+            throw call.fails(
+                    ShellError.Kind.CLUSTER, "0x80070050", "FileExists", "The file exists: '" + file + "'.", advice);
+        }
+        call.warn("The file '" + file + "' is overwritten, which Windows would refuse. " + advice);
     }
 
     /// Returns the volume of `-Path`, or that of the disk if `-Path` is missing or is on no simulated volume.

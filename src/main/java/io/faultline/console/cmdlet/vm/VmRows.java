@@ -16,6 +16,7 @@ import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.replica.ReplicationState;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.DynamicMemory;
+import io.faultline.fabric.vm.StartAction;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmHardware;
 import io.faultline.fabric.vm.VmSettings;
@@ -132,6 +133,9 @@ final class VmRows {
                         new DateTime(
                                 state.replicas().ground().clock(),
                                 settings.created().micros()))
+                .with("AutomaticStartAction", vm.isClustered() ? StartAction.NOTHING : settings.startAction())
+                .with("AutomaticStopAction", settings.stopAction())
+                .with("AutomaticStartDelay", 0)
                 .with("Notes", settings.notes())
                 .with("IsDeleted", false)
                 .withDeferred(

@@ -139,6 +139,9 @@ public final class Concerns {
             case HardwareEvent.VmConnected e -> Set.of(vm(e.vm()));
             case HardwareEvent.VmRemoved e -> Set.of(vm(e.vm()), host(e.host()));
             case HardwareEvent.VmProcessorCountSet e -> Set.of(vm(e.vm()));
+            case HardwareEvent.VmAutomaticActionsSet e -> Set.of(vm(e.vm()));
+            case HardwareEvent.VhdDeleted e ->
+                Set.of(new Thing("volume", e.volume().name()));
             case HardwareEvent.VmNotesSet e -> Set.of(vm(e.vm()));
             case HardwareEvent.VhdCreated e ->
                 Set.of(new Thing("volume", e.volume().name()));

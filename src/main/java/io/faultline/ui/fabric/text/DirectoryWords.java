@@ -30,6 +30,8 @@ final class DirectoryWords {
                         + (features.stream().anyMatch(feature -> feature.needsRestart(installed))
                                 ? " and must restart to finish"
                                 : "");
+            case DirectoryEvent.DomainJoined(var host, String domain) ->
+                host + " joined " + domain + " and must restart to finish";
             case DirectoryEvent.SessionEntered(var host, boolean credSsp) ->
                 "The console entered a remote session on " + host
                         + (credSsp ? " with delegated credentials (CredSSP)" : " without delegated credentials");

@@ -258,6 +258,9 @@ public final class EventWords {
             case HardwareEvent.VmRemoved(var vm, var host) -> vm + " was removed from " + host;
             case HardwareEvent.VmProcessorCountSet e ->
                 "The number of virtual processors of " + e.vm() + " was set to " + e.processorCount();
+            case HardwareEvent.VmAutomaticActionsSet(var vm, var start, var stop) ->
+                vm + " now has the automatic start action " + start + " and the automatic stop action " + stop;
+            case HardwareEvent.VhdDeleted e -> e.path() + " was deleted from " + e.volume();
             case HardwareEvent.VmNotesSet e -> "The notes of " + e.vm() + " were changed";
             case HardwareEvent.VhdCreated e ->
                 e.path() + " (" + Units.size(e.bytes()) + ") was created on " + e.volume();

@@ -34,11 +34,11 @@ public final class WireFaults {
                         new FailNetwork(network.id()),
                         "",
                         new Warning(
-                                "Fail the switch of " + network.id() + "?",
+                                "Fail the switch of " + network.clusterName() + "?",
                                 network.usedByCluster()
                                         ? "Unless another network carries heartbeats, the nodes lose contact with each other."
                                         : "Transfers in progress on this network are aborted.",
-                                "Fail " + network.id(),
+                                "Fail " + network.clusterName(),
                                 "Cancel"))
                 : new Plain("Restore switch", new RestoreNetwork(network.id()), "");
         return List.of(power, lossy);

@@ -224,7 +224,7 @@ public final class ListRows {
                     .count();
             rows.add(ListRow.of(
                     network.id().name(),
-                    text(network.id().name()),
+                    text(network.clusterName()),
                     state(silent == 0 ? StateView.of(Mark.UP, "Up") : StateView.of(Mark.UNMONITORED, "Partitioned")),
                     text(NetworkRole.of(state, network).label()),
                     text(MigrationNetworks.isUsed(state, network) ? "Yes" : "No"),

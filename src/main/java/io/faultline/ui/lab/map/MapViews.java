@@ -124,7 +124,7 @@ public final class MapViews {
                     : speed(state, network);
             String said = trouble(state, network).orElse(note);
             String subnet = network.subnet().isEmpty() ? said : network.subnet() + ", " + said;
-            views.put(network.id().name(), new NetworkView(network.id().index(), subnet, kind));
+            views.put(network.clusterName(), new NetworkView(network.id().index(), subnet, kind));
         }
         return views;
     }
@@ -172,7 +172,7 @@ public final class MapViews {
             SortedMap<String, Boolean> links = new TreeMap<>();
             host.nics()
                     .forEach(nic -> links.put(
-                            nic.network().name(),
+                            state.network(nic.network()).clusterName(),
                             host.isRunning() && Connectivity.carries(state, host.id(), nic.network())));
             views.put(
                     host.id().name(),

@@ -66,7 +66,7 @@ public final class BreakMenu extends MenuButton {
             sections.add("WAN link " + line, States.of(line), LineFaults.of(line));
         }
         for (Network network : state.networks()) {
-            sections.add(network.id().name(), null, WireFaults.of(state, network));
+            sections.add(network.clusterName(), null, WireFaults.of(state, network));
         }
         for (Volume volume : state.volumes()) {
             HostId owner = volume.coordinator();

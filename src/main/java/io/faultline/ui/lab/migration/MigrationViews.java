@@ -1,6 +1,5 @@
 package io.faultline.ui.lab.migration;
 
-import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.migration.Migration;
 import io.faultline.fabric.migration.MigrationType;
 import io.faultline.ui.fabric.text.Amounts;
@@ -22,13 +21,16 @@ public final class MigrationViews {
                 move.id(),
                 move.from().name(),
                 move.to().name(),
-                network(move),
+                network(view, move),
                 text(move, sending),
                 speed(move, sending));
     }
 
-    private static String network(Migration move) {
-        return move.wire().networks().stream().findFirst().map(NetworkId::name).orElse("");
+    private static String network(BenchView view, Migration move) {
+        return move.wire().networks().stream()
+                .findFirst()
+                .map(id -> view.state().network(id).clusterName())
+                .orElse("");
     }
 
     private static String text(Migration move, Optional<Sending> sending) {

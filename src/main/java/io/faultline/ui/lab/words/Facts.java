@@ -105,7 +105,10 @@ public final class Facts {
             facts.putAll(RoleFacts.of(state, vm));
         }
         facts.putAll(HardwareFacts.of(state, vm));
-        facts.put("Storage", spec.volume() + ", " + Units.size(spec.disks().bytes()));
+        facts.put(
+                "Storage",
+                String.join(", ", spec.volumes().stream().map(Object::toString).toList()) + ", "
+                        + Units.size(spec.disks().bytes()));
         state.maintenance()
                 .move(vm.id())
                 .ifPresent(move -> facts.put("Moving to", move.to() + "; new writes are mirrored"));

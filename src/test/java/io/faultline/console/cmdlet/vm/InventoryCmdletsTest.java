@@ -64,6 +64,7 @@ class InventoryCmdletsTest {
                 "Remove-VM APP01 -Force",
                 "Remove-ClusterGroup APP01 -RemoveResources -Force",
                 "Remove-VM APP01 -Force",
+                "Remove-Item C:\\ClusterStorage\\CSV1\\APP01\\APP01.vhdx",
                 "New-VM BIG01 -Path CSV1 -NewVHDPath BIG01.vhdx -NewVHDSizeBytes 199GB");
         assertThat(end.run().refusals()).hasSize(1);
         end.wasRefused("StillARole");
