@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.cluster;
 
-import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Clusters;
@@ -19,11 +18,8 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.CoreResource;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.HardwareCommand;
-import io.faultline.fabric.event.ClusterEvent;
-import io.faultline.fabric.event.Event;
 import io.faultline.fabric.migration.ClusterMigration;
 import io.faultline.fabric.network.Network;
-import io.faultline.kernel.Recorded;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -213,7 +209,7 @@ public final class ClusterParameters {
                 throw ClusterObjects.notSupported(call, "The private property '" + name + "' of '" + object + "'");
             }
         }
-        if (object.equalsIgnoreCase(CoreResource.ADDRESS.toString()) && isFromNewCluster(call, cluster)) {
+        if (object.equalsIgnoreCase(CoreResource.ADDRESS.toString())) {
             call.warn("In this simulator, the cluster IP address always comes from DHCP, even after -StaticAddress.");
         }
         Reference owner = new Reference(
@@ -230,14 +226,6 @@ public final class ClusterParameters {
                         .with("Value", entry.getValue())
                         .with("Type", entry.getValue() instanceof String ? "String" : "UInt32"))
                 .toList());
-    }
-
-    private static boolean isFromNewCluster(Call call, Cluster cluster) {
-        List<Recorded<Event>> past = call.past().get();
-        Budget.work(past.size());
-        return past.stream()
-                .anyMatch(entry -> entry.event() instanceof ClusterEvent.ClusterFormed formed
-                        && formed.cluster().equals(cluster.id()));
     }
 
     private static String text(Call call, ClusterMigration told, ClusterMigration.Which which) {

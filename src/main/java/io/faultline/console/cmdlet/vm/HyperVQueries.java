@@ -11,6 +11,7 @@ import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Remoting;
+import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Reference;
@@ -53,6 +54,7 @@ public final class HyperVQueries {
                                         "Specifies the clustered role or cluster resource of the virtual machine.")
                                 .list()
                                 .piped(Kind.GROUP, Kind.RESOURCE),
+                        Parameter.of("Id", Names.OTHER, "Specifies the ID of the virtual machine."),
                         Parameter.of("ComputerName", Names.HOST, ASKED).list().piped(Kind.NODE, Kind.VM_HOST)),
                 Cmdlet.of(
                         "Get-VMHost",
@@ -91,6 +93,12 @@ public final class HyperVQueries {
         }
         List<Host> asked = asked(call, errors);
         List<String> wanted = call.texts("Name");
+        if (call.has("Id")) {
+            if (!wanted.isEmpty()) {
+                throw call.oneSet();
+            }
+            return withId(call, asked, errors);
+        }
         if (wanted.isEmpty()) {
             return Listing.of(rows(call, there(call, asked)), errors);
         }
@@ -105,6 +113,22 @@ public final class HyperVQueries {
         }
         missing.addAll(errors);
         return Listing.of(rows, missing);
+    }
+
+    private static Listing withId(Call call, List<Host> asked, List<ShellError> errors) {
+        String id = call.text("Id").orElseThrow();
+        List<Row> rows = rows(
+                call, there(call, asked).filter(vm -> VmNames.guid(vm.id()).equalsIgnoreCase(id)));
+        if (rows.isEmpty()) {
+            errors.add(call.fails(
+                            ShellError.Kind.CLUSTER,
+                            "ObjectNotFound",
+                            "ObjectNotFound",
+                            "Hyper-V was unable to find a virtual machine with id \"" + id + "\".",
+                            "Run Get-VM | Format-Table Name, Id to list the IDs.")
+                    .error());
+        }
+        return Listing.of(rows, errors);
     }
 
     private static List<Row> rows(Call call, Stream<Vm> vms) {

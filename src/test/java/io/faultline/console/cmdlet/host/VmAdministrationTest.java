@@ -2,6 +2,9 @@ package io.faultline.console.cmdlet.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.fabric.Refusal;
+import io.faultline.precondition.HostMovePreconditions;
+import io.faultline.testing.Scripted;
 import org.junit.jupiter.api.Test;
 
 /// Removing VMs and their files, automatic actions, domain joins, and properties that are objects.
@@ -93,7 +96,7 @@ class VmAdministrationTest {
         Transcript run = Transcript.of(
                 CLUSTER,
                 "$vm = Get-VM SQL01; \"$($vm.Id.Guid.Length) $($vm.HardDrives[0].VMId -eq $vm.VMId.Guid)\"",
-                "(Get-ClusterGroup -VMId $vm.Id).Name",
+                "(Get-ClusterGroup -VMId (Get-VM -Id $vm.Id).Id).Name",
                 "(Test-Connection HV02 -Count 1).IPV4Address.IPAddressToString",
                 "(Test-NetConnection HV02).RemoteAddress.IPAddressToString",
                 "(Install-WindowsFeature FS-SMBBW -ComputerName HV01).FeatureResult.Name -contains 'FS-SMBBW'",
@@ -101,15 +104,19 @@ class VmAdministrationTest {
                 "\"$($p.ClusterObject.Name) $($p.Value)\"");
         assertThat(run.output())
                 .containsExactly("36 True", "SQL01", "10.0.1.12", "10.0.1.12", "True", "Cluster IP Address 10.0.1.3");
+        assertThat(run.lines()).anyMatch(line -> line.contains("-StaticAddress"));
     }
 
     @Test
-    void theAddressOfANewClusterComesWithAWarning() {
-        Transcript run = Transcript.of(
-                "hosts: [{ name: HV01 }, { name: HV02 }]",
-                "New-Cluster CLU1 -Node HV01, HV02 -StaticAddress 10.0.1.50",
-                "+1m Get-ClusterResource 'Cluster IP Address' | Get-ClusterParameter Address");
-        assertThat(run.lines()).anyMatch(line -> line.contains("-StaticAddress"));
+    void theSimulatorItselfRefusesAMoveToAHostWithoutHyperV() {
+        Scripted end = Scripted.of("""
+                hosts: [HV01, { name: HV02, withoutFeatures: [Hyper-V] }]
+                vms: [{ name: APP01, on: HV01 }]
+                """, "Get-VM");
+        assertThat(HostMovePreconditions.refusals(
+                        end.state(), end.vm("APP01").id(), end.host("HV02").id(), null))
+                .extracting(Refusal::reason)
+                .contains("HyperVNotInstalled");
     }
 
     @Test
