@@ -157,7 +157,7 @@ final class MoveSwarm {
                         services(host));
             case 15 -> new DirectoryCommand.SetLogonRight(host, dice.roll("right", "", act) < 0.7);
             case 14 ->
-                dice.roll("join", "", act) < 0.3
+                dice.roll("join", "", act) < (state.isNode(host) ? 0.1 : 0.8)
                         ? new DirectoryCommand.JoinDomain(
                                 host,
                                 state.directory().nextDomainOf(host).equals(Directory.DOMAIN)
