@@ -10,9 +10,12 @@ import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
+import io.faultline.console.rows.Reference;
 import io.faultline.console.rows.Row;
+import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.cluster.CoreResource;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.migration.ClusterMigration;
@@ -188,7 +191,7 @@ public final class ClusterParameters {
     private static Listing get(Call call) {
         Cluster cluster = Clusters.answering(call);
         Optional<String> resource = call.text("Resource");
-        String object = resource.orElse(TYPE);
+        String object = resource.or(() -> call.text("InputObject")).orElse(TYPE);
         Map<String, Object> all = new LinkedHashMap<>();
         if (resource.isPresent()) {
             ClusterResource.find(call.state(), cluster, object)
@@ -201,11 +204,24 @@ public final class ClusterParameters {
             }
         }
         List<String> names = call.texts("Name");
+        for (String name : names) {
+            if (!Wildcard.isPattern(name) && all.keySet().stream().noneMatch(name::equalsIgnoreCase)) {
+                throw ClusterObjects.notSupported(call, "The private property '" + name + "' of '" + object + "'");
+            }
+        }
+        if (object.equalsIgnoreCase(CoreResource.ADDRESS.toString())) {
+            call.warn("In this simulator, the cluster IP address always comes from DHCP, even after -StaticAddress.");
+        }
+        Reference owner = new Reference(
+                resource.isPresent() ? Kind.RESOURCE : Kind.RESOURCE_TYPE,
+                object,
+                cluster.id().name());
         return Listing.of(all.entrySet().stream()
                 .filter(entry ->
                         names.isEmpty() || names.stream().anyMatch(name -> Clusters.matches(name, entry.getKey())))
                 .map(entry -> Row.of(Kind.CLUSTER_PARAMETER)
-                        .with("Object", object)
+                        .with("Object", owner)
+                        .with("ClusterObject", owner)
                         .with("Name", entry.getKey())
                         .with("Value", entry.getValue())
                         .with("Type", entry.getValue() instanceof String ? "String" : "UInt32"))
