@@ -1,7 +1,11 @@
 package io.faultline.console;
 
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Runs code that can be suspended at any depth, on its own thread. Either the caller or the coroutine runs, never
@@ -10,6 +14,20 @@ final class Coroutine {
 
     /// Several times what the deepest permitted recursion needs. A virtual thread has only the default of 1 MB.
     private static final long STACK_BYTES = 4 << 20;
+
+    /// Starting a thread costs more than a short script, so an idle one is kept for two seconds.
+    private static final Executor THREADS = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            2,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform()
+                    .daemon()
+                    .stackSize(STACK_BYTES)
+                    .name("script")
+                    .inheritInheritableThreadLocals(false)
+                    .factory());
 
     private final Semaphore bodyTurn = new Semaphore(0);
     private final Semaphore callerTurn = new Semaphore(0);
@@ -32,7 +50,7 @@ final class Coroutine {
             bodyTurn.release();
         } else {
             started = true;
-            Thread.ofPlatform().daemon().stackSize(STACK_BYTES).name("script").start(this::run);
+            THREADS.execute(this::run);
         }
         callerTurn.acquireUninterruptibly();
         if (thrown instanceof Error error) {

@@ -3,9 +3,14 @@ package io.faultline.console;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.budget.SizeEstimator;
 import io.faultline.console.budget.ValueHolder;
+import io.faultline.console.cmdlet.Body;
+import io.faultline.console.cmdlet.Cmdlet;
+import io.faultline.console.values.Faults;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -15,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class Scope implements ValueHolder {
     private final Map<String, @Nullable Object> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, String> types = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Cmdlet> functions = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<String> readOnly = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     final @Nullable Scope around;
     private final boolean remote;
 
@@ -89,12 +96,50 @@ final class Scope implements ValueHolder {
     @Nullable
     Object set(String name, @Nullable Object value) {
         Scope scope = meant(name);
+        if (scope.readOnly.contains(bare(name))) {
+            throw Faults.operator(
+                    "VariableNotWritable",
+                    "Cannot overwrite variable " + bare(name) + " because it is read-only or constant.");
+        }
         if (!scope.values.containsKey(bare(name))) {
             Budget.length(scope.values.size() + 1L);
             Budget.allocate(SizeEstimator.ENTRY_BYTES + SizeEstimator.shallow(name));
         }
         scope.withoutOutput.remove(bare(name));
         return scope.values.put(bare(name), value);
+    }
+
+    void setReadOnly(String name, boolean on) {
+        if (on) {
+            meant(name).readOnly.add(bare(name));
+        } else {
+            meant(name).readOnly.remove(bare(name));
+        }
+    }
+
+    void define(String name, Cmdlet function) {
+        Budget.length(functions.size() + 1L);
+        meant(name).functions.put(bare(name), function);
+    }
+
+    /// Returns the function of the nearest scope that defines it.
+    Optional<Cmdlet> function(String name) {
+        for (Scope scope = this; scope != null; scope = scope.around) {
+            Cmdlet function = scope.functions.get(name);
+            if (function != null) {
+                return Optional.of(function);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Returns the functions that are visible here, by name.
+    SortedMap<String, Cmdlet> functions() {
+        SortedMap<String, Cmdlet> all =
+                around == null ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER) : around.functions();
+        Budget.work(10L * functions.size());
+        all.putAll(functions);
+        return all;
     }
 
     /// From now on it is of this type.
@@ -123,5 +168,8 @@ final class Scope implements ValueHolder {
         visitor.accept(values);
         visitor.accept(types);
         visitor.accept(around);
+        for (Cmdlet function : functions.values()) {
+            visitor.accept(function.body() instanceof Body.Script(var routine) ? routine : null);
+        }
     }
 }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 /// @param where   the part of the line that it is about
 /// @param name    what was looked for and not found; empty when it is about something else
 /// @param figures what can be told all the same, by name, for programs
+/// @param givenCategory the category that a script gave to `Write-Error`; otherwise empty
 public record ShellError(
         Kind kind,
         String code,
@@ -23,7 +24,8 @@ public record ShellError(
         String maybe,
         Where where,
         String name,
-        SortedMap<String, Number> figures) {
+        SortedMap<String, Number> figures,
+        String givenCategory) {
     public ShellError {
         figures = Collections.unmodifiableSortedMap(new TreeMap<>(figures));
         if (kind != Kind.SCRIPT) { // script errors come one at a time, and the budget reports its own with them
@@ -34,7 +36,7 @@ public record ShellError(
     }
 
     public ShellError(Kind kind, String code, String reason, String text, String maybe, Where where, String name) {
-        this(kind, code, reason, text, maybe, where, name, new TreeMap<>());
+        this(kind, code, reason, text, maybe, where, name, new TreeMap<>(), "");
     }
 
     public ShellError(Kind kind, String code, String reason, String text, String maybe, Where where) {
@@ -42,7 +44,7 @@ public record ShellError(
     }
 
     public ShellError with(SortedMap<String, Number> told) {
-        return new ShellError(kind, code, reason, text, maybe, where, name, told);
+        return new ShellError(kind, code, reason, text, maybe, where, name, told, givenCategory);
     }
 
     /// Who says no.
@@ -95,6 +97,9 @@ public record ShellError(
 
     /// PowerShell's word for its sort.
     public String word() {
+        if (!givenCategory.isEmpty()) {
+            return givenCategory;
+        }
         return switch (kind) {
             case CLUSTER, STATE ->
                 isRemote()

@@ -18,7 +18,11 @@ final class TableText {
             for (List<String> row : rows.cells()) {
                 width = Math.max(width, row.get(c).length());
             }
-            widths.add(width);
+            widths.add(
+                    rows.widths().get(c) > 0
+                            ? Math.max(
+                                    rows.widths().get(c), rows.columns().get(c).length())
+                            : width);
         }
         List<String> lines = new ArrayList<>();
         lines.add(line(rows.columns(), widths, rows.right()));
@@ -33,7 +37,9 @@ final class TableText {
         for (List<String> row : rows.cells()) {
             List<String> lines = new ArrayList<>();
             for (int c = 0; c < row.size(); c++) {
-                lines.add(pad(rows.columns().get(c), width, false) + " : " + row.get(c));
+                Budget.allocate(2L * width * row.get(c).lines().count());
+                lines.add(pad(rows.columns().get(c), width, false) + " : "
+                        + row.get(c).replace("\n", "\n" + " ".repeat(width + 3)));
             }
             blocks.add(Budget.track(String.join("\n", lines)));
         }
@@ -50,6 +56,9 @@ final class TableText {
 
     private static String pad(String text, int width, boolean right) {
         Budget.allocate(2L * width);
+        if (text.length() > width) {
+            return text.substring(0, width - 1) + "…";
+        }
         String blanks = " ".repeat(width - text.length());
         return right ? blanks + text : text + blanks;
     }

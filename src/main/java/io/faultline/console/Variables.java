@@ -3,7 +3,6 @@ package io.faultline.console;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.budget.ConsoleMemory;
 import io.faultline.console.budget.ValueHolder;
-import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.CimSessions;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Jobs;
@@ -16,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +26,7 @@ public final class Variables {
     private static final String ITEM = "_";
 
     private Scope scope = new Scope(null, false, Map.of());
-    private final Map<String, Cmdlet> functions = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
     private final Jobs jobs = new Jobs();
     private final CimSessions cimSessions = new CimSessions();
     private final Map<Object, @Nullable Object> defaults = new LinkedHashMap<>();
@@ -109,12 +107,14 @@ public final class Variables {
         }
     }
 
-    /// Returns whether a variable is `$null` itself or was assigned it, which counts as one object in a pipeline.
+    /// Returns whether a variable is `$null` or undefined, which counts as one object in a pipeline.
     public boolean holdsNull(String name) {
-        return name.equalsIgnoreCase("null")
-                || (scope.owner(name) instanceof Scope owner
-                        && get(name) == null
-                        && !owner.withoutOutput.contains(Scope.bare(name)));
+        if (get(name) != null) {
+            return false;
+        }
+        return scope.owner(name) instanceof Scope owner && !name.equalsIgnoreCase("null")
+                ? !owner.withoutOutput.contains(Scope.bare(name))
+                : !name.equalsIgnoreCase("args") && !name.equalsIgnoreCase("input");
     }
 
     /// Returns a `[ref]` to a variable.
@@ -186,9 +186,6 @@ public final class Variables {
 
     private void visitValues(Consumer<@Nullable Object> visitor) {
         List.of(scope, jobs, defaults, failures).forEach(visitor);
-        for (Cmdlet function : functions.values()) {
-            visitor.accept(function.body() instanceof Body.Script(var routine) ? routine : null);
-        }
     }
 
     public @Nullable Object get(String name) {
@@ -267,14 +264,24 @@ public final class Variables {
         return jobs;
     }
 
-    public void define(Cmdlet function) {
-        Budget.length(functions.size() + 1L);
-        functions.put(function.name(), function);
+    /// Defines a function in the current scope, or in the one that its name begins with.
+    public void define(String name, Cmdlet function) {
+        scope.define(name, function);
+    }
+
+    /// Protects a variable from assignments, or ends that.
+    public void setReadOnly(String name, boolean readOnly) {
+        scope.setReadOnly(name, readOnly);
     }
 
     /// What a script has defined by this name.
     public Optional<Cmdlet> function(String name) {
-        return Optional.ofNullable(functions.get(name));
+        return scope.function(name);
+    }
+
+    /// Returns the functions that the running code can call.
+    public List<Cmdlet> functions() {
+        return List.copyOf(scope.functions().values());
     }
 
     /// Those that are something.
@@ -286,7 +293,7 @@ public final class Variables {
     }
 
     public boolean isEmpty() {
-        return functions.isEmpty()
+        return scope.functions().isEmpty()
                 && defaults.isEmpty()
                 && scope.all().keySet().stream().allMatch(ITEM::equals);
     }

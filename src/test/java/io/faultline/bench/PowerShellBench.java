@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// Compares the console with an installed PowerShell 7, and records its output for the tests with `--record`.
 final class PowerShellBench {
@@ -35,13 +34,7 @@ final class PowerShellBench {
         System.out.println(
                 equal + " equal, " + having(Outcome.REFUSED, comparisons).size() + " refused");
         Goal.atLeast("Snippets with the output of PowerShell, %", 100.0 * equal / comparisons.size(), 95);
-        Map<String, Outcome> known = PowerShellSnippets.exceptions();
-        Goal.atMost(
-                "Differences that are not in different.list",
-                (double) different.stream()
-                        .filter(one -> known.get(one.snippet()) != Outcome.DIFFERENT)
-                        .count(),
-                0);
+        Goal.atMost("Snippets that differ without a refusal", different.size(), 0);
     }
 
     private static List<Comparison> having(Outcome outcome, List<Comparison> comparisons) {

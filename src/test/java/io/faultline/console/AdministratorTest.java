@@ -68,8 +68,8 @@ class AdministratorTest {
                 "(Get-Cluster .).Name -eq (Get-Cluster HV03).Name; Get-Cluster HV09 ~ True ! ClusterNotFound",
                 "function F { Write-Host 'hi'; 1 }; $x = F; \"[$x]\" ~ hi [1]",
                 "1, 2 | % { Write-Host \"$_,\" -NoNewline }; 'end' ~ 1,2, end",
-                "function F { param($v) if ($PSCmdlet.ShouldProcess($v)) { 'no' } }; F a -WhatIf ~ What if: Performing the operation \"F\" on target \"a\".",
-                "function F { Stop-VM SQL01 }; F -WhatIf ~ What if: Performing the operation \"Stop-VM\" on target \"SQL01\".",
+                "function F { [CmdletBinding(SupportsShouldProcess)] param($v) if ($PSCmdlet.ShouldProcess($v)) { 'no' } }; F a -WhatIf ~ What if: Performing the operation \"F\" on target \"a\".",
+                "function F { [CmdletBinding(SupportsShouldProcess)] param() Stop-VM SQL01 }; F -WhatIf ~ What if: Performing the operation \"Stop-VM\" on target \"SQL01\".",
                 "$PSDefaultParameterValues['Get-VM:Name'] = 'WEB*'; (Get-VM).Name ~ WEB01",
                 "$p = 'Name'; (Get-VM SQL01).$p; (Get-VM SQL01).'State'; $o = @{}; $o.$p = 5; $o.Name ~ SQL01 Running 5",
                 "Write-Verbose 'no'; Write-Verbose 'yes' -Verbose ~ VERBOSE: yes"
@@ -160,9 +160,23 @@ class AdministratorTest {
     @Test
     void aHashtableIsShownAsATable() {
         assertThat(said("@{ Name = 'SQL01' }")).isEqualTo("""
-                        Name Value
-                        ---- -----
-                        Name SQL01""");
+                        Name                           Value
+                        ----                           -----
+                        Name                           SQL01""");
+    }
+
+    @Test
+    void aSimpleFunctionStillHonorsWhatIfWithAWarning() {
+        assertThat(said("function F { Stop-VM SQL01 }; F -WhatIf"))
+                .contains("WARNING: Windows ignores -WhatIf", "What if: Performing the operation");
+    }
+
+    /// PowerShell 7 differs in these cases, so they cannot be recorded as snippets.
+    @Test
+    void windowsPowerShellDecidesWhereTheVersionsDiffer() {
+        assertThat(said("('SQL-02', 'SQL01', 'SQL_03', 'SQL03' | sort) -join ' '"))
+                .isEqualTo("SQL_03 SQL01 SQL-02 SQL03");
+        assertThat(said("[pscustomobject]@{ Free = 12.5 }")).isEqualTo("Free\n----\n12.5");
     }
 
     @Test

@@ -18,7 +18,7 @@ class CalendarTest {
                 "[datetime]::Today -eq (Get-Date).Date ~ True",
                 "(Get-Date (Get-Date).AddDays(-1)).Month ~ 5",
                 "(Get-Date).AddYears(8000) ~ error ArgumentOutOfRangeException",
-                "[datetime]::FromFileTime(5) ~ error NotModelled",
+                "[datetime]::FromOADate(5) ~ error NotModelled",
                 "(Get-Date).Kind ~ error NotModelled"
             })
     void theSimulationStartsOnAFixedMonday(String script, String expected) {

@@ -83,8 +83,10 @@ class DocumentedOutputTest {
         Reply reply = Shell.interpret(FABRIC, Bench.NOW, cmdlet.example());
         if (reply instanceof Rows rows && !rows.isEmpty()) {
             String csv = cmdlet.example() + " | ConvertTo-Csv";
-            assertThat(Shell.interpret(FABRIC, Bench.NOW, csv + " | ConvertFrom-Csv | ConvertTo-Csv"))
-                    .isEqualTo(Shell.interpret(FABRIC, Bench.NOW, csv));
+            // A null is written without quotes, and is read back as an empty string.
+            String unquoted = " | ForEach-Object { $_ -replace '(?<=^|,)\"\"(?=,|$)' }";
+            assertThat(Shell.interpret(FABRIC, Bench.NOW, csv + " | ConvertFrom-Csv | ConvertTo-Csv" + unquoted))
+                    .isEqualTo(Shell.interpret(FABRIC, Bench.NOW, csv + unquoted));
         }
     }
 

@@ -57,7 +57,7 @@ class ExecutionModelTest {
     void limitsOfTheSimulatorCannotBeHidden() {
         assertThat(Said.by("try { [IO.File]::Delete('x') } catch { 'offline' }; 'on'", "!"))
                 .isEqualTo("!NotModelled");
-        assertThat(Said.by("& { [IO.File]::Delete('x') } -ErrorAction Ignore 2>$null", "!"))
+        assertThat(Said.by("& { [CmdletBinding()] param() [IO.File]::Delete('x') } -ErrorAction Ignore 2>$null", "!"))
                 .isEqualTo("!NotModelled");
         assertThat(Said.by("Restart-Computer HV02 -Force -Wait -For PowerShell", "!"))
                 .doesNotContain("AlreadyBound");
@@ -164,7 +164,7 @@ class ExecutionModelTest {
     @Test
     void aCmdletCanWarn() {
         Variables console = new Variables();
-        console.define(Cmdlet.of("Test-It", Module.CORE, "", "", (Body.Query) call -> {
+        console.define("Test-It", Cmdlet.of("Test-It", Module.CORE, "", "", (Body.Query) call -> {
             call.warn("Low space.");
             return Listing.of(List.of());
         }));

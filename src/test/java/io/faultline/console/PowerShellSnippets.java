@@ -5,8 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
 /// The snippets in `src/test/resources/powershell`, and their comparison with the output of real PowerShell.
 ///
 /// `TOPIC.txt` has one script on each line, and `TOPIC.out` has the recorded output. `unsupported.list` names the
-/// snippets that the console refuses, and `different.list` those with known differences.
+/// snippets that the console refuses. Any other difference fails the test.
 /// An error is compared as the line `ERROR`; to compare its message, catch it.
 public final class PowerShellSnippets {
     public static final Path FOLDER = Path.of("src/test/resources/powershell");
@@ -62,12 +61,9 @@ public final class PowerShellSnippets {
         return topic.resolveSibling(topic.getFileName().toString().replace(".txt", ".out"));
     }
 
-    /// Returns the snippets that are expected to be refused or to differ.
-    public static Map<String, Outcome> exceptions() throws IOException {
-        Map<String, Outcome> listed = new TreeMap<>();
-        Files.readAllLines(FOLDER.resolve("unsupported.list")).forEach(line -> listed.put(line, Outcome.REFUSED));
-        Files.readAllLines(FOLDER.resolve("different.list")).forEach(line -> listed.put(line, Outcome.DIFFERENT));
-        return listed;
+    /// Returns the snippets that the console is expected to refuse.
+    public static Set<String> unsupported() throws IOException {
+        return Set.copyOf(Files.readAllLines(FOLDER.resolve("unsupported.list")));
     }
 
     /// Runs each snippet of a recording in a new console.

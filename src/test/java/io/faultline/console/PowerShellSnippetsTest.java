@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,14 +20,15 @@ class PowerShellSnippetsTest {
     @MethodSource("io.faultline.console.PowerShellSnippets#topics")
     void snippetsGiveTheRecordedOutputOrAreListed(Path topic) throws IOException {
         List<Comparison> comparisons = PowerShellSnippets.compare(PowerShellSnippets.recordingOf(topic));
-        Map<String, Outcome> exceptions = PowerShellSnippets.exceptions();
+        Set<String> unsupported = PowerShellSnippets.unsupported();
 
         assertThat(comparisons)
                 .extracting(Comparison::snippet)
                 .as("Recorded snippets; run ./faultline bench powershell --record")
                 .isEqualTo(Files.readAllLines(topic));
         assertThat(comparisons)
-                .filteredOn(one -> one.outcome() != exceptions.getOrDefault(one.snippet(), Outcome.EQUAL))
+                .filteredOn(
+                        one -> one.outcome() != (unsupported.contains(one.snippet()) ? Outcome.REFUSED : Outcome.EQUAL))
                 .isEmpty();
     }
 
@@ -37,6 +38,6 @@ class PowerShellSnippetsTest {
         for (Path topic : PowerShellSnippets.topics()) {
             snippets.addAll(Files.readAllLines(topic));
         }
-        assertThat(PowerShellSnippets.exceptions().keySet()).isSubsetOf(snippets);
+        assertThat(PowerShellSnippets.unsupported()).isSubsetOf(snippets);
     }
 }

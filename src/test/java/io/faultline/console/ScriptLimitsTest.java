@@ -127,7 +127,6 @@ class ScriptLimitsTest {
                 "$b = { (1).ForEach($b) }; (1).ForEach($b)",
                 "$b = { 1 | Sort-Object { 1 | Select-Object @{ n = 'x'; e = $b } } }; $x = & $b",
                 "function f { ((((((((((((((((((((f)))))))))))))))))))) }; $x = f",
-                "$h = @{}; $h.self = $h; $h | ConvertTo-Json",
                 "$l = [System.Collections.ArrayList]::new(); $l.Add($l) > $null; $l.Name",
                 "$a = 'x'; 1..400 | % { $a = ,$a }; $a.Trim()",
                 "$l = [System.Collections.ArrayList]::new(); $l.Add($l) > $null; if ($l) { }",

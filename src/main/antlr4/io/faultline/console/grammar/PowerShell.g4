@@ -48,11 +48,11 @@ code
     ;
 
 declarations
-    : (declaration (COMMA declaration)*)?
+    : (declaration (DIVIDER declaration)*)?
     ;
 
 declaration
-    : (ATTRIBUTE | TYPE)* VARIABLE (ASSIGN unary)?
+    : (ATTRIBUTE | TYPE)* VARIABLE (ASSIGN expression)?
     ;
 
 simple

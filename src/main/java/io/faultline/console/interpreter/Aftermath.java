@@ -15,6 +15,7 @@ import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Invocation;
 import io.faultline.console.values.Growing;
+import io.faultline.console.values.StreamMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The output of one command in a pipeline. It applies the common parameters, the preference variables and the
-/// redirection of errors.
+/// redirection of streams.
 final class Aftermath implements Output {
 
     private static final String ERROR_VARIABLE = "ErrorVariable";
@@ -31,7 +32,8 @@ final class Aftermath implements Output {
 
     private final Evaluator evaluator;
     private final ErrorHandling errors;
-    private final Invocation.Errors redirection;
+    private final Invocation invocation;
+    private final Invocation.Target redirection;
     private final Output next;
     private final Variables.Position position;
     private final ErrorHandling.Context outer;
@@ -39,14 +41,15 @@ final class Aftermath implements Output {
     private ErrorHandling.Context inner;
     private @Nullable Call call;
 
-    Aftermath(Evaluator evaluator, Invocation.Errors redirection, Output next) {
+    Aftermath(Evaluator evaluator, Invocation invocation, Output next) {
         this.evaluator = evaluator;
         this.errors = evaluator.errors();
-        this.redirection = redirection;
+        this.invocation = invocation;
+        this.redirection = invocation.target(2);
         this.next = next;
         this.position = evaluator.variables().position();
         this.outer = errors.context();
-        this.inner = outer;
+        this.inner = new ErrorHandling.Context(outer.guarded(), outer.redirect(), this);
     }
 
     /// Reads the common parameters, which are the same for each input object.
@@ -58,12 +61,15 @@ final class Aftermath implements Output {
             }
             // Invoke-Command treats the errors of its script block as its own.
             if (first.cmdlet().body() instanceof Body.Query && first.has(CommonParameters.ERROR_ACTION)) {
-                inner = new ErrorHandling.Context(outer.guarded(), this::fail);
-            } else if (redirection != Invocation.Errors.SHOWN || kept.containsKey(ERROR_VARIABLE)) {
-                inner = new ErrorHandling.Context(outer.guarded(), error -> {
-                    keepError(error);
-                    route(error);
-                });
+                inner = new ErrorHandling.Context(outer.guarded(), this::fail, this);
+            } else if (redirection != Invocation.Target.SHOWN || kept.containsKey(ERROR_VARIABLE)) {
+                inner = new ErrorHandling.Context(
+                        outer.guarded(),
+                        error -> {
+                            keepError(error);
+                            route(error);
+                        },
+                        this);
             }
         }
         return first;
@@ -121,30 +127,60 @@ final class Aftermath implements Output {
 
     void showWarnings() {
         for (String warning : evaluator.variables().takeWarnings()) {
-            keep("WarningVariable", warning);
-            if (!ErrorHandling.isSilent(preference("Warning"))) {
-                evaluator.screen().print("WARNING: " + warning, true);
+            send(
+                    new StreamMessage(StreamMessage.WARNING, warning),
+                    !ErrorHandling.isSilent(preference("Warning")),
+                    true);
+        }
+    }
+
+    /// Passes a message through this command and its callers, any of which may store or redirect it.
+    private void send(StreamMessage message, boolean shown, boolean newline) {
+        for (Aftermath command = this; command != null; command = command.outer.caller()) {
+            if (message.stream() == StreamMessage.WARNING) {
+                command.keep("WarningVariable", message);
             }
+            Invocation.Target target = command.invocation.target(message.stream());
+            if (shown && target != Invocation.Target.SHOWN) {
+                if (target == Invocation.Target.MERGED) {
+                    command.next.write(Listing.of(List.of(Objects.row(message))));
+                }
+                return;
+            }
+        }
+        if (shown) {
+            evaluator.screen().print(message.line(), newline);
+        }
+        if (message.stream() == StreamMessage.WARNING
+                && preference("Warning").equalsIgnoreCase("Stop")
+                && call != null) {
+            throw new ErrorHandling.Terminating(new ShellError(
+                    ShellError.Kind.SCRIPT,
+                    "ActionPreferenceStopException",
+                    "ActionPreferenceStop",
+                    "The running command stopped because the preference variable \"WarningPreference\" or common parameter is set to Stop: "
+                            + message.text(),
+                    "",
+                    call.where()));
         }
     }
 
     private Listing withoutHostText(Listing found) {
-        if (found.rows().stream().noneMatch(row -> row.kind() == Kind.SAID)) {
-            return found;
-        }
-        List<Row> rest = new ArrayList<>();
+
+        List<Row> rest = new ArrayList<>(found.rows().size());
         for (Row row : found.rows()) {
             if (row.kind() == Kind.SAID) {
-                evaluator
-                        .screen()
-                        .print(
-                                Cells.text(row.get("Text")),
-                                !Objects.isTrue(row.values().get("NoNewline")));
+                Map<String, @Nullable Object> said = row.values();
+                int stream = said.get("Stream") instanceof Integer number ? number : StreamMessage.INFORMATION;
+                send(
+                        new StreamMessage(stream, Cells.text(said.get("Text"))),
+                        !Objects.isTrue(said.get("Silent")),
+                        !Objects.isTrue(said.get("NoNewline")));
             } else {
                 rest.add(row);
             }
         }
-        return found.with(rest);
+        return rest.size() == found.rows().size() ? found : found.with(rest);
     }
 
     /// Handles a non-terminating error of the command.
@@ -159,13 +195,17 @@ final class Aftermath implements Output {
         }
         if (!ErrorHandling.isSilent(action) || ErrorHandling.isUnsupported(error)) {
             route(error);
+        } else if (!action.equalsIgnoreCase("Ignore")) {
+            for (Aftermath caller = outer.caller(); caller != null; caller = caller.outer.caller()) {
+                caller.keepError(error);
+            }
         }
     }
 
     private void route(ShellError error) {
-        if (redirection == Invocation.Errors.SHOWN || ErrorHandling.isUnsupported(error)) {
+        if (redirection == Invocation.Target.SHOWN || ErrorHandling.isUnsupported(error)) {
             errors.within(position, outer, () -> errors.report(error));
-        } else if (redirection == Invocation.Errors.MERGED) {
+        } else if (redirection == Invocation.Target.MERGED) {
             next.write(Listing.of(List.of(ErrorRecords.of(error))));
         }
     }

@@ -91,7 +91,7 @@ final class Assignments {
         }
         Object owner = evaluator.value(target.of());
         if (owner instanceof Map<?, ?> map) {
-            Members.put(map, target.name(), value);
+            Members.put(map, Members.keyNamed(map, target.name()).orElse(target.name()), value);
             return;
         }
         if (owner instanceof NetObjects.Ref reference && target.name().equalsIgnoreCase("Value")) {
@@ -103,6 +103,17 @@ final class Assignments {
                 && list.getFirst() instanceof Row first
                 && first.kind() == Kind.SELECTED) {
             throw Faults.noProperty(target.name(), List.of(), target.span());
+        }
+        if (owner instanceof Number
+                || owner instanceof Boolean
+                || (owner == null && target.of() instanceof Expression.Variable)) {
+            throw Faults.noProperty(target.name(), List.of(), target.span());
+        }
+        if (owner instanceof Row property
+                && property.kind() == Kind.PROPERTY
+                && target.name().equalsIgnoreCase("Value")
+                && Members.setValue(property, value)) {
+            return;
         }
         List<@Nullable Object> owners = Objects.list(owner);
         for (Object one : owners) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Gives what stands behind a cmdlet's name to its parameters: by name, by unambiguous prefix, by position.
@@ -56,9 +57,12 @@ final class Binder {
         given.forEach(bound::putIfAbsent);
         place(loose);
         defaults();
-        List<Parameter> missing = cmdlet.parameters().stream()
-                .filter(p -> p.mandatory() && !bound.containsKey(p.name()))
-                .toList();
+        List<Parameter> missing = new ArrayList<>(0);
+        for (Parameter parameter : cmdlet.parameters()) {
+            if (parameter.mandatory() && !bound.containsKey(parameter.name())) {
+                missing.add(parameter);
+            }
+        }
         if (!missing.isEmpty()) {
             throw mistakes.missing(missing, invocation.nameSpan());
         }
@@ -118,9 +122,8 @@ final class Binder {
         if (loose.isEmpty()) {
             return;
         }
-        List<Parameter> free = new ArrayList<>(cmdlet.positional().stream()
-                .filter(p -> !bound.containsKey(p.name()))
-                .toList());
+        List<Parameter> free = new ArrayList<>(cmdlet.positional());
+        free.removeIf(parameter -> bound.containsKey(parameter.name()));
         for (int i = 0; i < loose.size(); i++) {
             Expression value = loose.get(i);
             if (free.size() == 1
@@ -132,14 +135,16 @@ final class Binder {
                 bound.put(free.getFirst().name(), remaining);
                 return;
             }
-            Parameter parameter = free.stream()
-                    .filter(p -> p.type() instanceof Type.Expression || !isBlock(value))
-                    .findFirst()
-                    .orElseThrow(() -> named.hasMorePlaces()
-                            ? mistakes.notModelled("A positional argument in this position", value.span())
-                            : mistakes.noPlace(value.span().text(), value.span()));
-            free.remove(parameter);
-            put(parameter, value, value.span());
+            int index = 0;
+            while (index < free.size() && !(free.get(index).type() instanceof Type.Expression) && isBlock(value)) {
+                index++;
+            }
+            if (index == free.size()) {
+                throw named.hasMorePlaces()
+                        ? mistakes.notModelled("A positional argument in this position", value.span())
+                        : mistakes.noPlace(value.span().text(), value.span());
+            }
+            put(free.remove(index), value, value.span());
         }
     }
 
@@ -158,7 +163,19 @@ final class Binder {
 
     /// Where any value is taken, a word that is a number is one, unless that would change how it is written.
     private @Nullable Object value(Parameter parameter, Expression value) {
-        return parameter.type() instanceof Type.Expression && value instanceof Expression.Word(String word, var _)
+        if (parameter.type() instanceof Type.Expression && value instanceof Expression.Many many) {
+            List<@Nullable Object> values = new ArrayList<>();
+            for (Expression one : many.values()) {
+                Optional<Number> number =
+                        one instanceof Expression.Word word ? Numbers.amount(word.text()) : Optional.empty();
+                values.add(number.isPresent() ? number.get() : evaluator.value(one));
+            }
+            return Budget.track(values);
+        }
+        return parameter.type() instanceof Type.Expression
+                        && value instanceof Expression.Word(String word, var _)
+                        && !word.isEmpty()
+                        && !Character.isLetter(word.charAt(0))
                 ? Numbers.amount(word)
                         .filter(number -> Cells.text(number).equals(word) || word.endsWith("B") || word.endsWith("b"))
                         .<Object>map(number -> number)

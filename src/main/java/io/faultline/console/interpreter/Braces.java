@@ -6,6 +6,7 @@ import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.cmdlet.Output;
 import io.faultline.console.cmdlet.ScriptBlock;
 import io.faultline.console.syntax.Routine;
+import io.faultline.console.syntax.Span;
 import io.faultline.fabric.HostId;
 import java.util.List;
 import java.util.function.Consumer;
@@ -65,10 +66,19 @@ record Braces(Routine routine) implements ScriptBlock, ValueHolder {
         visitor.accept(routine);
     }
 
-    /// Returns the source text of its statements, as PowerShell does.
+    /// Returns the source text of its statements with the spaces around them, as PowerShell does.
     @Override
     public String toString() {
-        return routine.end().span().text();
+        Span span = routine.end().span();
+        int from = span.from();
+        int to = span.to();
+        while (from > 0 && Character.isWhitespace(span.line().charAt(from - 1))) {
+            from--;
+        }
+        while (to < span.line().length() && Character.isWhitespace(span.line().charAt(to))) {
+            to++;
+        }
+        return span.line().substring(from, to);
     }
 
     /// `exit` and `break` end only the remote script.

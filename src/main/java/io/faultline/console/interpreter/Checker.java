@@ -38,6 +38,9 @@ public final class Checker {
     /// The number of places that may give commands to the simulator.
     private int actions;
 
+    /// The number of `try` blocks around the statement being checked.
+    private int guards;
+
     private boolean hasActingCode;
     private boolean callsFunctions;
     private final Variables variables;
@@ -150,7 +153,8 @@ public final class Checker {
         if (block != null) {
             for (Statement statement : block.statements()) {
                 if (statement instanceof Statement.Define function) {
-                    own.put(function.name(), Functions.of(function.name(), function.routine()));
+                    Cmdlet defined = Functions.of(function);
+                    own.put(defined.name(), defined);
                 }
             }
             block.statements().forEach(this::check);
@@ -187,7 +191,9 @@ public final class Checker {
                 }
             }
             case Statement.Try attempt -> {
+                guards++;
                 check(attempt.body());
+                guards--;
                 attempt.rescues().forEach(rescue -> check(rescue.then()));
                 check(attempt.last());
             }
@@ -246,6 +252,16 @@ public final class Checker {
             new ParameterNames(cmdlet).check(Functions.withLooseArguments(cmdlet, command));
         } catch (ShellFailure failure) {
             ShellError error = failure.error();
+            if (guards > 0 && error.kind() == ShellError.Kind.COMMAND) {
+                // The command may exist on Windows, so a catch block must not hide that it is unknown here.
+                throw new ShellFailure(new ShellError(
+                        ShellError.Kind.NOT_MODELLED,
+                        error.code(),
+                        error.reason(),
+                        error.text() + " Catching this error is not supported in this simulator.",
+                        error.maybe(),
+                        error.where()));
+            }
             if (!ErrorHandling.isUnsupported(error) || opening.contains(command)) {
                 throw failure;
             }

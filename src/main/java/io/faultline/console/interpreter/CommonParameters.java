@@ -45,9 +45,7 @@ final class CommonParameters {
                     .called("ev"),
             variable("OutVariable", "Specifies a variable in which to store the output.")
                     .called("ov"),
-            variable(
-                            "WarningVariable",
-                            "Specifies a variable in which to store warnings. Only built-in cmdlets store them in this simulator.")
+            variable("WarningVariable", "Specifies a variable in which to store warnings.")
                     .called("wv"),
             variable(
                             "InformationVariable",

@@ -43,14 +43,18 @@ final class ErrorHandling {
     ///
     /// @param guarded  whether an enclosing `try` or `trap` waits for them
     /// @param redirect receives non-terminating errors; null for the console
-    record Context(boolean guarded, @Nullable Consumer<ShellError> redirect) {}
+    /// @param caller   the output of the command that runs this code; null at the top level
+    record Context(
+            boolean guarded,
+            @Nullable Consumer<ShellError> redirect,
+            @Nullable Aftermath caller) {}
 
     /// The error that a running `catch` block handles, and its `$_`.
     private record Caught(ShellError error, Row record) {}
 
     private final Variables variables;
     private final Screen screen;
-    private Context context = new Context(false, null);
+    private Context context = new Context(false, null, null);
     private @Nullable Caught caught;
 
     /// The latest error of `throw`, and the value that was thrown.
@@ -125,7 +129,7 @@ final class ErrorHandling {
     }
 
     void guarded(Runnable code) {
-        within(variables.position(), new Context(true, context.redirect()), code);
+        within(variables.position(), new Context(true, context.redirect(), context.caller()), code);
     }
 
     private static Optional<Block> handler(List<Statement.Rescue> handlers, ShellError error) {

@@ -1,10 +1,8 @@
 package io.faultline.console.interpreter;
 
-import io.faultline.console.ShellFailure;
 import io.faultline.console.Variables;
 import io.faultline.console.Where;
 import io.faultline.console.budget.Budget;
-import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -14,28 +12,24 @@ import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Output;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.rows.Kind;
-import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
-import io.faultline.console.syntax.Block;
 import io.faultline.console.syntax.Element;
 import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Invocation;
 import io.faultline.console.syntax.Routine;
 import io.faultline.console.syntax.Routine.Declaration;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.syntax.Statement;
 import io.faultline.console.values.Faults;
-import io.faultline.console.values.Members;
 import io.faultline.console.values.Numeric;
+import io.faultline.console.values.Texts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +38,13 @@ import org.jspecify.annotations.Nullable;
 /// are bound as those of a cmdlet; what it sets is gone when it ends.
 final class Functions {
     private static final String REST = "args";
-    private static final String INPUT = "input";
+    static final String INPUT = "input";
     private static final Pattern MANDATORY = Pattern.compile("(?i)\\bMandatory\\b(?!\\s*=\\s*\\$false)");
-    private static final Pattern PIPED = Pattern.compile("(?i)\\bValueFromPipeline\\b(?!\\s*=\\s*\\$false)");
-    private static final Pattern PIPED_BY_NAME = Pattern.compile("(?i)\\bValueFromPipelineByPropertyName\\b");
+    static final Pattern PIPED = Pattern.compile("(?i)\\bValueFromPipeline\\b(?!\\s*=\\s*\\$false)");
+    static final Pattern PIPED_BY_NAME = Pattern.compile("(?i)\\bValueFromPipelineByPropertyName\\b");
     private static final Pattern NAMED_ONLY = Pattern.compile("(?i)PositionalBinding\\s*+=\\s*+\\$false");
+    private static final Pattern SCOPE = Pattern.compile("(?i)^(global|script|local|private):");
+    private static final Pattern ARGS = Pattern.compile("(?i)[$@]args\\b");
     private static final Pattern REMAINING = Pattern.compile("(?i)ValueFromRemainingArguments");
     private static final Pattern ALIAS = Pattern.compile("(?i)\\[Alias\\(([^)]*)\\)");
 
@@ -58,9 +54,11 @@ final class Functions {
     private static final Pattern NEVER_NULL =
             Pattern.compile("(?i)\\[(switch|string|bool|int|int32|int64|long|double)]");
 
-    private static final Span NOWHERE = new Span("", 0, 0);
-
     private Functions() {}
+
+    static Cmdlet of(Statement.Define function) {
+        return of(SCOPE.matcher(function.name()).replaceFirst(""), function.routine());
+    }
 
     static Cmdlet of(String name, Routine routine) {
         payForParameters(routine);
@@ -103,7 +101,7 @@ final class Functions {
     }
 
     /// Attributes are searched with regular expressions, some of which backtrack.
-    private static void payForParameters(Routine routine) {
+    static void payForParameters(Routine routine) {
         for (Declaration declared : routine.parameters()) {
             long length = declared.said().length();
             Budget.work(10 + length + length * length / 500);
@@ -119,7 +117,7 @@ final class Functions {
         return declared.type().equalsIgnoreCase("[switch]");
     }
 
-    private static String[] aliases(Declaration declared) {
+    static String[] aliases(Declaration declared) {
         Matcher alias = ALIAS.matcher(declared.said());
         return alias.find() ? alias.group(1).replaceAll("['\"\\s]", "").split(",") : new String[0];
     }
@@ -157,7 +155,7 @@ final class Functions {
     }
 
     /// Evaluates the default of a parameter, which may use the parameters before it.
-    private static @Nullable Object defaultValue(
+    static @Nullable Object defaultValue(
             Evaluator evaluator, Declaration declared, Map<String, @Nullable Object> earlier) {
         if (declared.otherwise() == null) {
             return null;
@@ -170,7 +168,7 @@ final class Functions {
         }
     }
 
-    private static void validate(Evaluator evaluator, Declaration declared, @Nullable Object value, Where where) {
+    static void validate(Evaluator evaluator, Declaration declared, @Nullable Object value, Where where) {
         Validation validation = new Validation(evaluator, declared, new Span(where.line(), where.from(), where.to()));
         validation.check(value);
         if (isMandatory(declared.said())) {
@@ -178,7 +176,7 @@ final class Functions {
         }
     }
 
-    private static @Nullable Object typed(Declaration declared, @Nullable Object value) {
+    static @Nullable Object typed(Declaration declared, @Nullable Object value) {
         if (value instanceof String && declared.type().equalsIgnoreCase("[bool]")) {
             throw Faults.operator(
                     "ParameterArgumentTransformationError",
@@ -196,13 +194,20 @@ final class Functions {
         }
         return invocation.with(invocation.elements().stream()
                 .map(element -> element instanceof Element.Flag(String name, Span at)
-                                && Prefix.matches(name, CommonParameters.of(cmdlet))
-                                                .size()
-                                        != 1
+                                && (readsArgs(routine)
+                                        || Prefix.matches(name, CommonParameters.of(cmdlet))
+                                                        .size()
+                                                != 1)
                                 && Prefix.matches(name, cmdlet.parameters()).isEmpty()
                         ? new Element.Positional(new Expression.Literal("-" + name, at))
                         : element)
                 .toList());
+    }
+
+    private static boolean readsArgs(Routine routine) {
+        return routine.blocks()
+                .anyMatch(block ->
+                        ARGS.matcher(Texts.scanned(block.span().text())).find());
     }
 
     /// Prepares a function for its pipeline.
@@ -225,6 +230,15 @@ final class Functions {
                                     call.where().line(),
                                     call.where().from(),
                                     call.where().to()));
+        }
+        for (String name : call.bound().keySet()) {
+            if (!isAdvanced(routine) && call.cmdlet().parameters().stream().noneMatch(one -> one.isCalled(name))) {
+                evaluator
+                        .screen()
+                        .print(
+                                "WARNING: Windows ignores -" + name + " unless the function has [CmdletBinding()].",
+                                true);
+            }
         }
         if (call.cmdlet().name().equals(".")) { // which leaves its variables behind
             routine.parameters().forEach(one -> evaluator.variables().set(one.name(), arguments.get(one.name())));
@@ -265,110 +279,5 @@ final class Functions {
         Variables.Position scope = evaluator.variables().position();
         evaluator.variables().leave();
         return scope;
-    }
-
-    /// One call of a function. Its scope lasts from `begin` to `end`, while other commands run in between.
-    private static final class Activation implements CommandProcessor, ValueHolder {
-        private final Evaluator evaluator;
-        private final Routine routine;
-        private final Variables.Position scope;
-        private final boolean hasInput;
-        private final Statements statements;
-        private final Set<String> taken = new TreeSet<>();
-
-        /// The `$input` of a function without a `process` block.
-        private final List<@Nullable Object> input = new ArrayList<>();
-
-        Activation(Evaluator evaluator, Routine routine, Variables.Position scope, boolean hasInput, Output output) {
-            this.evaluator = evaluator;
-            this.routine = routine;
-            this.scope = scope;
-            this.hasInput = hasInput;
-            this.statements = new Statements(evaluator, output);
-        }
-
-        @Override
-        public void begin() {
-            inScope(() -> run(routine.begin()));
-        }
-
-        @Override
-        public void write(Listing objects) {
-            inScope(() -> CommandProcessor.forEach(objects, row -> {
-                Budget.work(Budget.STEP);
-                payForParameters(routine);
-                try {
-                    take(evaluator, routine, Objects.value(row), taken);
-                } catch (Budget.Exceeded exceeded) {
-                    throw exceeded;
-                } catch (ShellFailure unbound) {
-                    statements.output().write(Listing.of(List.of(), List.of(unbound.error())));
-                    return;
-                }
-                if (routine.process() == null) {
-                    input.add(Objects.value(row));
-                }
-                run(routine.process());
-            }));
-        }
-
-        @Override
-        public void end() {
-            inScope(() -> {
-                if (hasInput) {
-                    evaluator.variables().set(INPUT, input);
-                } else {
-                    run(routine.process());
-                }
-                run(routine.end());
-            });
-        }
-
-        private void inScope(Runnable phase) {
-            evaluator.errors().within(scope, evaluator.errors().context(), phase);
-        }
-
-        private void run(@Nullable Block block) {
-            if (block != null) {
-                Jump.untilReturn(() -> statements.run(block));
-            }
-        }
-
-        @Override
-        public void visitValues(Consumer<@Nullable Object> visitor) {
-            visitor.accept(scope);
-            visitor.accept(input);
-            visitor.accept(routine);
-        }
-    }
-
-    /// Returns the property that has the name of a parameter, or else one of its aliases.
-    private static @Nullable Object property(@Nullable Object item, Declaration declared) {
-        Object value = Members.property(item, declared.name(), false, NOWHERE);
-        for (String alias : aliases(declared)) {
-            value = value == null ? Members.property(item, alias, false, NOWHERE) : value;
-        }
-        return value;
-    }
-
-    /// One object from the pipe: `$_`, and the parameters that take it or a property of it.
-    private static void take(Evaluator evaluator, Routine routine, @Nullable Object item, Set<String> taken) {
-        evaluator.variables().set("_", item);
-        if (routine.process() != null) {
-            evaluator.variables().set(INPUT, Objects.list(item));
-        }
-        for (Declaration declared : routine.parameters()) {
-            Object named = PIPED_BY_NAME.matcher(declared.said()).find() ? property(item, declared) : null;
-            if (named != null || PIPED.matcher(declared.said()).find()) {
-                Object value = typed(declared, named != null ? named : item);
-                validate(evaluator, declared, value, NOWHERE.by(""));
-                evaluator.variables().set(declared.name(), value);
-                taken.add(declared.name());
-            } else if (taken.remove(declared.name())) { // the previous object must not leave its value behind
-                evaluator
-                        .variables()
-                        .set(declared.name(), typed(declared, defaultValue(evaluator, declared, Map.of())));
-            }
-        }
     }
 }

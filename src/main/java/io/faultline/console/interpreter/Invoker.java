@@ -24,6 +24,7 @@ import io.faultline.console.syntax.Routine;
 import io.faultline.console.syntax.Span;
 import io.faultline.fabric.event.Event;
 import io.faultline.kernel.Recorded;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,9 @@ final class Invoker {
             "ConvertTo-Html",
             "Select-String");
 
+    /// Those among them that also report it.
+    private static final Set<String> REPORT_NULL = Set.of("ConvertTo-Csv", "Export-Csv");
+
     private final Evaluator evaluator;
     private final Told told;
 
@@ -66,7 +70,7 @@ final class Invoker {
     /// @param piped    whether something comes behind it
     CommandProcessor open(Cmdlet cmdlet, Invocation written, boolean hasInput, boolean piped, Output next) {
         Output target = HOST_OUTPUT.contains(cmdlet.name()) ? evaluator.screen() : next;
-        Aftermath output = new Aftermath(evaluator, written.errors(), target);
+        Aftermath output = new Aftermath(evaluator, written, target);
         CommandProcessor processor = Budget.hold(
                 switch (cmdlet.body()) {
                     case Body.Script(Routine routine) -> {
@@ -101,11 +105,8 @@ final class Invoker {
 
             @Override
             public void write(Listing objects) {
-                Listing input = SKIP_NULL.contains(cmdlet.name())
-                        ? objects.with(objects.rows().stream()
-                                .filter(row -> row.kind() != Kind.VALUE || Objects.value(row) != null)
-                                .toList())
-                        : objects;
+                Listing input =
+                        SKIP_NULL.contains(cmdlet.name()) ? withoutNull(objects, cmdlet, written, output) : objects;
                 output.run(() -> processor.write(input));
             }
 
@@ -114,6 +115,25 @@ final class Invoker {
                 output.run(processor::end);
             }
         };
+    }
+
+    private static Listing withoutNull(Listing objects, Cmdlet cmdlet, Invocation written, Aftermath output) {
+        List<Row> rows = new ArrayList<>(objects.rows().size());
+        for (Row row : objects.rows()) {
+            if (row.kind() != Kind.VALUE || Objects.value(row) != null) {
+                rows.add(row);
+            } else if (REPORT_NULL.contains(cmdlet.name())) {
+                String id = "ParameterArgumentValidationErrorNullNotAllowed";
+                output.fail(new ShellError(
+                        ShellError.Kind.PARAMETER,
+                        id,
+                        id,
+                        "Cannot bind argument to parameter 'InputObject' because it is null.",
+                        "",
+                        written.span().by(cmdlet.name())));
+            }
+        }
+        return rows.size() == objects.rows().size() ? objects : objects.with(rows);
     }
 
     private static CommandProcessor once(Runnable command) {
@@ -137,8 +157,9 @@ final class Invoker {
     /// Binds and calls a cmdlet for each input object, or once if it is the first of its pipeline.
     private CommandProcessor calling(
             Cmdlet cmdlet, Invocation written, boolean hasInput, Aftermath output, Consumer<Call> body, Runnable end) {
-        Invocation invocation =
-                written.with(written.elements().stream().map(this::evaluated).toList());
+        Invocation invocation = written.elements().isEmpty()
+                ? written
+                : written.with(written.elements().stream().map(this::evaluated).toList());
         Consumer<Map<String, Object>> process = given -> {
             Call call = output.configure(bind(cmdlet, invocation, given));
             // A cmdlet may search the fabric without returning anything.
@@ -165,6 +186,9 @@ final class Invoker {
     }
 
     private Expression evaluated(Expression argument) {
+        if (argument instanceof Expression.Many(List<Expression> values, Span at)) {
+            return new Expression.Many(values.stream().map(this::evaluated).toList(), at);
+        }
         return argument instanceof Expression.Word || argument instanceof Expression.Literal
                 ? argument
                 : Binder.constant(evaluator.value(argument), argument.span());

@@ -119,15 +119,18 @@ final class LearningCmdlets {
     }
 
     private static Listing commands(Call call) {
-        return Listing.of(Catalog.all().stream()
+        return Listing.of(Stream.concat(call.variables().functions().stream(), Catalog.all().stream())
                 .filter(c -> wanted(call, "Name", c.name()))
-                .filter(c -> wanted(call, "Module", c.module().toString()))
+                .filter(c -> wanted(
+                        call,
+                        "Module",
+                        c.body() instanceof Body.Script ? "" : c.module().toString()))
                 .filter(c -> wanted(call, "Verb", RealCmdlet.verb(c.name())))
                 .filter(c -> wanted(call, "Noun", c.name().substring(c.name().indexOf('-') + 1)))
                 .map(c -> Row.of(Kind.COMMAND)
-                        .with("CommandType", "Cmdlet")
+                        .with("CommandType", c.body() instanceof Body.Script ? "Function" : "Cmdlet")
                         .with("Name", c.name())
-                        .with("Source", c.module()))
+                        .with("Source", c.body() instanceof Body.Script ? "" : c.module()))
                 .toList());
     }
 

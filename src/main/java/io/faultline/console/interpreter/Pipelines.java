@@ -14,7 +14,6 @@ import io.faultline.console.syntax.Link;
 import io.faultline.console.syntax.Pipeline;
 import io.faultline.console.values.Faults;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +50,10 @@ final class Pipelines {
     static void run(Evaluator evaluator, Pipeline pipeline, Output output) {
         List<Link> links = pipeline.links();
         if (links.size() == 1 && links.getFirst() instanceof Expression expression) {
-            Object value = evaluator.value(expression);
+            List<@Nullable Object> objects = evaluator.objects(expression);
             if (!(expression instanceof Expression.Step)) {
                 Listing result = Evaluator.listing(
-                        !output.isConsole() && evaluator.isNull(expression) ? Collections.singletonList(null) : value);
+                        output.isConsole() && objects.size() == 1 && objects.getFirst() == null ? null : objects);
                 Budget.work((long) Budget.STEP * result.rows().size());
                 if (!result.rows().isEmpty() || (output.isConsole() && isQuery(expression))) {
                     output.write(result);
@@ -78,8 +77,7 @@ final class Pipelines {
 
     private void run(List<Link> links) {
         Listing source = links.getFirst() instanceof Expression expression
-                ? Budget.hold(Evaluator.listing(
-                        evaluator.isNull(expression) ? Collections.singletonList(null) : evaluator.value(expression)))
+                ? Budget.hold(Evaluator.listing(evaluator.objects(expression)))
                 : null;
         for (Link link : links.subList(source == null ? 0 : 1, links.size())) {
             if (!(link instanceof Invocation command)) {

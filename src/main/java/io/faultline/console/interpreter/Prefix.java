@@ -1,6 +1,7 @@
 package io.faultline.console.interpreter;
 
 import io.faultline.console.cmdlet.Parameter;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Parameters by the beginning of their names, case-blind; a whole name wins over longer ones.
@@ -8,12 +9,15 @@ final class Prefix {
     private Prefix() {}
 
     static List<Parameter> matches(String name, List<Parameter> parameters) {
-        List<Parameter> exact =
-                parameters.stream().filter(p -> p.isCalled(name)).toList();
-        return exact.isEmpty()
-                ? parameters.stream()
-                        .filter(p -> p.name().regionMatches(true, 0, name, 0, name.length()))
-                        .toList()
-                : exact;
+        List<Parameter> exact = new ArrayList<>(1);
+        List<Parameter> longer = new ArrayList<>();
+        for (Parameter parameter : parameters) {
+            if (parameter.isCalled(name)) {
+                exact.add(parameter);
+            } else if (parameter.name().regionMatches(true, 0, name, 0, name.length())) {
+                longer.add(parameter);
+            }
+        }
+        return exact.isEmpty() ? longer : exact;
     }
 }

@@ -6,6 +6,7 @@ import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.cmdlet.Output;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
+import io.faultline.console.rows.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -42,12 +43,12 @@ public final class Screen implements Output, ValueHolder {
 
     @Override
     public void write(Listing listing) {
-        budget.say(listing.rows().stream()
-                .mapToLong(row -> row.handle().length() + 1L)
-                .sum());
-        budget.show(listing.errors().stream()
-                .mapToLong(error -> ERROR_DETAILS + error.text().length())
-                .sum());
+        for (Row row : listing.rows()) {
+            budget.say(row.handle().length() + 1L);
+        }
+        for (ShellError error : listing.errors()) {
+            budget.show(ERROR_DETAILS + error.text().length());
+        }
         if (!listing.rows().isEmpty() || !listing.errors().isEmpty()) {
             closeLine();
         }

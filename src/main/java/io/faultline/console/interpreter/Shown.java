@@ -2,12 +2,13 @@ package io.faultline.console.interpreter;
 
 import io.faultline.console.Reply;
 import io.faultline.console.Rows;
+import io.faultline.console.cmdlet.pipe.DefaultViews;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
-import io.faultline.console.rows.Version;
+import io.faultline.console.values.StreamMessage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,31 +21,35 @@ public final class Shown {
     public static List<Reply> of(List<Listing> outputs) {
         List<Reply> shown = new ArrayList<>();
         List<Listing> alike = new ArrayList<>();
-        for (Listing next : outputs.stream().flatMap(one -> parts(one).stream()).toList()) {
+        List<Listing> parts = new ArrayList<>();
+        outputs.forEach(output -> addParts(output, parts));
+        for (Listing next : parts) {
             if (outputs.size() > 1 && next.rows().isEmpty() && next.errors().isEmpty()) {
                 continue; // found nothing, and others did
             }
             if (!alike.isEmpty() && !alike.getLast().isLike(next)) {
-                add(Listing.joined(alike), shown);
+                add(joined(alike), shown);
                 alike.clear();
             }
             alike.add(next);
         }
         if (!alike.isEmpty()) {
-            add(Listing.joined(alike), shown);
+            add(joined(alike), shown);
         }
         return shown;
     }
 
+    private static Listing joined(List<Listing> alike) {
+        return alike.size() == 1 ? alike.getFirst() : Listing.joined(alike);
+    }
+
     /// Objects of several kinds, as `Invoke-Command` or a variable gives them: each kind is shown in its own way.
-    private static List<Listing> parts(Listing all) {
+    private static void addParts(Listing all, List<Listing> parts) {
         List<Row> rows = all.rows();
-        if (!all.columns().isEmpty()
-                || all.format() != Rows.Format.AUTO
-                || rows.stream().map(Row::kind).distinct().count() < 2) {
-            return List.of(all);
+        if (!all.columns().isEmpty() || all.format() != Rows.Format.AUTO) {
+            parts.add(all);
+            return;
         }
-        List<Listing> parts = new ArrayList<>();
         int from = 0;
         for (int to = 1; to < rows.size(); to++) {
             if (rows.get(to).kind() != rows.get(from).kind()) {
@@ -52,16 +57,13 @@ public final class Shown {
                 from = to;
             }
         }
-        parts.add(all.with(rows.subList(from, rows.size())));
-        return parts;
+        parts.add(from == 0 ? all : all.with(rows.subList(from, rows.size())));
     }
 
     private static void add(Listing all, List<Reply> shown) {
-        Listing listing = all.with(all.rows().stream()
-                        .filter(row -> row.kind() != Kind.VALUE || Objects.value(row) != null)
-                        .map(row -> Objects.value(row) instanceof Version version ? version.properties() : row)
-                        .toList())
-                .opened();
+        List<Row> rows = new ArrayList<>(all.rows());
+        rows.removeIf(row -> row.kind() == Kind.VALUE && Objects.value(row) == null);
+        Listing listing = DefaultViews.apply(all.with(rows).opened());
         if (listing.rows().isEmpty()
                 && listing.errors().isEmpty()
                 && !all.rows().isEmpty()) {
@@ -91,6 +93,11 @@ public final class Shown {
 
     /// A list in a list is shown as the rest.
     private static String text(@Nullable Object value) {
-        return value instanceof Collection<?> many ? Cells.joined(many, "\n", Cells::text) : Cells.text(value);
+        return switch (value) {
+            case Collection<?> many -> Cells.joined(many, "\n", Cells::text);
+            case StreamMessage message -> message.line();
+            case Double number -> Cells.formatted(number);
+            case null, default -> Cells.text(value);
+        };
     }
 }

@@ -70,8 +70,7 @@ record Statements(Evaluator evaluator, Output output) {
             case Statement.Try attempt -> evaluator.errors().runTry(attempt, this);
             case Statement.Trap _ -> {}
             case Statement.Switch choice -> select(choice, label);
-            case Statement.Define function ->
-                evaluator.variables().define(Functions.of(function.name(), function.routine()));
+            case Statement.Define function -> evaluator.variables().define(function.name(), Functions.of(function));
             case Statement.Labelled(String name, Statement loop, var _) -> run(loop, name);
             case Statement.Leave leave -> leave(leave);
         }

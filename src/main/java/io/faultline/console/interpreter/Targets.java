@@ -4,9 +4,11 @@ import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.syntax.Expression;
+import io.faultline.console.syntax.Span;
 import io.faultline.console.syntax.Statement;
 import io.faultline.console.values.Faults;
 import io.faultline.console.values.Members;
+import io.faultline.console.values.Operation;
 import io.faultline.fabric.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +34,9 @@ record Targets(Evaluator evaluator) {
             set(property, assignments -> assignments.set(property, assignment.value()));
         } else {
             Object value = evaluator.value(assignment.value());
-            boolean isNull = assignment.value() instanceof Statement.Run run && evaluator.isNull(run.pipeline());
+            boolean isNull = assignment.value() instanceof Statement.Run run
+                    && run.pipeline().links().size() == 1
+                    && evaluator.isRealNull(run.pipeline().links().getFirst());
             assign(assignment.target(), value);
             if (value == null && !isNull && assignment.target() instanceof Expression.Variable(String name, var _)) {
                 evaluator.variables().markWithoutOutput(name);
@@ -72,16 +76,24 @@ record Targets(Evaluator evaluator) {
                             "VariableNotWritable",
                             "Cannot overwrite variable " + variable.name() + " because it is read-only or constant.");
                 }
-                if (variable.name().equalsIgnoreCase("OFS")) {
-                    throw Faults.notModelled("Setting $OFS", variable.span());
-                }
+
                 String type = evaluator.variables().type(variable.name());
                 evaluator
                         .variables()
-                        .set(variable.name(), type.isEmpty() ? value : evaluator.cast(type, value, variable.span()));
+                        .set(
+                                variable.name(),
+                                type.isEmpty() ? value : evaluator.expressions().cast(type, value, variable.span()));
             }
             case Expression.Property property -> set(property, assignments -> assignments.set(property, value));
-            case Expression.Named named -> assign(evaluator.property(named), value);
+            case Expression.Named(Expression of, Expression member, Span at) -> {
+                Object name = evaluator.value(member);
+                Expression owner = name instanceof Number ? Binder.constant(evaluator.value(of), of.span()) : of;
+                if (name instanceof Number && owner instanceof Expression.Literal(Map<?, ?> map, var _)) {
+                    Members.put(map, name, value);
+                } else {
+                    assign(new Expression.Property(owner, Operation.text(name), at), value);
+                }
+            }
             case Expression.Index(Expression of, Expression at, var _) -> {
                 Object owner = evaluator.value(of);
                 if (owner instanceof Map<?, ?> map) {
@@ -105,7 +117,7 @@ record Targets(Evaluator evaluator) {
                 if (inner instanceof Expression.Variable(String name, var _)) {
                     evaluator.variables().type(name, type);
                 }
-                assign(inner, evaluator.cast(type, value, target.span()));
+                assign(inner, evaluator.expressions().cast(type, value, target.span()));
             }
             default -> throw Faults.notModelled("This type of assignment", target.span());
         }

@@ -1,11 +1,8 @@
 package io.faultline.console.syntax;
 
-import io.faultline.console.ShellError;
-import io.faultline.console.ShellFailure;
 import io.faultline.console.grammar.PowerShellParser.*;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.antlr.v4.runtime.tree.TerminalNode;
 
 /// ANTLR's tree as our records: cmdlets, what follows them, and the pipes between them.
@@ -14,28 +11,11 @@ record CommandReader(TreeReader statements, ExpressionReader expressions) {
         List<Link> links = new ArrayList<>();
         for (LinkContext link : tree.link()) {
             Link read = link.command() != null
-                    ? command(link.command()).with(errorsOf(link))
+                    ? command(link.command())
+                            .redirected(link.REDIRECT().stream()
+                                    .map(TerminalNode::getText)
+                                    .toList())
                     : expressions.expression(link.expression());
-            for (TerminalNode redirection : link.REDIRECT()) {
-                Span at = statements.span(redirection);
-                if (redirection.getText().matches("[36]>&1")) {
-                    throw new ShellFailure(new ShellError(
-                            ShellError.Kind.NOT_MODELLED,
-                            "NotModelled",
-                            "NotModelled",
-                            "Redirecting warnings or information to the output is not supported in this simulator.",
-                            "",
-                            at.by("")));
-                }
-                if (redirection.getText().startsWith("3")
-                        && read instanceof Invocation command
-                        && command.name().contains("-")) {
-                    Element silent =
-                            new Element.Bound("WarningAction", new Expression.Literal("SilentlyContinue", at), at);
-                    read = command.with(Stream.concat(command.elements().stream(), Stream.of(silent))
-                            .toList());
-                }
-            }
             links.add(read);
             link.REDIRECT().stream()
                     .filter(to -> to.getText().matches("[1*]?>.*(?i:null)"))
@@ -49,15 +29,6 @@ record CommandReader(TreeReader statements, ExpressionReader expressions) {
             }
         }
         return new Pipeline(links, statements.span(tree));
-    }
-
-    private static Invocation.Errors errorsOf(LinkContext link) {
-        return link.REDIRECT().stream()
-                .map(TerminalNode::getText)
-                .filter(to -> to.startsWith("2") || to.startsWith("*"))
-                .map(to -> to.endsWith("&1") ? Invocation.Errors.MERGED : Invocation.Errors.DISCARDED)
-                .findFirst()
-                .orElse(Invocation.Errors.SHOWN);
     }
 
     private Invocation command(CommandContext tree) {
@@ -83,12 +54,7 @@ record CommandReader(TreeReader statements, ExpressionReader expressions) {
                 : called instanceof Expression.Literal(Object text, var _) ? text.toString() : "";
         return name.isEmpty()
                 ? new Invocation(
-                        tree.CALL().getText(),
-                        called.span(),
-                        elements,
-                        statements.span(tree),
-                        called,
-                        Invocation.Errors.SHOWN)
+                        tree.CALL().getText(), called.span(), elements, statements.span(tree), called, List.of())
                 : new Invocation(name, called.span(), elements, statements.span(tree));
     }
 

@@ -116,10 +116,7 @@ final class ExpressionReader {
         return switch (tree) {
             case WordContext w -> word(w.getText(), span);
             case NumberContext n ->
-                new Expression.Literal(
-                        Numbers.amount(n.getText().replaceAll("(?<=\\d)[dDlL]$", ""))
-                                .orElseThrow(() -> Misreading.noNumber(span)),
-                        span);
+                new Expression.Literal(Numbers.literal(n.getText()).orElseThrow(() -> Misreading.noNumber(span)), span);
             case LiteralContext l -> new Expression.Literal(Quotes.single(l.getText()), span);
             case ExpandableContext e -> expandable(Quotes.inner(e.getText()), Quotes.DOUBLE, span);
             case VariableContext v -> new Expression.Variable(name(v.getText()), span);

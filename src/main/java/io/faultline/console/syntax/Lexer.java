@@ -124,7 +124,8 @@ final class Lexer {
             }
             case '|' -> one(text.isNext("||") ? OTHER : BAR, Place.STATEMENT);
             case ',' -> {
-                boolean divides = !open.isEmpty() && open.peek().type() == METHOD;
+                boolean divides = !open.isEmpty()
+                        && (open.peek().type() == METHOD || open.peek().type() == PARAM);
                 one(divides ? DIVIDER : COMMA, place == Place.ARGUMENT ? Place.ARGUMENT : Place.VALUE);
             }
             case '(' -> open(LPAREN, 1, Place.STATEMENT);
@@ -358,6 +359,9 @@ final class Lexer {
                 add(PROPERTY, end, then);
                 access();
             }
+        } else if (text.peek() == '.' && then == Place.OPERATOR && last() == VARIABLE && text.digitsEnd(1) > 0) {
+            add(PROPERTY, text.digitsEnd(1), then); // `$Matches.1`
+            access();
         } else if (text.peek() == '[') {
             open.push(new Open(LBRACKET, then));
             add(LBRACKET, text.at() + 1, Place.VALUE);

@@ -1,6 +1,7 @@
 package io.faultline.console.syntax;
 
 import io.faultline.console.budget.Budget;
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -36,6 +37,19 @@ public final class Numbers {
             double value = Double.parseDouble(number.group(1)) * factor;
             return Double.isFinite(value) ? Optional.of(value) : Optional.empty();
         }
+    }
+
+    /// Reads a literal of a script, where `0xFFFFFFFF` is a negative Int32 and `1.5d` is a decimal.
+    static Optional<Number> literal(String text) {
+        if (HEX.matcher(text).matches()) {
+            return amount(text)
+                    .map(number -> number.longValue() >>> 32 == 0 ? (Number) (long) number.intValue() : number);
+        }
+        char suffix = Character.toLowerCase(text.charAt(text.length() - 1));
+        String digits = suffix == 'd' || suffix == 'l' ? text.substring(0, text.length() - 1) : text;
+        return suffix == 'd' && digits.matches("\\d{1,14}(\\.\\d{1,14})?")
+                ? Optional.of(new BigDecimal(digits))
+                : amount(digits);
     }
 
     public static Optional<Long> whole(String text) {

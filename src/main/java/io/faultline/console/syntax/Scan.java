@@ -194,6 +194,15 @@ final class Scan {
         return next < text.length() && those.indexOf(text.charAt(next)) >= 0;
     }
 
+    /// Returns the end of the digits that begin so many characters ahead; 0 if there are none.
+    int digitsEnd(int ahead) {
+        int length = ahead;
+        while (Character.isDigit(peek(length))) {
+            length++;
+        }
+        return length == ahead ? 0 : at + length;
+    }
+
     int redirectEnd() {
         int end = matched(REDIRECT, at);
         return end == at ? 0 : end;

@@ -75,7 +75,7 @@ final class TreeReader {
         Block end = phases.getOrDefault("end", new Block(List.of(), span));
         Expression code =
                 new Expression.Code(new Routine(List.of(), phases.get("begin"), phases.get("process"), end, ""), span);
-        Invocation call = new Invocation(".", span, List.of(), span, code, Invocation.Errors.SHOWN);
+        Invocation call = new Invocation(".", span, List.of(), span, code, List.of());
         return new Block(List.of(new Statement.Run(new Pipeline(List.of(call), span), span)), span);
     }
 
@@ -149,7 +149,7 @@ final class TreeReader {
                 parameters.addAll(code.parameters());
                 boolean filters = d.FUNCTION().getText().equalsIgnoreCase("filter");
                 yield new Statement.Define(
-                        d.WORD().getText().replaceFirst("(?i)^(global|script|local):", ""),
+                        d.WORD().getText(),
                         new Routine(
                                 parameters,
                                 code.begin(),
@@ -208,7 +208,7 @@ final class TreeReader {
                 ExpressionReader.name(tree.VARIABLE().getText()),
                 tree.ATTRIBUTE().stream().map(TerminalNode::getText).collect(Collectors.joining()),
                 tree.TYPE().isEmpty() ? "" : tree.TYPE().getLast().getText(),
-                tree.unary() == null ? null : expressions.unary(tree.unary()));
+                tree.expression() == null ? null : expressions.expression(tree.expression()));
     }
 
     private Statement count(CountContext tree, Span span) {

@@ -50,6 +50,11 @@ public final class Growing extends ArrayList<@Nullable Object> {
         return elementType.equals("object") ? element : Numeric.cast(elementType, element);
     }
 
+    /// @param type a short type name, such as `list[int]`
+    boolean isOfType(String type) {
+        return type.equals(kind) || type.equals(kind + "[" + elementType + "]");
+    }
+
     Growing copy() {
         Growing copy = new Growing(kind, elementType);
         copy.addAll(this);

@@ -2,6 +2,7 @@ package io.faultline.console.values;
 
 import io.faultline.console.budget.Budget;
 import io.faultline.console.budget.SizeEstimator;
+import io.faultline.console.cmdlet.ScriptBlock;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Compare;
 import io.faultline.console.rows.Objects;
@@ -112,6 +113,9 @@ final class Lists {
             }
             case "addrange" -> Objects.list(first).forEach(one -> append(list, one));
             case "insert" -> {
+                if (given.size() != 2) {
+                    throw Overloads.invalid(name, given);
+                }
                 grow(list, 1);
                 list.add(index(list.size(), first), list.convert(given.getLast()));
             }
@@ -135,6 +139,12 @@ final class Lists {
                 list.clear();
                 list.trimToSize();
             }
+            case "find", "findall", "exists", "removeall" -> {
+                if (!(first instanceof ScriptBlock condition) || !list.kind().equals("list")) {
+                    throw Overloads.unsupported(name, given, at);
+                }
+                return search(list, name, condition);
+            }
             case "reverse" -> Collections.reverse(list);
             case "sort" -> {
                 List<@Nullable Object> sorted = Objects.list(list); // a sort that is stopped halfway loses elements
@@ -144,6 +154,27 @@ final class Lists {
             default -> throw Faults.notModelled("The method '" + name + "'", at);
         }
         return null;
+    }
+
+    private static @Nullable Object search(Growing list, String name, ScriptBlock condition) {
+        List<@Nullable Object> found = new ArrayList<>();
+        List<@Nullable Object> others = new ArrayList<>();
+        for (Object one : Objects.list(list)) {
+            boolean matches =
+                    Budget.scoped(() -> Objects.isTrue(Objects.whole(condition.call(Collections.singletonList(one)))));
+            if (matches && !name.endsWith("all")) {
+                return name.equals("find") ? one : (Object) true;
+            }
+            (matches ? found : others).add(one);
+        }
+        if (name.equals("removeall")) {
+            list.clear();
+            list.addAll(others);
+            return (long) found.size();
+        }
+        return name.equals("findall")
+                ? new Growing(found, true)
+                : name.equals("find") ? list.convert(null) : (Object) false;
     }
 
     /// Adds an element where its kind of collection does, and returns false if a set has it already.
@@ -190,9 +221,28 @@ final class Lists {
                 return Members.index(map, first);
             }
             case "clone" -> {
-                return new LinkedHashMap<>(map);
+                return map instanceof OrderedTable ? new OrderedTable(map) : new LinkedHashMap<>(map);
             }
             case "clear" -> map.clear();
+            case "set_item" -> Members.put(map, first, given.getLast());
+            case "trygetvalue" -> {
+                if (!(map instanceof GenericDictionary && given.getLast() instanceof NetObjects.Ref result)) {
+                    throw Overloads.unsupported(name, given, at);
+                }
+                Optional<Object> key = Members.key(map, first);
+                result.writer().accept(key.map(map::get).orElse(null));
+                return key.isPresent();
+            }
+            case "insert" -> {
+                if (!(map instanceof OrderedTable table) || given.size() != 3) {
+                    throw Overloads.invalid(name, given);
+                }
+                int position = index(table.size(), first);
+                List<Object> later = table.keySet().stream().skip(position).toList();
+                Budget.work(table.size());
+                method(table, "add", given.subList(1, 3), at);
+                later.forEach(key -> table.putLast(key, table.get(key)));
+            }
             case "remove" -> {
                 Optional<Object> key = Members.key(map, first);
                 key.ifPresent(map::remove);
@@ -200,7 +250,7 @@ final class Lists {
             }
             case "add" -> {
                 if (given.size() != 2) {
-                    throw Overloads.unsupported(name, given, at);
+                    throw Overloads.invalid(name, given);
                 }
                 if (Members.key(map, first).isPresent()) {
                     throw Faults.operator(

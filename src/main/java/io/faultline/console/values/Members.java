@@ -15,10 +15,12 @@ import io.faultline.console.rows.Reference;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.TimeParts;
 import io.faultline.console.rows.Version;
+import io.faultline.console.syntax.Numbers;
 import io.faultline.console.syntax.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,6 +45,15 @@ public final class Members {
         Budget.read(name.length());
         String word = name.toLowerCase(Locale.ROOT);
         boolean count = word.equals("count") || word.equals("length") && !(of instanceof String);
+        if (of instanceof Map<?, ?> map && word.equals("psbase")) {
+            return Row.of(Kind.SELECTED)
+                    .with("Count", table(map, "count"))
+                    .with("Keys", table(map, "keys"))
+                    .with("Values", table(map, "values"));
+        }
+        if (of instanceof List<?> && !(of instanceof Growing) && (word.equals("rank") || word.equals("isfixedsize"))) {
+            return word.equals("rank") ? (Object) 1L : (Object) true;
+        }
         if (INTRINSIC.contains(word)
                 || (word.equals("psobject") && of != null && !(of instanceof Row))
                 || (of instanceof Collection<?> && ARRAY_PROPERTIES.contains(word))
@@ -109,7 +120,24 @@ public final class Members {
 
     /// Case does not count.
     public static Optional<@Nullable Object> entry(Map<?, ?> map, String name) {
-        return key(map, name).map(map::get);
+        return keyNamed(map, name).map(map::get);
+    }
+
+    /// Returns the key that a property name stands for, which is a number in `$Matches.1`.
+    public static Optional<Object> keyNamed(Map<?, ?> map, String name) {
+        return key(map, name)
+                .or(() -> name.isEmpty() || !Character.isDigit(name.charAt(0))
+                        ? Optional.empty()
+                        : Numbers.whole(name).flatMap(number -> key(map, number)));
+    }
+
+    /// Assigns the `Value` of an element of `PSObject.Properties`, and returns false if its object is read-only.
+    public static boolean setValue(Row property, @Nullable Object value) {
+        Row.ScriptMethod setter = property.methods().get(PsObject.SETTER);
+        if (setter != null) {
+            setter.apply(property, Collections.singletonList(value));
+        }
+        return setter != null;
     }
 
     /// The name as it stands there.
@@ -124,7 +152,8 @@ public final class Members {
         String wanted = Cells.text(name);
         Budget.work(map.size() * (1L + wanted.length() / 32) / 4);
         for (Object known : map.keySet()) {
-            if (wanted.equalsIgnoreCase(known instanceof String text ? text : Cells.text(known))) {
+            if ((known instanceof Number) == (exact instanceof Number)
+                    && wanted.equalsIgnoreCase(known instanceof String text ? text : Cells.text(known))) {
                 return Optional.of(known);
             }
         }
@@ -135,7 +164,7 @@ public final class Members {
     private static Object toKey(@Nullable Object name) {
         return name instanceof Long || name instanceof Integer
                 ? (Object) ((Number) name).longValue()
-                : name instanceof Double ? name : Cells.text(name);
+                : name instanceof Number ? name : Cells.text(name);
     }
 
     @SuppressWarnings("unchecked")
@@ -234,6 +263,9 @@ public final class Members {
             return row.methods().get(word).apply(row, given);
         }
         if (word.equals("tostring")) {
+            if (given.size() == 2) {
+                return Culture.format(of, Cells.text(given.getFirst()), given.getLast(), at);
+            }
             return given.isEmpty()
                     ? of instanceof Collection<?>
                             ? NetTypes.name(of)
@@ -253,7 +285,8 @@ public final class Members {
                     case String s -> Texts.method(s, word, given, at);
                     case Number _, Version _
                     when word.equals("compareto") -> (long) Integer.signum(Compare.ORDER.compare(of, given.getFirst()));
-                    case EnumValue _, Reference _, Character _ -> Texts.method(of.toString(), word, given, at);
+                    case EnumValue _, Character _ -> Texts.method(of.toString(), word, given, at);
+                    case Reference _ -> Texts.methodOfName(of.toString(), word, given, at);
 
                     case HostObject host -> host.call(word, given, at);
                     case DateTime d -> Times.method(d, word, given, at);

@@ -7,6 +7,7 @@ import io.faultline.console.rows.DateTime;
 import io.faultline.console.rows.EnumValue;
 import io.faultline.console.rows.SpanFormat;
 import io.faultline.console.rows.Version;
+import io.faultline.console.syntax.Span;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -68,6 +69,9 @@ public final class NetFormat {
         }
         if (value instanceof EnumValue member && format.equalsIgnoreCase("D")) {
             return Long.toString(member.value());
+        }
+        if (value instanceof NetObject object && !format.isEmpty()) {
+            throw Faults.notModelled("Formatting a " + object.typeName(), new Span("", 0, 0));
         }
         if (value instanceof Version version) {
             return new Version(version.parts().stream()

@@ -11,18 +11,20 @@ import io.faultline.console.rows.Reference;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Version;
 import io.faultline.console.syntax.Span;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// .NET's names for what values are, as `GetType()`, `-is` and `[int]` have them. No type stands behind them.
 public final class NetTypes {
-    private static final String NAMESPACES =
-            "(?i)^(system\\.)?(collections\\.(generic\\.|specialized\\.)?|management\\.automation\\.|text\\.(regularexpressions\\.)?|diagnostics\\.|security\\.)?";
+    private static final Pattern NAMESPACES = Pattern.compile(
+            "(?i)^(system\\.)?(collections\\.(generic\\.|specialized\\.)?|management\\.automation\\.|text\\.(regularexpressions\\.)?|diagnostics\\.|security\\.)?");
     /// Short names that are not the end of the whole ones.
     private static final Map<String, String> WHOLE = new TreeMap<>();
 
@@ -86,6 +88,8 @@ public final class NetTypes {
             case null -> "";
             case Boolean _ -> "System.Boolean";
             case Double _ -> "System.Double";
+            case Float _ -> "System.Single";
+            case BigDecimal _ -> "System.Decimal";
             case Number n -> n.longValue() == n.intValue() ? "System.Int32" : "System.Int64";
             case String _ -> "System.String";
             case Duration _ -> "System.TimeSpan";
@@ -152,7 +156,7 @@ public final class NetTypes {
         Budget.work(10);
         Budget.read(type.length());
         String bare = type.startsWith("[") && type.endsWith("]") ? type.substring(1, type.length() - 1) : type;
-        String name = bare.replaceFirst(NAMESPACES, "").toLowerCase(Locale.ROOT);
+        String name = NAMESPACES.matcher(bare).replaceFirst("").toLowerCase(Locale.ROOT);
         return WHOLE.getOrDefault(name, name);
     }
 }

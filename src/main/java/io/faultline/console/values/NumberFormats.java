@@ -27,7 +27,7 @@ final class NumberFormats {
         }
         BigDecimal value = number instanceof Double fraction
                 ? new BigDecimal(fraction).round(new MathContext(15))
-                : BigDecimal.valueOf(number.longValue());
+                : new BigDecimal(number.toString());
         Matcher standard = STANDARD.matcher(format);
         if (standard.matches()) {
             return standard(
@@ -59,9 +59,29 @@ final class NumberFormats {
                 yield "0".repeat(Math.max(0, digits - hex.length()))
                         + (kind == 'X' ? hex.toUpperCase(Locale.ROOT) : hex);
             }
-            case 'E', 'G', 'R' -> throw Faults.notModelled("The number format '" + kind + "'", new Span("", 0, 0));
+            case 'E' -> scientific(value, digits < 0 ? 6 : digits, kind, 3);
+            case 'G' -> {
+                BigDecimal rounded =
+                        value.round(new MathContext(Math.max(0, digits))).stripTrailingZeros();
+                int exponent = rounded.precision() - rounded.scale() - 1;
+                yield exponent >= -4 && exponent < (digits > 0 ? digits : 15)
+                        ? rounded.toPlainString()
+                        : scientific(rounded, rounded.precision() - 1, kind == 'G' ? 'E' : 'e', 2);
+            }
+            case 'R' -> throw Faults.notModelled("The number format '" + kind + "'", new Span("", 0, 0));
             default -> throw invalid();
         };
+    }
+
+    private static String scientific(BigDecimal value, int decimals, char letter, int exponentDigits) {
+        BigDecimal rounded = value.round(new MathContext(decimals + 1));
+        int exponent = rounded.signum() == 0 ? 0 : rounded.precision() - rounded.scale() - 1;
+        return rounded.movePointLeft(exponent)
+                        .setScale(decimals, RoundingMode.HALF_UP)
+                        .toPlainString()
+                + letter
+                + (exponent < 0 ? "-" : "+")
+                + custom(BigDecimal.valueOf(Math.abs(exponent)), "0".repeat(exponentDigits));
     }
 
     /// Writes a negative number in two's complement, with 32 bits if it fits.

@@ -13,6 +13,8 @@ import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Version;
 import io.faultline.console.syntax.Numbers;
 import io.faultline.console.syntax.Span;
+import java.math.BigDecimal;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,12 +47,21 @@ public final class Numeric {
         if (left == null && operator.equals("*")) {
             return null;
         }
+        if (left instanceof Boolean && operator.equals("*")) {
+            throw Faults.operator(
+                    "NotADefinedOperationForType",
+                    "The operation '[System.Boolean] * [" + NetTypes.name(right) + "]' is not defined.");
+        }
+        if (left instanceof BigDecimal || right instanceof BigDecimal) {
+            return Decimals.calculate(Decimals.of(left), operator, Decimals.of(right));
+        }
         double a = number(left);
         double b = number(right);
-        if (b == 0 && (operator.equals("/") || operator.equals("%"))) {
+        boolean whole = !isFloating(left) && !isFloating(right) && isWhole(a) && isWhole(b);
+        if (whole && b == 0 && (operator.equals("/") || operator.equals("%"))) {
             throw Faults.divided();
         }
-        boolean whole = isWhole(a) && isWhole(b);
+
         double result = switch (operator) {
             case "+" -> a + b;
             case "-" -> a - b;
@@ -61,6 +72,10 @@ public final class Numeric {
         return whole && isWhole(result)
                 ? exact(left instanceof Long x ? x : (long) a, right instanceof Long y ? y : (long) b, operator, result)
                 : (Object) result;
+    }
+
+    private static boolean isFloating(@Nullable Object value) {
+        return value instanceof Double || value instanceof Float;
     }
 
     private static boolean isWhole(double value) {
@@ -104,6 +119,9 @@ public final class Numeric {
                             one -> Budget.trackNullable(Budget.<@Nullable Object>recursive(() -> cast(each, one))))
                     .collect(Collectors.toCollection(ArrayList::new));
         }
+        if (value instanceof Growing list && list.isOfType(name)) {
+            return list;
+        }
         Growing collection = Growing.of(name, value);
         if (collection != null) {
             return collection;
@@ -116,7 +134,12 @@ public final class Numeric {
             case "uint16" -> whole(value, 0, 0xFFFF, type);
             case "uint", "uint32" -> whole(value, 0, 0xFFFF_FFFFL, type);
             case "ulong", "uint64" -> whole(value, 0, Long.MAX_VALUE, type);
-            case "double", "single", "decimal" -> number(value);
+            case "double" -> number(value);
+            case "single" -> (float) number(value);
+            case "decimal" -> Decimals.of(value);
+            case "ipaddress", "net.ipaddress" -> value == null ? null : IpAddress.of(value);
+            case "cultureinfo", "globalization.cultureinfo" -> Culture.of(value);
+            case "dayofweek" -> dayOfWeek(value);
             case "string" -> Operation.text(value);
             case "char" -> character(value);
             case "boolean", "switchparameter" -> Objects.isTrue(value);
@@ -138,6 +161,13 @@ public final class Numeric {
                 EnumValue.find(type.replace("[", "").replace("]", ""), Cells.text(value))
                         .orElseThrow(() -> Faults.notModelled("The type '" + type + "'", new Span("", 0, 0)));
         };
+    }
+
+    private static EnumValue dayOfWeek(@Nullable Object value) {
+        String name = value instanceof Number day && day.longValue() >= 0 && day.longValue() < 7
+                ? DayOfWeek.SUNDAY.plus(day.longValue()).name()
+                : Cells.text(value);
+        return EnumValue.find("DayOfWeek", name).orElseThrow(() -> notConvertible(value, "[DayOfWeek]"));
     }
 
     private static @Nullable Object instance(@Nullable Object value, Class<?> wanted, String type) {
@@ -195,6 +225,8 @@ public final class Numeric {
             case null -> "null";
             case Boolean _ -> "bool";
             case Double _ -> "double";
+            case Float _ -> "float";
+            case BigDecimal _ -> "decimal";
             case Number _ -> "int";
             case String _ -> "string";
             case Duration _ -> "timespan";

@@ -66,7 +66,7 @@ public record Patterns(boolean cased) {
         matcher.namedGroups().forEach((name, number) -> names.put(number, name.replace(LINE, "_")));
         int unnamed = 0;
         for (int i = 0; i <= matcher.groupCount(); i++) {
-            String name = names.containsKey(i) ? names.get(i) : Integer.toString(unnamed++);
+            Object name = names.containsKey(i) ? names.get(i) : (Object) (long) unnamed++;
             if (matcher.start(i) >= 0) {
                 found.put(name, matcher.group(i));
             }
@@ -136,7 +136,7 @@ public record Patterns(boolean cased) {
         boolean numbered = name.length() < 4
                 && name.chars().allMatch(Character::isDigit)
                 && Integer.parseInt(name) <= found.groupCount();
-        Object group = groups.get(name);
+        Object group = groups.get(numbered ? (Object) Long.valueOf(name) : name);
         boolean empty = numbered || found.namedGroups().containsKey(name.replace("_", LINE));
         return group == null && empty ? "" : group;
     }

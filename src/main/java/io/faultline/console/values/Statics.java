@@ -9,8 +9,6 @@ import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Version;
 import io.faultline.console.syntax.Span;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,19 +39,21 @@ public final class Statics {
             return NetObjects.Regex.of(arguments.remove(1), given.size() > options ? given.get(options) : null, at)
                     .call(name.toLowerCase(Locale.ROOT), arguments, at);
         }
+        if (of.equals("math")) {
+            return MathFunctions.call(name.toLowerCase(Locale.ROOT), given, at);
+        }
         return switch (word) {
-            case "math.round" ->
-                rounded(
-                        Numeric.number(first),
-                        second instanceof Number digits ? digits.doubleValue() : 0,
-                        Cells.text(given.getLast()).equalsIgnoreCase("AwayFromZero"));
-            case "math.clamp" ->
-                whole(Math.min(
-                        Math.max(Numeric.number(first), Numeric.number(second)), Numeric.number(given.getLast())));
             case "io.path.getfilename" -> fileName(first);
+            case "io.path.changeextension" -> {
+                String path = Cells.text(first);
+                String stem = path.substring(0, path.length() - fileName(first).length() + extensionStart(first));
+                yield second == null
+                        ? stem
+                        : stem + (Cells.text(second).startsWith(".") ? "" : ".") + Cells.text(second);
+            }
             case "io.path.getextension" -> fileName(first).substring(extensionStart(first));
             case "io.path.getfilenamewithoutextension" -> fileName(first).substring(0, extensionStart(first));
-            case "math.exp" -> whole(StrictMath.exp(Numeric.number(first)));
+
             case "stopwatch.startnew" -> new NetObjects.Stopwatch(true);
             case "char.isdigit" -> Cells.text(first).chars().allMatch(Character::isDigit);
             case "char.isletter" -> Cells.text(first).chars().allMatch(Character::isLetter);
@@ -88,19 +88,6 @@ public final class Statics {
                 }
                 yield null;
             }
-            case "math.floor" -> whole(Math.floor(Numeric.number(first)));
-            case "math.ceiling" -> whole(Math.ceil(Numeric.number(first)));
-            case "math.truncate" -> whole(truncated(Numeric.number(first)));
-            case "math.abs" -> whole(Math.abs(Numeric.number(first)));
-            case "math.sign" -> whole(Math.signum(Numeric.number(first)));
-            case "math.min" -> whole(Math.min(Numeric.number(first), Numeric.number(second)));
-            case "math.max" -> whole(Math.max(Numeric.number(first), Numeric.number(second)));
-            case "math.pow" -> whole(StrictMath.pow(Numeric.number(first), Numeric.number(second)));
-            case "math.sqrt" -> whole(Math.sqrt(Numeric.number(first)));
-            case "math.log10" -> whole(StrictMath.log10(Numeric.number(first)));
-            case "math.log" ->
-                whole(StrictMath.log(Numeric.number(first))
-                        / (second == null ? 1 : StrictMath.log(Numeric.number(second))));
             case "string.isnullorempty" -> Cells.text(first).isEmpty();
             case "string.isnullorwhitespace" -> Cells.text(first).isBlank();
             case "string.join" -> Operation.joined(given.size() == 2 ? second : rest(given), Cells.text(first));
@@ -118,7 +105,8 @@ public final class Statics {
             case "timespan.fromminutes" -> span(first, 60);
             case "timespan.fromseconds" -> span(first, 1);
             case "timespan.frommilliseconds" -> Times.ofSeconds(Numeric.number(first) / 1_000);
-            case "timespan.fromticks", "timespan.parse", "version.parse" -> Numeric.cast(of, first);
+            case "timespan.fromticks", "timespan.parse", "version.parse", "ipaddress.parse", "net.ipaddress.parse" ->
+                Numeric.cast(of, first);
             case "convert.toint32", "convert.toint64", "convert.todouble", "convert.tostring" ->
                 second == null
                         ? Numeric.cast(name.substring(2), first)
@@ -127,7 +115,7 @@ public final class Statics {
                 if (name.equalsIgnoreCase("new")) {
                     yield made(type, given, at);
                 }
-                throw Faults.notModelled("[" + type + "]::" + name, at);
+                yield NetLibrary.call(word, given).orElseThrow(() -> Faults.notModelled("[" + type + "]::" + name, at));
             }
         };
     }
@@ -182,6 +170,7 @@ public final class Statics {
             case "int64.maxvalue" -> Long.MAX_VALUE;
             case "int64.minvalue" -> Long.MIN_VALUE;
             case "double.maxvalue" -> Double.MAX_VALUE;
+            case "double.nan" -> Double.NaN;
             case "string.empty" -> "";
             case "environment.newline" -> "\r\n";
             case "timespan.zero" -> Duration.ZERO;
@@ -193,7 +182,8 @@ public final class Statics {
                         || of.endsWith("color")) {
                     yield name;
                 }
-                yield EnumValue.find(type.replace("[", "").replace("]", ""), name)
+                yield NetLibrary.constant(of + "." + name.toLowerCase(Locale.ROOT))
+                        .or(() -> EnumValue.find(type.replace("[", "").replace("]", ""), name))
                         .orElseThrow(() -> Faults.notModelled("[" + type + "]::" + name, at));
             }
         };
@@ -272,27 +262,6 @@ public final class Statics {
     /// A number says for how many there is to be room, which nobody sees.
     private static List<@Nullable Object> items(@Nullable Object first) {
         return first instanceof Number ? List.of() : Objects.list(first);
-    }
-
-    private static double truncated(double number) {
-        return number < 0 ? Math.ceil(number) : Math.floor(number);
-    }
-
-    /// Half goes to the even number, as in .NET.
-    private static Object rounded(double number, double digits, boolean awayFromZero) {
-        if (digits < 0 || digits > 15) {
-            throw Faults.operator(
-                    "ArgumentOutOfRangeException", "Rounding digits must be between 0 and 15, inclusive.");
-        }
-        return Double.isFinite(number)
-                ? whole(BigDecimal.valueOf(number)
-                        .setScale((int) digits, awayFromZero ? RoundingMode.HALF_UP : RoundingMode.HALF_EVEN)
-                        .doubleValue())
-                : number;
-    }
-
-    private static Object whole(double number) {
-        return number == Math.rint(number) && Math.abs(number) < 9e15 ? (Object) (long) number : (Object) number;
     }
 
     private static Duration span(@Nullable Object much, int seconds) {

@@ -1,5 +1,6 @@
 package io.faultline.console.values;
 
+import io.faultline.console.ShellFailure;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.budget.SizeEstimator;
 import io.faultline.console.rows.Cells;
@@ -15,12 +16,20 @@ import org.jspecify.annotations.Nullable;
 
 /// Methods of texts. Case counts in them, as in .NET.
 public final class Texts {
+    /// Matches the remaining methods of a .NET string, of an enumeration and of a character.
+    private static final Pattern OTHER_METHODS =
+            Pattern.compile("(to|get|is|has).*|clone|copyto|normalize|lastindexofany");
+
     private Texts() {}
 
     static Object method(String text, String name, List<@Nullable Object> given, Span at) {
         String first = given.isEmpty() ? "" : Cells.text(given.getFirst());
         Budget.read(cost(text, name, first));
         boolean comparison = given.size() > 1 && given.getLast() instanceof String;
+        if (name.equals("indexof") && given.size() == 3 && !comparison) {
+            int start = place(given, 1, text.length());
+            return (long) text.indexOf(first, start, start + place(given, 2, text.length() - start));
+        }
         if (name.endsWith("indexof") && given.size() - (comparison ? 1 : 0) > 2) {
             throw Overloads.unsupported(name, given, at);
         }
@@ -48,6 +57,9 @@ public final class Texts {
             case "chars" -> text.substring(place(given, 0, text.length() - 1), place(given, 0, text.length()) + 1);
             case "tochararray", "getenumerator" -> characters(text);
             case "insert" -> {
+                if (given.size() != 2) {
+                    throw Overloads.invalid(name, given);
+                }
                 int place = place(given, 0, text.length());
                 yield text.substring(0, place)
                         + Cells.text(given.isEmpty() ? null : given.getLast())
@@ -74,8 +86,25 @@ public final class Texts {
                 int to = given.size() < 2 ? text.length() : from + place(given, 1, text.length() - from);
                 yield name.equals("remove") ? text.substring(0, from) + text.substring(to) : text.substring(from, to);
             }
-            default -> throw Faults.notModelled("The method '" + name + "'", at);
+            default ->
+                throw OTHER_METHODS.matcher(name).matches()
+                        ? Faults.notModelled("The method '" + name + "'", at)
+                        : Faults.operator(
+                                "MethodNotFound",
+                                "Method invocation failed because [System.String] does not contain a method named '"
+                                        + name + "'.");
         };
+    }
+
+    /// Calls a string method on the name of an object. The real object may have any other method.
+    static Object methodOfName(String text, String name, List<@Nullable Object> given, Span at) {
+        try {
+            return method(text, name, given, at);
+        } catch (ShellFailure failure) {
+            throw failure.error().reason().equals("MethodNotFound")
+                    ? Faults.notModelled("The method '" + name + "'", at)
+                    : failure;
+        }
     }
 
     /// Returns the characters that a method compares at most. A search may compare its argument at every position.
@@ -92,6 +121,16 @@ public final class Texts {
     public static String scanned(String text) {
         Budget.work(text.length());
         return text;
+    }
+
+    /// Escapes the characters that have a meaning in HTML.
+    public static String htmlEncoded(String text) {
+        return scanned(text)
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;")
+                .replace("'", "&#39;");
     }
 
     /// A number that has to be within a text.

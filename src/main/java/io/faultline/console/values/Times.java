@@ -99,7 +99,7 @@ public final class Times {
 
     static Object method(Duration span, String word, List<@Nullable Object> given, Span at) {
         if (given.size() > 1) {
-            throw Overloads.unsupported(word, given, at);
+            throw Overloads.invalid(word, given);
         }
         Object first = given.isEmpty() ? null : given.getFirst();
         return switch (word) {
@@ -156,6 +156,8 @@ public final class Times {
                     DateParser.parseExact(Cells.text(first), Cells.text(second), now)
                             .orElseThrow(() -> notADate(first));
                 case "compare" -> method(toDate(first), "compareto", Arrays.<@Nullable Object>asList(second), at);
+                case "fromfiletime", "fromfiletimeutc" ->
+                    now.at(FILE_TIME_ZERO).plus(toSpan(first instanceof Number ? first : Numeric.cast("long", first)));
                 case "isleapyear" -> Year.isLeap(whole(first));
                 case "daysinmonth" ->
                     (long) YearMonth.of(whole(first), whole(second)).lengthOfMonth();

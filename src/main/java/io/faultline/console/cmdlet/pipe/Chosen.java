@@ -1,5 +1,7 @@
 package io.faultline.console.cmdlet.pipe;
 
+import io.faultline.console.ShellError;
+import io.faultline.console.ShellFailure;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.ScriptBlock;
@@ -14,6 +16,7 @@ import io.faultline.console.syntax.Span;
 import io.faultline.console.values.Faults;
 import io.faultline.console.values.Members;
 import io.faultline.console.values.NetFormat;
+import io.faultline.console.values.Numeric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,14 +29,20 @@ import org.jspecify.annotations.Nullable;
 /// @param block works it out; none for a property that is there
 /// @param descending which way to sort; null for the way of all
 /// @param format of .NET, as `N1`; empty for none
+/// @param width of its column; 0 to fit the values
 record Chosen(
-        String label, @Nullable ScriptBlock block, @Nullable Boolean descending, String format, String alignment) {
+        String label,
+        @Nullable ScriptBlock block,
+        @Nullable Boolean descending,
+        String format,
+        String alignment,
+        int width) {
     private static final List<String> KEYS =
             List.of("name", "label", "expression", "ascending", "descending", "formatstring", "alignment", "width");
     private static final Span NOWHERE = new Span("", 0, 0);
 
     private Chosen(String label, @Nullable ScriptBlock block) {
-        this(label, block, null, "", "");
+        this(label, block, null, "", "", 0);
     }
 
     /// Those that a call names; `*` and its like are taken from the first object.
@@ -79,7 +88,8 @@ record Chosen(
                 block,
                 down != null ? (Boolean) Objects.isTrue(down) : up == null ? null : (Boolean) !Objects.isTrue(up),
                 Cells.text(entry(map, "formatstring")),
-                Cells.text(entry(map, "alignment")));
+                Cells.text(entry(map, "alignment")),
+                Math.clamp((long) Numeric.number(entry(map, "width")), 0, 4_096));
     }
 
     /// By the beginning of its name.
@@ -114,12 +124,24 @@ record Chosen(
         return format.isEmpty() ? value : NetFormat.text(value, format);
     }
 
+    /// A calculated property whose expression fails is empty, as in PowerShell. A limit of the simulator is not hidden.
+    private @Nullable Object valueOrNull(Row row) {
+        try {
+            return value(row);
+        } catch (ShellFailure failure) {
+            if (failure instanceof Budget.Exceeded || failure.error().kind() != ShellError.Kind.SCRIPT) {
+                throw failure;
+            }
+            return null;
+        }
+    }
+
     /// New objects that have these properties and no others.
     static List<Row> rows(List<Row> rows, List<Chosen> chosen) {
         return rows.stream()
                 .map(row -> {
                     Row next = Row.of(Kind.SELECTED);
-                    chosen.forEach(one -> next.with(one.label(), one.value(row)));
+                    chosen.forEach(one -> next.with(one.label(), one.valueOrNull(row)));
                     return next;
                 })
                 .toList();
@@ -128,7 +150,7 @@ record Chosen(
     /// How people see it: a chosen property shows its raw value.
     Column column() {
         boolean right = alignment.isEmpty() ? !format.isEmpty() : alignment.equalsIgnoreCase("right");
-        return new Column(label, label, 1, alignment.isEmpty() && !right ? null : (Boolean) right);
+        return new Column(label, label, 1, alignment.isEmpty() && !right ? null : (Boolean) right, width);
     }
 
     /// Reads a property of an object, or of a value such as a string or a hashtable.

@@ -12,10 +12,17 @@ import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
+import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Faults;
+import io.faultline.console.values.Members;
+import io.faultline.console.values.Texts;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Texts of other programs as objects.
 final class ConvertFrom {
@@ -94,5 +101,39 @@ final class ConvertFrom {
         List<Object> all = new ArrayList<>(Objects.list(call.value("InputObject")));
         input.rows().forEach(row -> all.add(Objects.value(row)));
         return Cells.joined(all, "\n", Cells::text);
+    }
+
+    static Cmdlet stringData() {
+        return Cmdlet.of(
+                "ConvertFrom-StringData",
+                Module.UTILITY,
+                "Converts lines of the form key = value to a hashtable.",
+                "'Limit = 5' | ConvertFrom-StringData",
+                (Body.EachObject) (call, input) -> Listing.of(List.of(
+                        Objects.row(table(call.text("StringData").orElseGet(() -> text(call, input)))))),
+                Parameter.of("StringData", Names.OTHER, "Specifies the text. You can also pipe it to this cmdlet.")
+                        .at(0));
+    }
+
+    private static Map<Object, @Nullable Object> table(String text) {
+        Map<Object, @Nullable Object> table = new LinkedHashMap<>();
+        for (String line : Texts.scanned(text).lines().map(String::strip).toList()) {
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            int equals = line.indexOf('=');
+            String key = line.substring(0, Math.max(0, equals)).strip();
+            if (key.isEmpty() || Members.key(table, key).isPresent()) {
+                throw Faults.operator(
+                        "InvalidOperation",
+                        "Data line '" + line + "' is not in 'name=value' format or repeats a name.");
+            }
+            String value = line.substring(equals + 1).strip();
+            if (value.replace("\\\\", "").contains("\\")) {
+                throw Faults.notModelled("An escape sequence other than \\\\ in string data", new Span("", 0, 0));
+            }
+            Members.put(table, key, Budget.track(value.replace("\\\\", "\\")));
+        }
+        return table;
     }
 }

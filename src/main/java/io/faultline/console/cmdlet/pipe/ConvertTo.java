@@ -35,16 +35,14 @@ final class ConvertTo {
                                         : Objects.whole(input.rows().stream()
                                                 .map(Objects::value)
                                                 .toList()),
-                                call.has("Compress"))),
+                                call.has("Compress"),
+                                call.number("Depth").orElse(2).intValue())),
                         input),
                 Parameter.expression("InputObject", "Specifies the value to convert. You can also pipe objects.")
                         .at(0),
                 Parameter.flag("Compress", "Writes the JSON on a single line."),
                 Parameter.whole(
-                        "Depth",
-                        1,
-                        100,
-                        "Specifies the number of nested levels to include. This simulator always includes all levels."));
+                        "Depth", 1, 100, "Specifies the number of nested levels to include. The default is 2."));
     }
 
     static Cmdlet csv() {
@@ -111,8 +109,8 @@ final class ConvertTo {
     }
 
     private static String line(List<? extends @Nullable Object> cells, String between) {
-        return Budget.scoped(() ->
-                Cells.joined(cells, between, cell -> "\"" + text(cell).replace("\"", "\"\"") + "\""));
+        return Budget.scoped(() -> Cells.joined(
+                cells, between, cell -> cell == null ? "" : "\"" + text(cell).replace("\"", "\"\"") + "\""));
     }
 
     /// Returns the properties that an object is exported with. A string has only its length.

@@ -36,6 +36,7 @@ final class ConvertToHtml {
                 Parameter.choice("As", "System.String", new String[] {"Table", "List"}, "Specifies the layout."),
                 Parameter.expression("PreContent", "Specifies the text before the table."),
                 Parameter.expression("PostContent", "Specifies the text after the table."),
+                Parameter.expression("CssUri", "Specifies the address of a style sheet."),
                 Parameter.flag("Fragment", "Omits the html, head and body elements."));
     }
 
@@ -48,6 +49,10 @@ final class ConvertToHtml {
             lines.add("<head>");
             String title = call.has("Title") ? Cells.text(call.value("Title")) : "HTML TABLE";
             lines.addAll(Objects.list(call.has("Head") ? call.value("Head") : "<title>" + title + "</title>"));
+            if (call.has("CssUri")) {
+                lines.add("<link rel=\"stylesheet\" type=\"text/css\" href=\"" + Cells.text(call.value("CssUri"))
+                        + "\" />");
+            }
             lines.add("</head><body>");
             lines.addAll(Objects.list(call.value("Body")));
         }
@@ -93,12 +98,7 @@ final class ConvertToHtml {
     }
 
     private static String element(String tag, @Nullable Object value) {
-        String text = Texts.scanned(ConvertTo.text(value))
-                .replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;")
-                .replace("'", "&#39;");
+        String text = Texts.htmlEncoded(ConvertTo.text(value));
         return "<" + tag + ">" + text + "</" + tag + ">";
     }
 }

@@ -12,15 +12,26 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
+import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Faults;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// `Get-VM | Group-Object State`: what is alike, and how many there are.
 final class GroupObject {
+    private static final String TYPE = "Microsoft.PowerShell.Commands.GroupInfo";
+
     private GroupObject() {}
+
+    static boolean isGroup(Row row) {
+        return row.known().equals(TYPE);
+    }
 
     static Cmdlet cmdlet() {
         return Cmdlet.of(
@@ -30,32 +41,55 @@ final class GroupObject {
                 "Get-VM | Group-Object State",
                 (Body.Filter) GroupObject::apply,
                 PipeCmdlets.property(),
+                Parameter.flag("CaseSensitive", "Distinguishes upper and lower case."),
                 Parameter.flag("NoElement", "Omits the members of each group from the results."),
                 Parameter.flag("AsHashTable", "Returns the groups as a hashtable whose keys are the property values."),
                 Parameter.flag("AsString", "Converts the hashtable keys to strings. "));
     }
 
+    /// @param values those of the properties that its members share
+    private record Group(List<@Nullable Object> values, List<@Nullable Object> members) {}
+
     private static Listing apply(Call call, Listing input) {
         List<Chosen> chosen = Chosen.of(call, "Property", input);
-        Map<Object, List<Object>> groups = new TreeMap<>(Compare.ORDER);
+        Map<Object, Group> groups = new TreeMap<>(
+                call.has("CaseSensitive")
+                        ? Compare.ORDER.thenComparing(Cells::text, Comparator.reverseOrder())
+                        : Compare.ORDER);
         for (Row row : input.rows()) {
-            Object key = chosen.isEmpty()
-                    ? Objects.value(row)
-                    : chosen.size() == 1
-                            ? chosen.getFirst().value(row)
-                            : Budget.scoped(() -> Cells.joined(chosen, ", ", one -> Cells.text(one.value(row))));
+            if (chosen.isEmpty() && row.kind() == Kind.SELECTED) {
+                throw Faults.notModelled("Grouping custom objects without -Property", new Span("", 0, 0));
+            }
+            List<@Nullable Object> values = Budget.track(
+                    chosen.isEmpty()
+                            ? Collections.singletonList(Objects.value(row))
+                            : chosen.stream()
+                                    .<@Nullable Object>map(one -> one.value(row))
+                                    .toList());
+            Object key = values.size() == 1
+                    ? values.getFirst()
+                    : Budget.scoped(() -> Cells.joined(values, ", ", Cells::text));
             String name = Cells.expanded(key);
             Budget.work(10L + name.length());
-            groups.computeIfAbsent(key instanceof Number && !call.has("AsString") ? key : name, _ -> new ArrayList<>())
+            groups.computeIfAbsent(
+                            key instanceof Number && !call.has("AsString") ? key : name,
+                            _ -> new Group(values, new ArrayList<>()))
+                    .members()
                     .add(Objects.value(row));
         }
         if (call.has("AsHashTable")) {
-            return Listing.of(List.of(Objects.row(new LinkedHashMap<>(groups))), input.errors());
+            Map<Object, Object> table = new LinkedHashMap<>();
+            groups.forEach((name, group) -> table.put(name, group.members()));
+            return Listing.of(List.of(Objects.row(table)), input.errors());
         }
         List<Row> rows = new ArrayList<>();
-        groups.forEach((name, members) -> {
-            Row row = Row.of(Kind.SELECTED).with("Count", members.size()).with("Name", Cells.text(name));
-            rows.add(call.has("NoElement") ? row : row.with("Group", members));
+        groups.forEach((name, group) -> {
+            Row row = Row.of(Kind.SELECTED)
+                    .with("Values", group.values())
+                    .with("Count", group.members().size());
+            rows.add((call.has("NoElement") ? row : row.with("Group", group.members()))
+                    .with("Name", Cells.text(name))
+                    .known(TYPE));
         });
         return Listing.of(rows, input.errors());
     }

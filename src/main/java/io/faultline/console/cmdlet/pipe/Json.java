@@ -6,6 +6,7 @@ import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.EnumValue;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Version;
+import io.faultline.console.values.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -20,14 +21,17 @@ import org.jspecify.annotations.Nullable;
 final class Json implements ValueHolder {
     private final StringBuilder text = new StringBuilder();
     private final boolean compress;
+    private final int deepest;
     private final List<String> finished = new ArrayList<>();
 
-    private Json(boolean compress) {
+    private Json(boolean compress, int deepest) {
+        this.deepest = deepest;
         this.compress = compress;
     }
 
-    static String of(@Nullable Object value, boolean compress) {
-        Json json = Budget.hold(new Json(compress));
+    /// @param levels of nested objects to include; deeper ones become strings
+    static String of(@Nullable Object value, boolean compress, int levels) {
+        Json json = Budget.hold(new Json(compress, levels + 1));
         json.write(value, 1);
         json.finished.add(json.text.toString());
         return Cells.joined(json.finished, "", part -> part);
@@ -41,6 +45,12 @@ final class Json implements ValueHolder {
             case Double d when !Double.isFinite(d) -> quote(Cells.text(d));
             case Number n -> text.append(Cells.text(n));
             case EnumValue member -> text.append(member.value());
+            case Object nested
+            when depth > deepest ->
+                quote(
+                        nested instanceof Collection<?> || nested instanceof Row
+                                ? Operation.text(nested)
+                                : Cells.text(nested));
             case Version version -> write(version.properties(), depth);
             case Row row -> write(row.values(), depth);
             case Map<?, ?> map -> {

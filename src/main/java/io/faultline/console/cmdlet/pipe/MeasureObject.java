@@ -1,6 +1,7 @@
 package io.faultline.console.cmdlet.pipe;
 
 import io.faultline.console.Rows;
+import io.faultline.console.ShellError;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -13,10 +14,10 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
-import io.faultline.console.values.Faults;
 import io.faultline.console.values.Numeric;
 import io.faultline.console.values.Texts;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -49,20 +50,22 @@ final class MeasureObject {
 
     private static Listing apply(Call call, Listing input) {
         List<Chosen> chosen = Chosen.of(call, "Property", input);
+        List<ShellError> errors = new ArrayList<>(input.errors());
         List<Row> rows = chosen.isEmpty()
-                ? List.of(measure(call, input.rows().stream().map(Objects::value), null))
+                ? List.of(measure(call, input.rows().stream().map(Objects::value), null, errors))
                 : chosen.stream()
                         .filter(one -> input.rows().isEmpty()
                                 || one.block() != null
                                 || input.rows().stream()
                                         .anyMatch(
                                                 row -> row.kind() != Kind.SELECTED || row.spelled(one.label()) != null))
-                        .map(one -> measure(call, input.rows().stream().map(one::value), one.label()))
+                        .map(one -> measure(call, input.rows().stream().map(one::value), one.label(), errors))
                         .toList();
-        return new Listing(rows, List.of(), Rows.Format.LIST, input.errors());
+        return new Listing(rows, List.of(), Rows.Format.LIST, errors);
     }
 
-    private static Row measure(Call call, Stream<@Nullable Object> all, @Nullable String property) {
+    private static Row measure(
+            Call call, Stream<@Nullable Object> all, @Nullable String property, List<ShellError> errors) {
         List<Object> values =
                 Budget.track(all.filter(java.util.Objects::nonNull).toList());
         if (call.has("Line") || call.has("Word") || call.has("Character")) {
@@ -90,33 +93,47 @@ final class MeasureObject {
                     .with("Property", property);
         }
         Row row = Row.of(Kind.MEASURE).with("Count", values.size());
+        List<Object> invalid = call.has("Sum") || call.has("Average")
+                ? values.stream().filter(one -> !isNumeric(one)).toList()
+                : List.of();
+        for (Object one : invalid) {
+            errors.add(call.fails(
+                            ShellError.Kind.PARAMETER,
+                            "NonNumericInputObject",
+                            "NonNumericInputObject",
+                            "Input object \"" + Cells.text(one) + "\" is not numeric.",
+                            "")
+                    .error());
+        }
         for (String statistic : STATISTICS) {
-            row.with(statistic, call.has(statistic) && !values.isEmpty() ? calculate(statistic, values) : null);
+            row.with(
+                    statistic,
+                    call.has(statistic) && !values.isEmpty() && invalid.isEmpty()
+                            ? calculate(statistic, values)
+                            : null);
         }
         return row.with("Property", property);
     }
 
     private static Object calculate(String statistic, List<Object> values) {
         Budget.work(values.size());
-        boolean numeric = values.stream()
-                .allMatch(
-                        one -> !(one instanceof Duration) && Compare.number(one).isPresent());
-        if (!numeric && statistic.startsWith("M")) {
+        if (!values.stream().allMatch(MeasureObject::isNumeric)) {
             return statistic.equals("Maximum")
                     ? Collections.max(values, Compare.ORDER)
                     : Collections.min(values, Compare.ORDER);
         }
-        if (!numeric) {
-            throw Faults.operator("NonNumericInputObject", "An input object is not numeric.");
-        }
+
         DoubleSummaryStatistics found =
                 values.stream().mapToDouble(Numeric::number).summaryStatistics();
-        double value = switch (statistic) {
+        return switch (statistic) {
             case "Average" -> found.getAverage();
             case "Sum" -> found.getSum();
             case "Maximum" -> found.getMax();
             default -> found.getMin();
         };
-        return value == Math.rint(value) && Math.abs(value) < 1e15 ? (Object) (long) value : (Object) value;
+    }
+
+    private static boolean isNumeric(Object value) {
+        return !(value instanceof Duration) && Compare.number(value).isPresent();
     }
 }

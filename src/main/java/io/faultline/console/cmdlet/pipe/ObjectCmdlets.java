@@ -54,7 +54,7 @@ public final class ObjectCmdlets {
                         (Body.Filter) ObjectCmdlets::added,
                         Parameter.expression(
                                         "MemberType",
-                                        "Specifies the member type. This simulator supports NoteProperty, ScriptProperty and ScriptMethod.")
+                                        "Specifies the member type. This simulator supports NoteProperty, AliasProperty,  ScriptProperty and ScriptMethod.")
                                 .called("Type")
                                 .at(0),
                         Parameter.expression("Name", "Specifies the name of the property.")
@@ -75,13 +75,14 @@ public final class ObjectCmdlets {
                         Module.UTILITY,
                         "Compares two sets of objects and returns the differences.",
                         "Compare-Object (Get-VM SQL*) (Get-VM) -Property Name",
-                        (Body.Query) ObjectCmdlets::compared,
+                        (Body.Filter) ObjectCmdlets::compared,
                         Parameter.expression("ReferenceObject", "Specifies the objects to use as the reference.")
                                 .at(0)
                                 .required(),
-                        Parameter.expression("DifferenceObject", "Specifies the objects to compare with the reference.")
-                                .at(1)
-                                .required(),
+                        Parameter.expression(
+                                        "DifferenceObject",
+                                        "Specifies the objects to compare with the reference. You can also pipe them.")
+                                .at(1),
                         Parameter.expression("Property", "Specifies the properties to compare."),
                         Parameter.flag("CaseSensitive", "Distinguishes upper and lower case."),
                         Parameter.flag("PassThru", "Returns the differing objects themselves."),
@@ -104,7 +105,7 @@ public final class ObjectCmdlets {
         Objects.list(call.value("InputObject")).forEach(one -> rows.add(Objects.row(one)));
         String type = Cells.text(call.value("MemberType"));
         boolean typed = call.bound().containsKey("Value") || type.equalsIgnoreCase("NoteProperty");
-        if (typed && !type.matches("(?i)|Note\\w*|ScriptProperty|ScriptMethod")) {
+        if (typed && !type.matches("(?i)|Note\\w*|AliasProperty|ScriptProperty|ScriptMethod")) {
             throw Faults.notModelled("The member type " + type, new Span("", 0, 0));
         }
         Object several = call.has("NotePropertyMembers") ? call.value("NotePropertyMembers") : call.value("MemberType");
@@ -122,6 +123,12 @@ public final class ObjectCmdlets {
                         row,
                         Cells.text(call.value("Name")),
                         new Row.Computed(new ScriptMember(call.variables(), getter)));
+            } else if (type.equalsIgnoreCase("AliasProperty")) {
+                add(
+                        call,
+                        row,
+                        Cells.text(call.value("Name")),
+                        new Row.Computed(new Alias(Cells.text(call.value("Value")))));
             } else if (type.equalsIgnoreCase("ScriptMethod") && call.value("Value") instanceof ScriptBlock body) {
                 row.addMethod(Cells.text(call.value("Name")), new ScriptMember(call.variables(), body));
             } else if (call.bound().containsKey("Name")) { // `Add-Member Owner Ann` names no kind of member
@@ -142,6 +149,19 @@ public final class ObjectCmdlets {
         row.with(existing == null ? name : existing, value);
     }
 
+    /// An alias property, which reads another property of its object.
+    private record Alias(String target) implements Row.ScriptMethod {
+        @Override
+        public @Nullable Object apply(Row object, List<@Nullable Object> arguments) {
+            return Budget.<@Nullable Object>recursive(() -> object.get(target));
+        }
+
+        @Override
+        public void visitValues(Consumer<@Nullable Object> visitor) {
+            visitor.accept(target);
+        }
+    }
+
     /// The code of a script property or method, which sees its object as `$this`.
     private record ScriptMember(Variables variables, ScriptBlock body) implements Row.ScriptMethod {
         @Override
@@ -160,8 +180,11 @@ public final class ObjectCmdlets {
         }
     }
 
-    private static Listing compared(Call call) {
-        if (call.value("ReferenceObject") == null || call.value("DifferenceObject") == null) {
+    private static Listing compared(Call call, Listing input) {
+        Object difference = input.rows().isEmpty()
+                ? call.value("DifferenceObject")
+                : input.rows().stream().map(Objects::value).toList();
+        if (call.value("ReferenceObject") == null || difference == null) {
             throw Faults.operator(
                     "ParameterArgumentValidationErrorNullNotAllowed",
                     "Cannot bind argument to parameter 'ReferenceObject' or 'DifferenceObject' because it is null.");
@@ -176,7 +199,7 @@ public final class ObjectCmdlets {
         }
         List<Row> rows = new ArrayList<>();
         List<Row> added = new ArrayList<>();
-        for (Object one : Objects.list(call.value("DifferenceObject"))) {
+        for (Object one : Objects.list(difference)) {
             Deque<Integer> places = unmatched.get(key(call, one));
             if (places != null && !places.isEmpty()) {
                 Object equal = first.get(places.remove());

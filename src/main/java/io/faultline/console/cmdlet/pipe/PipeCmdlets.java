@@ -10,6 +10,7 @@ import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Column;
 import io.faultline.console.rows.Compare;
+import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
@@ -44,6 +45,8 @@ public final class PipeCmdlets {
                 TextCmdlets.joinPath(),
                 TextCmdlets.unique(),
                 GetRandom.cmdlet(),
+                TextCmdlets.culture(),
+                ConvertFrom.stringData(),
                 CredentialCmdlets.secureString(),
                 CredentialCmdlets.credential(),
                 Cmdlet.of(
@@ -66,10 +69,9 @@ public final class PipeCmdlets {
                         Parameter.expression(
                                 "GroupBy", "Displays a separate table for each value of the specified property."),
                         Parameter.flag("HideTableHeaders", "Omits the column headings."),
+                        Parameter.flag("AutoSize", "Adjusts the column widths to fit the data."),
                         Parameter.flag(
-                                "AutoSize",
-                                "Adjusts the column widths to fit the data. This simulator always does so."),
-                        Parameter.flag("Wrap", "Displays long text in full. This simulator always does so.")),
+                                "Wrap", "Displays long text in full. This simulator widens the column to do so.")),
                 Cmdlet.of(
                         "Format-List",
                         Module.UTILITY,
@@ -118,7 +120,12 @@ public final class PipeCmdlets {
                 ? List.of()
                 : chosen.stream().map(Chosen::column).toList();
         if (chosen.stream().anyMatch(one -> one.block() != null)) {
-            return input.with(Chosen.rows(input.rows(), chosen)).shown(columns, format);
+            return input.with(Chosen.rows(input.rows(), chosen))
+                    .shown(call.has("Wrap") ? fitting(columns) : columns, format);
+        }
+        if (columns.isEmpty() && (call.has("AutoSize") || call.has("Wrap"))) {
+            Listing view = DefaultViews.apply(input);
+            return view.shown(fitting(view.columns()), format);
         }
         boolean all =
                 columns.isEmpty() && format == Rows.Format.LIST && !input.rows().isEmpty();
@@ -126,8 +133,16 @@ public final class PipeCmdlets {
                 all ? every(input.rows().getFirst()) : columns.isEmpty() ? input.columns() : columns, format);
     }
 
+    private static List<Column> fitting(List<Column> columns) {
+        return columns.stream()
+                .map(one -> new Column(one.label(), one.property(), one.divisor(), one.rightAligned(), 0))
+                .toList();
+    }
+
     private static List<Column> every(Row row) {
-        return row.values().keySet().stream().map(Column::of).toList();
+        return row.kind() == Kind.ENTRY
+                ? List.of(Column.of("Name"), Column.of("Value"))
+                : row.values().keySet().stream().map(Column::of).toList();
     }
 
     private static Listing sorted(Call call, Listing input) {

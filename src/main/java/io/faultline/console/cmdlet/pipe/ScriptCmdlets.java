@@ -8,6 +8,7 @@ import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.rows.Cells;
+import io.faultline.console.rows.DateTime;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
@@ -15,10 +16,13 @@ import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Span;
 import io.faultline.console.values.Faults;
 import io.faultline.console.values.Operation;
+import io.faultline.console.values.StreamMessage;
 import io.faultline.fabric.command.Command;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,37 +40,38 @@ public final class ScriptCmdlets {
                         "Writes objects to the pipeline.",
                         "Write-Output 'Ready'",
                         (Body.EachObject) (call, input) -> Listing.of(
-                                given(call, "InputObject", input).stream()
-                                        .map(Objects::row)
-                                        .toList(),
+                                (call.has("NoEnumerate") && call.has("InputObject")
+                                                ? Collections.singletonList(call.value("InputObject"))
+                                                : given(call, "InputObject", input))
+                                        .stream().map(Objects::row).toList(),
                                 input.errors()),
-                        objects("InputObject")),
-                says("Write-Host", "Writes text to the console.", ""),
-                says("Write-Information", "Writes an informational message.", ""),
-                says("Write-Warning", "Writes a warning message.", "WARNING: "),
+                        objects("InputObject"),
+                        Parameter.flag("NoEnumerate", "Writes a collection as one object.")),
+                says("Write-Host", "Writes text to the console.", StreamMessage.INFORMATION),
+                says("Write-Information", "Writes an informational message.", StreamMessage.INFORMATION),
+                says("Write-Warning", "Writes a warning message.", StreamMessage.WARNING),
                 says(
                         "Write-Verbose",
                         "Writes a verbose message, which is displayed when you use -Verbose.",
-                        "VERBOSE: "),
-                says("Write-Debug", "Writes a debug message, which is displayed when you use -Debug.", "DEBUG: "),
+                        StreamMessage.VERBOSE),
+                says(
+                        "Write-Debug",
+                        "Writes a debug message, which is displayed when you use -Debug.",
+                        StreamMessage.DEBUG),
                 Cmdlet.of(
                         "Write-Error",
                         Module.UTILITY,
                         "Writes a non-terminating error.",
                         "Write-Error 'No host is left' -ErrorAction SilentlyContinue",
-                        (Body.EachObject) (call, input) -> {
-                            List<ShellError> errors = new ArrayList<>(input.errors());
-                            String text = text(given(call, "Message", input));
-                            errors.add(call.fails(
-                                            ShellError.Kind.SCRIPT,
-                                            "WriteErrorException",
-                                            "WriteErrorException",
-                                            text,
-                                            "")
-                                    .error());
-                            return Listing.of(List.of(), errors);
-                        },
+                        (Body.EachObject) ScriptCmdlets::writeError,
                         objects("Message").called("Msg"),
+                        Parameter.of("Category", Names.OTHER, "Specifies the category of the error."),
+                        Parameter.of("ErrorId", Names.OTHER, "Specifies an ID for the error."),
+                        Parameter.expression(
+                                "TargetObject",
+                                "Specifies the object that was being processed. Only its name is kept."),
+                        Parameter.expression("ErrorRecord", "Specifies a caught error whose message is written."),
+                        Parameter.expression("Exception", "Specifies an exception whose message is written."),
                         Parameter.expression(
                                 "RecommendedAction", "Specifies how to resolve the error. It is not displayed.")),
                 Cmdlet.of(
@@ -152,9 +157,28 @@ public final class ScriptCmdlets {
                                 .called("m", "ms")));
     }
 
+    private static Listing writeError(Call call, Listing input) {
+        List<@Nullable Object> message = given(call, "Message", input);
+        String text = message.isEmpty()
+                ? Cells.text(call.value(call.has("ErrorRecord") ? "ErrorRecord" : "Exception"))
+                : text(message);
+        List<ShellError> errors = new ArrayList<>(input.errors());
+        errors.add(new ShellError(
+                ShellError.Kind.SCRIPT,
+                "WriteErrorException",
+                call.text("ErrorId").orElse("WriteErrorException"),
+                text,
+                "",
+                call.where(),
+                Cells.text(call.value("TargetObject")),
+                new TreeMap<>(),
+                call.text("Category").orElse("")));
+        return Listing.of(List.of(), errors);
+    }
+
     /// As the console would show it.
     private static String shown(Listing given) {
-        Listing input = given.opened();
+        Listing input = DefaultViews.apply(given.opened());
         if (input.columns().isEmpty() && input.rows().stream().anyMatch(row -> row.kind() == Kind.VALUE)) {
             List<String> parts = new ArrayList<>();
             List<Row> rows = input.rows();
@@ -192,24 +216,25 @@ public final class ScriptCmdlets {
         }
     }
 
-    private static Cmdlet says(String name, String synopsis, String before) {
+    private static Cmdlet says(String name, String synopsis, int stream) {
         return Cmdlet.of(
                 name,
                 Module.UTILITY,
                 synopsis,
                 name + " 'Ready'",
                 (Body.EachObject) (call, input) -> Listing.of(
-                        isHeard(call)
-                                ? List.of(Row.of(Kind.SAID)
-                                        .with(
-                                                "Text",
-                                                before
-                                                        + Cells.joined(
-                                                                given(call, OBJECT, input),
-                                                                separator(call),
-                                                                Operation::text))
-                                        .with("NoNewline", call.has("NoNewline")))
-                                : List.of(),
+                        List.of(Row.of(Kind.SAID)
+                                .with(
+                                        "Text",
+                                        Cells.joined(
+                                                given(call, OBJECT, input),
+                                                separator(call),
+                                                one -> one instanceof DateTime
+                                                        ? Cells.formatted(one)
+                                                        : Operation.text(one)))
+                                .with("Stream", stream)
+                                .with("Silent", !isHeard(call))
+                                .with("NoNewline", call.has("NoNewline"))),
                         input.errors()),
                 objects(OBJECT).called("Message", "MessageData"),
                 Parameter.expression(

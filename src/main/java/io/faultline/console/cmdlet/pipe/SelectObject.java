@@ -66,7 +66,7 @@ final class SelectObject implements Body.Filter {
 
     @Override
     public CommandProcessor open(Call call, Output output) {
-        boolean needsAll = Stream.of("Last", "SkipLast", "Index", "Unique").anyMatch(call::has);
+        boolean needsAll = call.has("Last") || call.has("SkipLast") || call.has("Index") || call.has("Unique");
         return needsAll ? Body.Filter.super.open(call, output) : new Streaming(call, output);
     }
 

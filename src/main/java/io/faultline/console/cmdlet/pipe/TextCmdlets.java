@@ -12,6 +12,7 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Culture;
 import io.faultline.console.values.Faults;
 import io.faultline.console.values.Patterns;
 import io.faultline.console.values.Texts;
@@ -160,5 +161,14 @@ final class TextCmdlets {
                     return input.with(rows);
                 },
                 Parameter.flag("AsString", "Compares objects as strings."));
+    }
+
+    static Cmdlet culture() {
+        return Cmdlet.of(
+                "Get-Culture",
+                Module.UTILITY,
+                "Gets the culture, which is always en-US in this simulator.",
+                "(Get-Culture).TextInfo.ToTitleCase('disk full')",
+                (Body.Query) _ -> Listing.of(List.of(Objects.row(Culture.CURRENT))));
     }
 }

@@ -32,7 +32,7 @@ public final class TimeCmdlets {
                         Module.UTILITY,
                         "Gets the simulated date and time. Every simulation starts on Monday, June 1, 2026, in UTC.",
                         "Get-Date",
-                        (Body.Query) TimeCmdlets::date,
+                        (Body.EachObject) TimeCmdlets::date,
                         Parameter.expression(
                                         "Date",
                                         "Specifies a time to use instead of the current time, such as 22:00, 'Day 2 22:00' or '2026-06-02 22:00'.")
@@ -94,11 +94,13 @@ public final class TimeCmdlets {
         return Parameter.whole(name, least, most, "Replaces the " + name.toLowerCase(Locale.ROOT) + " of the date.");
     }
 
-    private static Listing date(Call call) {
+    private static Listing date(Call call, Listing input) {
         if (call.has("Format") && call.has("UFormat")) {
             throw call.oneSet();
         }
-        DateTime date = dateOrNow(call, "Date");
+        DateTime date = input.rows().isEmpty()
+                ? dateOrNow(call, "Date")
+                : Times.toDate(Objects.value(input.rows().getFirst()));
         DateTime changed = date.at(withFields(call, date.local()));
         return said(call.text("Format")
                 .<Object>map(format -> DateFormat.format(changed, fileFormat(format)))

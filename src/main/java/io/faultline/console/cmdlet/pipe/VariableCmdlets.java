@@ -11,6 +11,7 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
+import io.faultline.console.syntax.Span;
 import io.faultline.console.values.Faults;
 import java.util.List;
 
@@ -79,17 +80,37 @@ public final class VariableCmdlets {
                 synopsis,
                 cmdlet + " -Name Limit -Value 5",
                 (Body.Query) call -> {
-                    String name = call.text("Name").orElse("");
-                    if (cmdlet.startsWith("New") && call.variables().own(name) != null) {
+                    String name = scopePrefix(call) + call.text("Name").orElse("");
+                    if (call.has("Force")) {
+                        call.variables().setReadOnly(name, false);
+                    } else if (cmdlet.startsWith("New") && call.variables().own(name) != null) {
                         throw Faults.operator(
                                 "VariableAlreadyExists", "A variable with name '" + name + "' already exists.");
                     }
                     call.variables().set(name, call.value(VALUE));
+                    call.variables()
+                            .setReadOnly(
+                                    name, !call.text("Option").orElse("None").equals("None"));
                     return Listing.of(List.of());
                 },
                 name().required(),
                 Parameter.expression(VALUE, "Specifies the value of the variable.")
-                        .at(1));
+                        .at(1),
+                Parameter.choice(
+                        "Option",
+                        "System.Management.Automation.ScopedItemOptions",
+                        new String[] {"None", "ReadOnly", "Constant"},
+                        "Protects the variable from changes. In this simulator, -Force also overwrites a constant."),
+                Parameter.of("Scope", Names.OTHER, "Specifies the scope: Global, Script or Local."),
+                Parameter.flag("Force", "Overwrites an existing or read-only variable."));
+    }
+
+    private static String scopePrefix(Call call) {
+        String scope = call.text("Scope").orElse("Local");
+        if (!scope.matches("(?i)global|script|local")) {
+            throw Faults.notModelled("The scope '" + scope + "'", new Span("", 0, 0));
+        }
+        return scope.equalsIgnoreCase("Local") ? "" : scope + ":";
     }
 
     private static Cmdlet removes(String cmdlet, String synopsis) {
@@ -102,9 +123,15 @@ public final class VariableCmdlets {
                     call.variables().names().stream()
                             .filter(name ->
                                     call.texts("Name").stream().anyMatch(pattern -> Wildcard.matches(pattern, name)))
-                            .forEach(name -> call.variables().set(name, null));
+                            .forEach(name -> {
+                                if (call.has("Force")) {
+                                    call.variables().setReadOnly(name, false);
+                                }
+                                call.variables().set(name, null);
+                            });
                     return Listing.of(List.of());
                 },
-                name().list().required());
+                name().list().required(),
+                Parameter.flag("Force", "Includes read-only variables."));
     }
 }

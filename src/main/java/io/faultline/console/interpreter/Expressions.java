@@ -1,0 +1,271 @@
+package io.faultline.console.interpreter;
+
+import io.faultline.console.ShellFailure;
+import io.faultline.console.Variables;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.SizeEstimator;
+import io.faultline.console.rows.Cells;
+import io.faultline.console.rows.Kind;
+import io.faultline.console.rows.Objects;
+import io.faultline.console.rows.Row;
+import io.faultline.console.syntax.Element;
+import io.faultline.console.syntax.Expression;
+import io.faultline.console.syntax.Invocation;
+import io.faultline.console.syntax.Pipeline;
+import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Faults;
+import io.faultline.console.values.Members;
+import io.faultline.console.values.NetLibrary;
+import io.faultline.console.values.NetTypes;
+import io.faultline.console.values.Numeric;
+import io.faultline.console.values.Operation;
+import io.faultline.console.values.Statics;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Evaluates the expressions of one script.
+final class Expressions {
+    private static final String ITEM = "_";
+
+    /// The variables that always exist in PowerShell, although they may have no value here.
+    private static final Pattern AUTOMATIC = Pattern.compile(
+            "(?i)null|args|input|host|home|pwd|pid|profile|myinvocation|executioncontext|env:.*|ps.*|.*preference");
+
+    private final Evaluator evaluator;
+    private final Variables variables;
+    private final Operation operation;
+    private final Told told;
+
+    Expressions(Evaluator evaluator) {
+        this.evaluator = evaluator;
+        this.variables = evaluator.variables();
+        this.operation = evaluator.operation();
+        this.told = evaluator.told();
+    }
+
+    @Nullable
+    Object value(Expression expression) {
+        Budget.work(Budget.STEP);
+        try {
+            Object value = Budget.<@Nullable Object>nested(() -> valued(expression));
+            if (!isLookup(expression)) {
+                Budget.allocate(SizeEstimator.shallow(value));
+                if (value instanceof List<?> array && !(value instanceof ArrayList<?>)) {
+                    return Objects.list(array); // variables share an array, so it must be modifiable
+                }
+            }
+            return value;
+        } catch (ShellFailure failure) {
+            throw Faults.at(failure, expression.span());
+        }
+    }
+
+    /// Whether an expression only refers to a value that has been paid for.
+    private static boolean isLookup(Expression expression) {
+        return expression instanceof Expression.Variable
+                || expression instanceof Expression.Literal
+                || expression instanceof Expression.Word
+                || expression instanceof Expression.Inner
+                || expression instanceof Expression.Index
+                || expression instanceof Expression.Property
+                || expression instanceof Expression.Named;
+    }
+
+    private @Nullable Object valued(Expression expression) {
+        return switch (expression) {
+            case Expression.Word word -> word.text();
+            case Expression.Literal literal -> literal.value();
+            case Expression.Expandable text ->
+                Operation.joined(text.parts().stream().map(this::text).toList(), "");
+            case Expression.Variable variable -> {
+                Object known = variables.get(variable.name());
+                if (known == null && variables.isStrictlyUndefined(variable.name())) {
+                    yield automatic(variable.name());
+                }
+                yield known != null ? known : Surroundings.variable(told.moment(), variable.name());
+            }
+            case Expression.Property p -> member(value(p.of()), p);
+            case Expression.Named named -> named(named);
+            case Expression.Index i -> index(value(i.of()), value(i.at()));
+            case Expression.Method m ->
+                Members.method(
+                        value(m.of()),
+                        m.name(),
+                        m.arguments().stream()
+                                .<@Nullable Object>map(this::value)
+                                .toList(),
+                        m.span());
+            case Expression.Static s ->
+                NetTypes.isTime(s.type())
+                                && s.name().equalsIgnoreCase("Parse")
+                                && s.arguments().size() == 1
+                        ? time(s.arguments().getFirst(), s.span())
+                        : s.name().equalsIgnoreCase("NewGuid")
+                                ? NetLibrary.newGuid(variables.random())
+                                : Statics.call(s.type(), s.name(), listed(s.arguments()), s.span());
+            case Expression.Constant c ->
+                c.name().isEmpty()
+                        ? NetTypes.named(c.type())
+                        : Surroundings.constant(told.moment(), c.type(), c.name())
+                                .orElseGet(() -> Statics.constant(c.type(), c.name(), c.span()));
+            case Expression.Many many -> listed(many.values());
+            case Expression.Inner inner -> evaluator.value(inner.statement());
+            case Expression.Outputs outputs ->
+                outputs.list() ? evaluator.outputs(outputs.block()) : Objects.whole(evaluator.outputs(outputs.block()));
+            case Expression.Hash hash -> table(hash);
+            case Expression.Code code -> new Braces(code.routine());
+            case Expression.Unary unary -> unary(unary);
+            case Expression.Step step -> step(step);
+            case Expression.Binary both -> binary(both);
+        };
+    }
+
+    /// Returns a variable that no script has set, under `Set-StrictMode`.
+    private @Nullable Object automatic(String name) {
+        Object value = Surroundings.variable(told.moment(), name);
+        if (value == null && !AUTOMATIC.matcher(name).matches()) {
+            throw Faults.operator(
+                    "VariableIsUndefined",
+                    "The variable '$" + name + "' cannot be retrieved because it has not been set.");
+        }
+        return value;
+    }
+
+    private @Nullable Object index(@Nullable Object owner, @Nullable Object at) {
+        if (variables.isStrict()
+                && owner instanceof List<?> list
+                && at instanceof Number place
+                && place.longValue() >= list.size()) {
+            throw Faults.operator("IndexOutOfRangeException", "Index was outside the bounds of the array.");
+        }
+        return Members.index(owner, at);
+    }
+
+    private @Nullable Object member(@Nullable Object owner, Expression.Property property) {
+        String name = property.name();
+        if (owner instanceof Boolean && name.equalsIgnoreCase("IsPresent")) { // of a switch parameter
+            return owner;
+        }
+        Object value = Members.property(owner, name, isStrict(property.of()), property.span());
+        if (value == null
+                && variables.isStrict()
+                && (owner == null
+                        || owner instanceof String
+                        || (owner instanceof Map<?, ?> map
+                                && Members.key(map, name).isEmpty())
+                        || (owner instanceof Row row && row.kind() == Kind.SELECTED && row.spelled(name) == null))) {
+            throw Faults.noProperty(name, List.of(), property.span());
+        }
+        return value;
+    }
+
+    /// `$owner.$name`. A number selects the entry of a hashtable that has a numeric key.
+    private @Nullable Object named(Expression.Named named) {
+        Object owner = value(named.of());
+        Object name = value(named.name());
+        return owner instanceof Map<?, ?> map && name instanceof Number
+                ? Members.key(map, name).map(map::get).orElse(null)
+                : member(owner, new Expression.Property(named.of(), Operation.text(name), named.span()));
+    }
+
+    private String text(Expression part) {
+        Object value = value(part);
+        return value instanceof Collection<?> && variables.get("OFS") instanceof Object separator
+                ? Cells.joined(Objects.list(value), Cells.text(separator), Cells::expanded)
+                : Operation.text(value);
+    }
+
+    @Nullable
+    Object cast(String type, @Nullable Object value, Span at) {
+        if (ErrorHandling.isException(type) && value instanceof String message) {
+            return Statics.made(type, List.of(message), at);
+        }
+        if (value instanceof Collection<?> && type.equalsIgnoreCase("[string]")) {
+            return text(new Expression.Literal(value, at));
+        }
+        return NetTypes.isTime(type) && value instanceof String
+                ? time(new Expression.Literal(value, at), at)
+                : Numeric.cast(type, value);
+    }
+
+    /// `[datetime]'22:00'` is what `Get-Date '22:00'` says.
+    private @Nullable Object time(Expression text, Span at) {
+        Invocation date = new Invocation("Get-Date", at, List.of(new Element.Positional(text)), at);
+        return evaluator.value(new Pipeline(List.of(date), at));
+    }
+
+    /// A misspelt property is told where one looks for it, and is nothing in a block that runs for each object.
+    private static boolean isStrict(Expression of) {
+        return !ITEM.equals(Expression.variable(of)) && !"PSItem".equalsIgnoreCase(Expression.variable(of));
+    }
+
+    private List<@Nullable Object> listed(List<Expression> values) {
+        List<@Nullable Object> all = new ArrayList<>();
+        values.forEach(value -> all.add(value(value)));
+        return all;
+    }
+
+    private Map<Object, @Nullable Object> table(Expression.Hash hash) {
+        Map<Object, @Nullable Object> table = new LinkedHashMap<>();
+        hash.entries().forEach(entry -> {
+            Object key = entry.key() instanceof Expression.Word(String word, var _) && word.matches("0|[1-9]\\d{0,9}")
+                    ? Long.valueOf(word)
+                    : value(entry.key());
+            if (Members.key(table, key).isPresent()) {
+                throw Faults.operator(
+                        "DuplicateKeyInHashLiteral",
+                        "Duplicate keys '" + Cells.text(key) + "' are not allowed in hash literals.");
+            }
+            Members.put(table, key, evaluator.value(entry.value()));
+        });
+        return table;
+    }
+
+    private @Nullable Object unary(Expression.Unary unary) {
+        if (unary.operator().equalsIgnoreCase("[ref]")
+                && unary.operand() instanceof Expression.Variable(String name, var _)) {
+            return variables.reference(name);
+        }
+        Object value = value(unary.operand());
+        return switch (unary.operator().toLowerCase(Locale.ROOT)) {
+            case "not", "!" -> !Objects.isTrue(value);
+            case "-" -> Numeric.reckon(0L, value, "-");
+            case "+" -> Numeric.reckon(0L, value, "+");
+            case "bnot" -> ~Math.round(Numeric.number(value));
+            case "join" -> Operation.joined(value, "");
+            case "split" ->
+                operation.of(
+                        Objects.list(value).stream()
+                                .map(one -> Budget.track(Cells.text(one).strip()))
+                                .toList(),
+                        "split",
+                        "\\s+");
+            default -> cast(unary.operator(), value, unary.span());
+        };
+    }
+
+    private Object step(Expression.Step step) {
+        Object known = value(step.target());
+        Object before = known == null ? 0L : known;
+        Object after = java.util.Objects.requireNonNull(
+                operation.of(before, step.operator().substring(0, 1), 1L));
+        new Targets(evaluator).assign(step.target(), after);
+        return step.first() ? after : before;
+    }
+
+    private @Nullable Object binary(Expression.Binary both) {
+        Object left = value(both.left());
+        return switch (both.operator().toLowerCase(Locale.ROOT)) {
+            case "and" -> Objects.isTrue(left) && Objects.isTrue(value(both.right()));
+            case "or" -> Objects.isTrue(left) || Objects.isTrue(value(both.right()));
+            case "xor" -> Objects.isTrue(left) ^ Objects.isTrue(value(both.right()));
+            default -> operation.of(left, both.operator(), value(both.right()));
+        };
+    }
+}
