@@ -42,9 +42,12 @@ final class Scope implements ValueHolder {
 
     /// The one that a name means, by what stands before it: `$global:count`.
     private Scope meant(String name) {
+        if (around == null) {
+            return this;
+        }
         String prefix = prefix(name);
         boolean outermost = prefix.equals("global") || prefix.equals("script");
-        return outermost && !remote && around != null ? around.meant(name) : this;
+        return outermost && !remote ? around.meant(name) : this;
     }
 
     private @Nullable Scope seen() {

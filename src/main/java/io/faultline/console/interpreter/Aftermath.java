@@ -57,7 +57,9 @@ final class Aftermath implements Output {
         if (call == null) {
             call = first;
             for (String parameter : List.of(OUT_VARIABLE, ERROR_VARIABLE, "WarningVariable")) {
-                first.text(parameter).ifPresent(name -> declare(parameter, name));
+                if (first.bound().containsKey(parameter)) {
+                    first.text(parameter).ifPresent(name -> declare(parameter, name));
+                }
             }
             // Invoke-Command treats the errors of its script block as its own.
             if (first.cmdlet().body() instanceof Body.Query && first.has(CommonParameters.ERROR_ACTION)) {

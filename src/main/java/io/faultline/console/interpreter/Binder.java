@@ -166,21 +166,25 @@ final class Binder {
         if (parameter.type() instanceof Type.Expression && value instanceof Expression.Many many) {
             List<@Nullable Object> values = new ArrayList<>();
             for (Expression one : many.values()) {
-                Optional<Number> number =
-                        one instanceof Expression.Word word ? Numbers.amount(word.text()) : Optional.empty();
+                Optional<Number> number = one instanceof Expression.Word word && mayBeNumber(word.text())
+                        ? Numbers.amount(word.text())
+                        : Optional.empty();
                 values.add(number.isPresent() ? number.get() : evaluator.value(one));
             }
             return Budget.track(values);
         }
         return parameter.type() instanceof Type.Expression
                         && value instanceof Expression.Word(String word, var _)
-                        && !word.isEmpty()
-                        && !Character.isLetter(word.charAt(0))
+                        && mayBeNumber(word)
                 ? Numbers.amount(word)
                         .filter(number -> Cells.text(number).equals(word) || word.endsWith("B") || word.endsWith("b"))
                         .<Object>map(number -> number)
                         .orElse(word)
                 : evaluator.value(value);
+    }
+
+    private static boolean mayBeNumber(String word) {
+        return !word.isEmpty() && !Character.isLetter(word.charAt(0));
     }
 
     private void once(Parameter parameter, Span at) {

@@ -276,12 +276,13 @@ public final class Checker {
             if (declared.otherwise() != null) {
                 check(declared.otherwise());
             }
+            if (declared.said().toLowerCase(Locale.ROOT).contains("[validatescript")) {
+                actions++; // its script is read only when the function is called
+            }
         });
-        if (routine.parameters().stream()
-                .anyMatch(one -> one.said().toLowerCase(Locale.ROOT).contains("[validatescript"))) {
-            actions++; // its script is read only when the function is called
-        }
-        routine.blocks().forEach(this::check);
+        check(routine.begin());
+        check(routine.process());
+        check(routine.end());
         hasActingCode |= actions > before;
     }
 

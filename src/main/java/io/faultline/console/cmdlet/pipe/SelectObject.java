@@ -81,7 +81,11 @@ final class SelectObject implements Body.Filter {
         Streaming(Call call, Output output) {
             this.call = call;
             this.output = output;
-            this.calculates = Objects.list(call.value("Property")).stream().anyMatch(one -> !(one instanceof String));
+            boolean calculated = false;
+            for (Object property : Objects.list(call.value("Property"))) {
+                calculated |= !(property instanceof String);
+            }
+            this.calculates = calculated;
             this.toSkip = number(call, "Skip", 0);
             this.toTake = number(call, "First", Integer.MAX_VALUE);
         }
