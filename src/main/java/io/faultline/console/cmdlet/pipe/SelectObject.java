@@ -66,7 +66,7 @@ final class SelectObject implements Body.Filter {
 
     @Override
     public CommandProcessor open(Call call, Output output) {
-        boolean needsAll = Stream.of("Last", "SkipLast", "Index", "Unique").anyMatch(call::has);
+        boolean needsAll = call.has("Last") || call.has("SkipLast") || call.has("Index") || call.has("Unique");
         return needsAll ? Body.Filter.super.open(call, output) : new Streaming(call, output);
     }
 
@@ -81,7 +81,11 @@ final class SelectObject implements Body.Filter {
         Streaming(Call call, Output output) {
             this.call = call;
             this.output = output;
-            this.calculates = Objects.list(call.value("Property")).stream().anyMatch(one -> !(one instanceof String));
+            boolean calculated = false;
+            for (Object property : Objects.list(call.value("Property"))) {
+                calculated |= !(property instanceof String);
+            }
+            this.calculates = calculated;
             this.toSkip = number(call, "Skip", 0);
             this.toTake = number(call, "First", Integer.MAX_VALUE);
         }
