@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// @param cells   a list for each row, as people read them
 /// @param values  the same for programs: by property name, in order, numbers as numbers
 /// @param right   columns of numbers, which stand on the right
+/// @param widths  the fixed width of each column in a text table; 0 to fit its contents
 /// @param errors  what went wrong beside it, as a host that does not answer
 public record Rows(
         List<String> columns,
         List<List<String>> cells,
         List<SequencedMap<String, @Nullable Object>> values,
         List<Boolean> right,
+        List<Integer> widths,
         Format format,
         List<ShellError> errors)
         implements Reply {
@@ -47,10 +49,13 @@ public record Rows(
 
     /// Returns the number of characters in its cells, counting at least one for each.
     public long characters() {
-        return cells.stream()
-                .flatMap(List::stream)
-                .mapToLong(cell -> cell.length() + 1L)
-                .sum();
+        long characters = 0;
+        for (List<String> row : cells) {
+            for (String cell : row) {
+                characters += cell.length() + 1L;
+            }
+        }
+        return characters;
     }
 
     /// As the console prints it.

@@ -1,7 +1,6 @@
 package io.faultline.console;
 
 import io.faultline.fabric.command.Command;
-import io.faultline.fabric.command.PoolCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,12 +49,9 @@ public record ScriptStep(
     }
 
     /// Returns what it still waits for if these commands were refused. A refused command must not wait for the
-    /// operation that was in its way, except that `Repair-VirtualDisk` waits for a repair that began
-    /// automatically.
+    /// operation that was in its way.
     public List<Command> awaitedWithout(Set<Command> refused) {
-        return awaited.stream()
-                .filter(command -> command instanceof PoolCommand.RepairVirtualDisk || !refused.contains(command))
-                .toList();
+        return awaited.stream().filter(command -> !refused.contains(command)).toList();
     }
 
     /// It only lets time pass.

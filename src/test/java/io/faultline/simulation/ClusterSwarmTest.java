@@ -16,7 +16,9 @@ class ClusterSwarmTest {
         Coverage coverage = new Coverage();
         (only == null ? LongStream.range(0, 2_500) : LongStream.of(only)).forEach(seed -> Swarm.run(seed, coverage));
         if (only == null) {
-            assertThat(coverage.gaps()).as("%s in %s", coverage.gaps(), coverage).isEmpty();
+            assertThat(coverage.gaps())
+                    .as("%s in %s", coverage.gaps(), coverage)
+                    .isEmpty();
         }
     }
 

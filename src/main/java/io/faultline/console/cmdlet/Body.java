@@ -5,7 +5,6 @@ import io.faultline.console.syntax.Routine;
 import io.faultline.fabric.command.Command;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /// What a cmdlet does with its arguments.
 public sealed interface Body {
@@ -23,11 +22,6 @@ public sealed interface Body {
         /// What it waits for that lines before it have begun.
         default List<Command> awaited(Call call) {
             return List.of();
-        }
-
-        /// Returns the reasons of refusals that are not errors, because the cmdlet succeeds on Windows.
-        default Set<String> ignoredRefusals() {
-            return Set.of();
         }
 
         /// Whether it shows what it acted on without being asked to.

@@ -90,11 +90,6 @@ public final class RemoteParameters {
         }
 
         @Override
-        public Set<String> ignoredRefusals() {
-            return local.ignoredRefusals();
-        }
-
-        @Override
         public boolean shows() {
             return local.shows();
         }

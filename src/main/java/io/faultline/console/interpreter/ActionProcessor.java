@@ -167,14 +167,10 @@ final class ActionProcessor {
     }
 
     private boolean hostShowsRefusals(Call call) {
-        return CommonParameters.isJob(call)
-                || (output.showsErrors() && action.ignoredRefusals().isEmpty());
+        return CommonParameters.isJob(call) || output.showsErrors();
     }
 
-    private void complete(Call call, List<Refusal> reported, boolean hostShowsRefusals) {
-        List<Refusal> refusals = reported.stream()
-                .filter(refusal -> !action.ignoredRefusals().contains(refusal.reason()))
-                .toList();
+    private void complete(Call call, List<Refusal> refusals, boolean hostShowsRefusals) {
         boolean allRefused = !refusals.isEmpty() && refusals.size() >= commandCount && !CommonParameters.isJob(call);
         List<Supplier<Listing>> due = allRefused ? List.of() : List.copyOf(results);
         results.clear();

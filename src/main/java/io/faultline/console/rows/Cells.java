@@ -34,6 +34,8 @@ public final class Cells {
             case Number n when divisor == 0 -> size(n.doubleValue());
             case Number n when divisor > 1 -> Long.toString(Math.round(n.doubleValue() / divisor));
             case Double d -> number(d);
+            case BigDecimal d -> d.toPlainString();
+            case Float f -> number(Double.parseDouble(f.toString()));
             case Collection<?> c -> Budget.recursive(() -> "{" + joined(c, ", ", Cells::inner) + "}");
             case Row row -> text(row.handle());
             case Map<?, ?> _ -> "System.Collections.Hashtable";
@@ -64,6 +66,9 @@ public final class Cells {
 
     /// Returns a value as tables and `-f` show it, with dates in the en-US format.
     public static String formatted(@Nullable Object value) {
+        if (value instanceof Double number && number.isInfinite()) {
+            return number > 0 ? "∞" : "-∞";
+        }
         return value instanceof DateTime date ? DateFormat.format(date, "G") : expanded(value);
     }
 

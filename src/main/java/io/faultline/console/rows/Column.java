@@ -8,15 +8,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param label   its head, `MemoryAssigned(M)`; empty when it is not shown
 /// @param divisor what the raw value is divided by for people; 0 for the unit that fits
+/// @param width   its fixed width in a text table; 0 to fit its contents
 public record Column(
         String label,
         String property,
         long divisor,
-        @Nullable Boolean rightAligned) {
+        @Nullable Boolean rightAligned,
+        int width) {
 
     /// Creates a column that is aligned by the type of its values.
     public Column(String label, String property, long divisor) {
-        this(label, property, divisor, null);
+        this(label, property, divisor, null, 0);
     }
 
     boolean isShown() {

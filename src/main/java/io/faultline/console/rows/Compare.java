@@ -162,7 +162,7 @@ public final class Compare {
         }
         String one = Cells.text(left);
         String other = Cells.text(right);
-        int order = one.compareToIgnoreCase(other);
+        int order = Collation.compare(one, other);
         return cased && order == 0 ? other.compareTo(one) : order; // lower case comes first
     }
 

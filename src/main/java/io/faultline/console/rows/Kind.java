@@ -1,7 +1,10 @@
 package io.faultline.console.rows;
 
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The type of a row. Its properties and default columns are declared in `io/faultline/console/types`; see
 /// [TypeDeclarations].
@@ -122,12 +125,24 @@ public enum Kind {
 
     private static final Map<Kind, ObjectType> TYPES = TypeDeclarations.read();
 
+    /// The properties of each kind by their exact names, which is faster than a search that ignores case.
+    private static final List<Map<String, ObjectType.Property>> EXACT = Arrays.stream(values())
+            .<Map<String, ObjectType.Property>>map(
+                    kind -> new LinkedHashMap<>(kind.type().properties()))
+            .toList();
+
     /// A node before Windows Server 2019.
     private static final List<Column> OLDER_NODE = Column.parse("Name, ID=Id, State, -NodeWeight, -DynamicWeight");
 
     /// Returns its declaration, which is empty for custom objects and plain values.
     public ObjectType type() {
         return TYPES.getOrDefault(this, ObjectType.UNDECLARED);
+    }
+
+    /// Returns the declaration of a property, ignoring case.
+    ObjectType.@Nullable Property declared(String name) {
+        ObjectType.Property exact = EXACT.get(ordinal()).get(name);
+        return exact != null ? exact : type().properties().get(name);
     }
 
     public List<Column> columns() {

@@ -117,7 +117,8 @@ public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, 
     private boolean isFractions() {
         return errors.isEmpty()
                 && rows.stream().allMatch(row -> row.kind() == Kind.VALUE && Objects.value(row) instanceof Number)
-                && rows.stream().anyMatch(row -> Objects.value(row) instanceof Double d && Math.abs(d % 1) > 0);
+                && rows.stream()
+                        .anyMatch(row -> Objects.value(row) instanceof Number n && Math.abs(n.doubleValue() % 1) > 0);
     }
 
     private boolean isTable() {

@@ -41,15 +41,20 @@ record Rendering(List<Row> rows, List<Column> all, boolean defaultView, Rows.For
             values.add(raw);
         }
         List<String> labels = columns.stream().map(Column::label).toList();
-        Budget.padded(paddedSize(labels, cells, widths, format));
+        Budget.padded(cells.isEmpty() ? 0 : paddedSize(labels, cells, widths, format));
         List<Boolean> right = columns.stream().map(this::isRightAligned).toList();
-        return new Rows(labels, cells, values, right, format, errors);
+        List<Integer> fixed = columns.stream().map(Column::width).toList();
+        return new Rows(labels, cells, values, right, fixed, format, errors);
     }
 
     /// Adds the plain form of a value. Returns it if it is a copy; the row already counts for an original.
     private @Nullable Object putPlain(Map<String, @Nullable Object> raw, Row row, Column column) {
         Object value = value(row, column);
-        Object plain = Cells.plain(value);
+        // A script's whole result is 24 and not 24.0 for programs, whichever type it was calculated in.
+        boolean calculated = row.kind() == Kind.MEASURE || !row.kind().type().isDeclared();
+        Object plain = calculated && value instanceof Double number && number % 1 == 0 && Math.abs(number) < 9e15
+                ? (Object) number.longValue()
+                : Cells.plain(value);
         raw.put(column.property(), plain);
         boolean original = value instanceof String || value instanceof Number;
         return original && row.isStored(column.property()) ? null : plain;

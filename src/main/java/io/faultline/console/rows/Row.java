@@ -106,7 +106,7 @@ public final class Row implements ValueHolder {
         Budget.allocate(SizeEstimator.ENTRY_BYTES
                 + (value instanceof String ? SizeEstimator.shallow(value) : SizeEstimator.SCALAR_BYTES));
         Object given = value instanceof Enum<?> e ? e.toString() : value;
-        ObjectType.Property declared = kind.type().properties().get(name);
+        ObjectType.Property declared = kind.declared(name);
         values.put(
                 name,
                 declared == null || given == null ? given : declared.type().convert(given));

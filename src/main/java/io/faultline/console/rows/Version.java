@@ -34,7 +34,8 @@ public record Version(List<Long> parts) implements Comparable<Version> {
         for (int i = 0; i < NAMES.size(); i++) {
             row.with(NAMES.get(i), part(i));
         }
-        return row;
+        long revision = part(3);
+        return row.with("MajorRevision", revision >> 16).with("MinorRevision", (long) (short) revision);
     }
 
     private long part(int index) {

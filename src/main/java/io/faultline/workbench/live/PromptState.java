@@ -39,7 +39,8 @@ final class PromptState {
     ///
     /// @return whether one of them changed
     boolean updateNotices(Run run) {
-        boolean changed = notices.set(Kind.WAITING, isWaiting(run) ? Optional.of(given.progress(run)) : Optional.empty());
+        boolean changed =
+                notices.set(Kind.WAITING, isWaiting(run) ? Optional.of(given.progress(run)) : Optional.empty());
         changed |= notices.set(Kind.QUEUED, queue.toNotice());
         if (!isHeld(run) || !given.isAsking()) {
             changed |= notices.set(Kind.CONFIRMING, Optional.empty());

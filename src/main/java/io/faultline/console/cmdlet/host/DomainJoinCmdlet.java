@@ -31,9 +31,7 @@ public final class DomainJoinCmdlet {
                 "Joins hosts to a domain or a workgroup. The change takes effect when the host restarts.",
                 "Add-Computer -ComputerName HV01 -DomainName contoso.com -Restart",
                 (Body.Action) DomainJoinCmdlet::join,
-                Parameter.of(DOMAIN, Names.OTHER, "Specifies the domain.")
-                        .at(0)
-                        .called("DN", "Domain"),
+                Parameter.of(DOMAIN, Names.OTHER, "Specifies the domain.").at(0).called("DN", "Domain"),
                 Parameter.of(WORKGROUP, Names.OTHER, "Specifies the workgroup. This simulator has only WORKGROUP.")
                         .called("WGN"),
                 Parameter.of(COMPUTER, Names.HOST, "Specifies the hosts. The default is the current host.")
@@ -62,8 +60,9 @@ public final class DomainJoinCmdlet {
         if (call.has(DOMAIN) == call.has(WORKGROUP)) {
             throw call.oneSet();
         }
-        String name =
-                call.newName(call.has(DOMAIN) ? DOMAIN : WORKGROUP).orElseThrow().toLowerCase(Locale.ROOT);
+        String name = call.newName(call.has(DOMAIN) ? DOMAIN : WORKGROUP)
+                .orElseThrow()
+                .toLowerCase(Locale.ROOT);
         if (call.has(WORKGROUP) != name.equals(Directory.WORKGROUP)) {
             throw call.notSupported(
                     "A " + (call.has(DOMAIN) ? "domain" : "workgroup") + " named '" + name + "'",

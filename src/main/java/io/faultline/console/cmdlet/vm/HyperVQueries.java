@@ -117,8 +117,8 @@ public final class HyperVQueries {
 
     private static Listing withId(Call call, List<Host> asked, List<ShellError> errors) {
         String id = call.text("Id").orElseThrow();
-        List<Row> rows = rows(
-                call, there(call, asked).filter(vm -> VmNames.guid(vm.id()).equalsIgnoreCase(id)));
+        List<Row> rows =
+                rows(call, there(call, asked).filter(vm -> VmNames.guid(vm.id()).equalsIgnoreCase(id)));
         if (rows.isEmpty()) {
             errors.add(call.fails(
                             ShellError.Kind.CLUSTER,

@@ -22,7 +22,8 @@ class RenamedNetworkTest {
 
         MapView map = MapViews.of(Glances.of(story), LocalTime.MIDNIGHT);
         assertThat(map.networks()).containsKey("Backbone");
-        assertThat(map.hosts().values()).allSatisfy(host -> assertThat(host.links()).containsKey("Backbone"));
+        assertThat(map.hosts().values())
+                .allSatisfy(host -> assertThat(host.links()).containsKey("Backbone"));
         assertThat(ListRows.networks(Glances.of(story)).getFirst().cells().toString())
                 .contains("Backbone");
     }
