@@ -10,7 +10,9 @@ $prepare = {
     Set-StrictMode -Off
     $Error.Clear()
     Get-ChildItem function: | Remove-Item
-    Set-Alias sort Sort-Object -Force -Option AllScope -ErrorAction Ignore # only Windows has this alias
+    # Only Windows has these aliases.
+    Set-Alias sort Sort-Object -Force -Option AllScope -ErrorAction Ignore
+    Set-Alias compare Compare-Object -Force -Option AllScope -ErrorAction Ignore
 }
 $label = {
     if ($_ -is [System.Management.Automation.ErrorRecord]) { 'ERROR' }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Scope implements ValueHolder {
     private final Map<String, @Nullable Object> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, String> types = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, String> attributes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Cmdlet> functions = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> readOnly = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     final @Nullable Scope around;
@@ -156,6 +157,15 @@ final class Scope implements ValueHolder {
         return meant(name).types.getOrDefault(bare(name), "");
     }
 
+    void setAttributes(String name, String source) {
+        Budget.allocate(SizeEstimator.ENTRY_BYTES + SizeEstimator.shallow(name) + SizeEstimator.shallow(source));
+        meant(name).attributes.put(bare(name), source);
+    }
+
+    String attributes(String name) {
+        return meant(name).attributes.getOrDefault(bare(name), "");
+    }
+
     Map<String, @Nullable Object> all() {
         Map<String, @Nullable Object> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         if (seen() instanceof Scope outer) {
@@ -170,6 +180,7 @@ final class Scope implements ValueHolder {
     public void visitValues(Consumer<@Nullable Object> visitor) {
         visitor.accept(values);
         visitor.accept(types);
+        visitor.accept(attributes);
         visitor.accept(around);
         for (Cmdlet function : functions.values()) {
             visitor.accept(function.body() instanceof Body.Script(var routine) ? routine : null);

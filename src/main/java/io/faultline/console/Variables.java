@@ -222,6 +222,16 @@ public final class Variables {
         return scope.type(name);
     }
 
+    /// Sets the attributes, such as `[ValidateRange(1, 5)]`, that every later value of a variable must satisfy.
+    public void setAttributes(String name, String source) {
+        scope.setAttributes(name, source);
+    }
+
+    /// Returns the source text of a variable's attributes; empty if it has none.
+    public String attributes(String name) {
+        return scope.attributes(name);
+    }
+
     /// Begins a function: what it sets is its own, and it sees what is around it.
     public void enter(Map<String, @Nullable Object> own) {
         enter(own, false);

@@ -189,7 +189,10 @@ public final class Evaluator implements ValueHolder {
 
     /// Returns the objects that an expression sends down a pipeline. `$null` is one; a command without output is none.
     List<@Nullable Object> objects(Expression expression) {
-        Object value = value(expression);
+        return objects(expression, value(expression));
+    }
+
+    List<@Nullable Object> objects(Expression expression, @Nullable Object value) {
         return value == null && isRealNull(expression)
                 ? Objects.list(Collections.singletonList(null))
                 : Objects.list(value);

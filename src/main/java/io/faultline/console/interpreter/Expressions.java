@@ -19,10 +19,10 @@ import io.faultline.console.values.NetLibrary;
 import io.faultline.console.values.NetTypes;
 import io.faultline.console.values.Numeric;
 import io.faultline.console.values.Operation;
+import io.faultline.console.values.ScriptTable;
 import io.faultline.console.values.Statics;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -212,7 +212,7 @@ final class Expressions {
     }
 
     private Map<Object, @Nullable Object> table(Expression.Hash hash) {
-        Map<Object, @Nullable Object> table = new LinkedHashMap<>();
+        Map<Object, @Nullable Object> table = new ScriptTable(Map.of());
         hash.entries().forEach(entry -> {
             Object key = entry.key() instanceof Expression.Word(String word, var _) && word.matches("0|[1-9]\\d{0,9}")
                     ? Long.valueOf(word)

@@ -275,6 +275,9 @@ final class Functions {
             if (NEVER_NULL.matcher(declared.type()).matches()) {
                 evaluator.variables().type(declared.name(), declared.type());
             }
+            if (!declared.said().isEmpty()) {
+                evaluator.variables().setAttributes(declared.name(), declared.said());
+            }
         }
         Variables.Position scope = evaluator.variables().position();
         evaluator.variables().leave();

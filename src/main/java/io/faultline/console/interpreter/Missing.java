@@ -11,6 +11,7 @@ import io.faultline.console.syntax.Span;
 import io.faultline.source.Nearest;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -36,6 +37,8 @@ final class Missing {
             "initialize",
             "invoke");
 
+    private static final Set<String> POWERSHELL_7 =
+            Set.of("join-string", "get-error", "get-uptime", "test-json", "remove-alias", "start-threadjob");
     private static final Pattern PROGRAM = Pattern.compile("(?i)\\.(exe|ps1|bat|cmd|com|msc|vbs)$");
 
     private Missing() {}
@@ -46,6 +49,9 @@ final class Missing {
         if (PROGRAM.matcher(name).find()
                 && !PROGRAM.matcher(name).replaceFirst("").isEmpty()) {
             return absent("Programs and script files are", at);
+        }
+        if (POWERSHELL_7.contains(name.toLowerCase(Locale.ROOT))) {
+            return absent("The PowerShell 7 cmdlet " + name + " is", at);
         }
         return RealCmdlet.find(Aliases.whole(name))
                 .map(real -> notModelled(real, at))

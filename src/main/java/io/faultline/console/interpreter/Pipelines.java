@@ -7,11 +7,13 @@ import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.CommandProcessor;
 import io.faultline.console.cmdlet.Output;
 import io.faultline.console.rows.Listing;
+import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Element;
 import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Invocation;
 import io.faultline.console.syntax.Link;
 import io.faultline.console.syntax.Pipeline;
+import io.faultline.console.values.Enumerated;
 import io.faultline.console.values.Faults;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,8 +78,9 @@ final class Pipelines {
     }
 
     private void run(List<Link> links) {
+        Object value = links.getFirst() instanceof Expression expression ? evaluator.value(expression) : null;
         Listing source = links.getFirst() instanceof Expression expression
-                ? Budget.hold(Evaluator.listing(evaluator.objects(expression)))
+                ? Budget.hold(Evaluator.listing(evaluator.objects(expression, value)))
                 : null;
         for (Link link : links.subList(source == null ? 0 : 1, links.size())) {
             if (!(link instanceof Invocation command)) {
@@ -97,7 +100,7 @@ final class Pipelines {
             phase(stage::begin);
         }
         if (source != null) {
-            phase(() -> stages.getFirst().write(source));
+            phase(() -> feed(source, value));
         }
         for (Stage stage : stages) {
             phase(stage::end);
@@ -109,6 +112,21 @@ final class Pipelines {
             output.write(emptyResult == null ? Listing.of(List.of()) : emptyResult);
         } else {
             evaluator.screen().moveErrorsBelowRows(writes);
+        }
+    }
+
+    /// Sends the objects one at a time if a script in the pipeline could change the collection that they come from.
+    private void feed(Listing source, @Nullable Object value) {
+        if (!(value instanceof Enumerated)
+                || source.rows().isEmpty()
+                || stages.stream().noneMatch(Stage::runsScript)) {
+            stages.getFirst().write(source);
+            return;
+        }
+        Runnable unchanged = Enumerated.guard(value);
+        for (Row row : source.rows()) {
+            stages.getFirst().write(Listing.of(List.of(row)));
+            unchanged.run();
         }
     }
 
@@ -162,6 +180,10 @@ final class Pipelines {
             boolean piped = index < stages.size() - 1;
             Output next = piped ? stages.get(index + 1) : new Results();
             processor = evaluator.invoker().open(cmdlet, invocation, hasInput, piped, next);
+        }
+
+        boolean runsScript() {
+            return cmdlet.name().equals("ForEach-Object") || cmdlet.body() instanceof Body.Script;
         }
 
         boolean isQuery() {

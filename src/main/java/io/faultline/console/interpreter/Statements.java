@@ -12,8 +12,7 @@ import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Pipeline;
 import io.faultline.console.syntax.Routine;
 import io.faultline.console.syntax.Statement;
-import io.faultline.console.values.Faults;
-import io.faultline.console.values.Growing;
+import io.faultline.console.values.Enumerated;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -94,16 +93,13 @@ record Statements(Evaluator evaluator, Output output) {
 
     private void forEach(Statement.ForEach each, String label) {
         Object source = evaluator.value(each.in());
-        List<@Nullable Object> items = Objects.list(source);
-        for (Object item : items) {
+        Runnable unchanged = Enumerated.guard(source);
+        for (Object item : Objects.list(source)) {
             evaluator.variables().set(each.variable(), item);
             if (!round(label, () -> run(each.body()))) {
                 return;
             }
-            if (source instanceof Growing list && list.size() != items.size()) {
-                throw Faults.operator(
-                        "InvalidOperationException", "Collection was modified; enumeration operation may not execute.");
-            }
+            unchanged.run();
         }
     }
 

@@ -55,7 +55,8 @@ final class Surroundings {
         if (NetTypes.isTime(type)) {
             DateTime now = DateTime.of(moment);
             return switch (name.toLowerCase(Locale.ROOT)) {
-                case "now", "utcnow" -> Optional.of(now);
+                case "now" -> Optional.of(now);
+                case "utcnow" -> Optional.of(now.in(DateTime.Zone.UTC));
                 case "today" -> Optional.of(now.at(now.local().toLocalDate().atStartOfDay()));
                 case "minvalue" -> Optional.of(now.at(DateTime.EARLIEST));
                 case "maxvalue" -> Optional.of(now.at(DateTime.LATEST));

@@ -4,6 +4,7 @@ import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.syntax.Expression;
+import io.faultline.console.syntax.Routine.Declaration;
 import io.faultline.console.syntax.Span;
 import io.faultline.console.syntax.Statement;
 import io.faultline.console.values.Faults;
@@ -78,11 +79,9 @@ record Targets(Evaluator evaluator) {
                 }
 
                 String type = evaluator.variables().type(variable.name());
-                evaluator
-                        .variables()
-                        .set(
-                                variable.name(),
-                                type.isEmpty() ? value : evaluator.expressions().cast(type, value, variable.span()));
+                Object typed = type.isEmpty() ? value : evaluator.expressions().cast(type, value, variable.span());
+                validate(variable, evaluator.variables().attributes(variable.name()), typed);
+                evaluator.variables().set(variable.name(), typed);
             }
             case Expression.Property property -> set(property, assignments -> assignments.set(property, value));
             case Expression.Named(Expression of, Expression member, Span at) -> {
@@ -112,6 +111,7 @@ record Targets(Evaluator evaluator) {
                     assign(targets.get(i), last || left.isEmpty() ? Objects.whole(left) : left.getFirst());
                 }
             }
+            case Expression.Unary unary when Validation.isAttribute(unary.operator()) -> declare(unary, value);
             case Expression.Unary(String type, Expression inner, var _)
             when type.startsWith("[") -> {
                 if (inner instanceof Expression.Variable(String name, var _)) {
@@ -120,6 +120,35 @@ record Targets(Evaluator evaluator) {
                 assign(inner, evaluator.expressions().cast(type, value, target.span()));
             }
             default -> throw Faults.notModelled("This type of assignment", target.span());
+        }
+    }
+
+    /// `[ValidateRange(1, 5)][int]$count = 3`. A value that is not valid leaves the variable as it was.
+    private void declare(Expression.Unary target, @Nullable Object value) {
+        StringBuilder attributes = new StringBuilder();
+        Expression rest = target;
+        while (rest instanceof Expression.Unary unary && Validation.isAttribute(unary.operator())) {
+            attributes.append(unary.operator());
+            rest = unary.operand();
+        }
+        Object typed = value;
+        Expression named = rest;
+        if (rest instanceof Expression.Unary cast) {
+            typed = evaluator.expressions().cast(cast.operator(), value, cast.span());
+            named = cast.operand();
+        }
+        if (!(named instanceof Expression.Variable variable)) {
+            throw Faults.notModelled("An attribute in this position", target.span());
+        }
+        validate(variable, attributes.toString(), typed);
+        evaluator.variables().setAttributes(variable.name(), attributes.toString());
+        assign(rest, typed);
+    }
+
+    private void validate(Expression.Variable variable, String attributes, @Nullable Object value) {
+        if (!attributes.isEmpty()) {
+            Declaration declared = new Declaration(variable.name(), attributes, "", null);
+            new Validation(evaluator, declared, variable.span()).checkAssignment(value);
         }
     }
 }

@@ -31,6 +31,27 @@ record Validation(Evaluator evaluator, Declaration declared, Span at) {
     /// The operations that one character of an attribute costs to parse.
     private static final int PARSE = 20;
 
+    static boolean isAttribute(String text) {
+        return text.regionMatches(true, 0, "[Validate", 0, 9);
+    }
+
+    /// Checks a value that is assigned to the variable.
+    void checkAssignment(@Nullable Object value) {
+        long length = declared.said().length();
+        Budget.work(length + length * length / 500);
+        try {
+            check(value);
+        } catch (ShellFailure failure) {
+            if (failure.error().kind() != ShellError.Kind.PARAMETER) {
+                throw failure;
+            }
+            throw Faults.operator(
+                    "ValidateSetFailure",
+                    "The variable cannot be validated because the value " + Cells.text(value)
+                            + " is not a valid value for the " + declared.name() + " variable.");
+        }
+    }
+
     void check(@Nullable Object value) {
         Matcher attribute = ATTRIBUTE.matcher(declared.said());
         while (attribute.find()) {
@@ -66,7 +87,8 @@ record Validation(Evaluator evaluator, Declaration declared, Span at) {
                         !items.isEmpty()
                                 && items.stream()
                                         .noneMatch(one -> Cells.text(one).isEmpty()),
-                        "The argument is null or empty.");
+                        "The argument is null or empty. Provide an argument that is not null or empty,"
+                                + " and then try the command again.");
             case "count" ->
                 require(
                         isWithin(items.size(), limits),
@@ -80,12 +102,9 @@ record Validation(Evaluator evaluator, Declaration declared, Span at) {
                                         "eq",
                                         one,
                                         source.matches("(?is).*IgnoreCase\\s*+=\\s*+\\$false.*"))),
-                        "does not belong to the set \"" + allowed + "\"");
-            case "range" ->
-                each(
-                        items,
-                        one -> isWithin(Numeric.number(one), limits),
-                        "is not within the range \"" + allowed + "\"");
+                        "does not belong to the set \"" + allowed + "\" specified by the ValidateSet attribute."
+                                + " Supply an argument that is in the set and then try the command again");
+            case "range" -> items.forEach(one -> checkRange(one, limits));
             case "length" ->
                 each(
                         items,
@@ -95,7 +114,8 @@ record Validation(Evaluator evaluator, Declaration declared, Span at) {
                 each(
                         items,
                         one -> Objects.isTrue(new Operation().of(Cells.text(one), "match", first)),
-                        "does not match the \"" + allowed + "\" pattern");
+                        "does not match the \"" + allowed + "\" pattern. Supply an argument that matches \""
+                                + allowed + "\" and try the command again");
             case "script" ->
                 each(
                         items,
@@ -103,6 +123,21 @@ record Validation(Evaluator evaluator, Declaration declared, Span at) {
                         "did not pass the validation script " + source);
             default -> throw Faults.notModelled("The attribute Validate" + rule, at);
         }
+    }
+
+    private void checkRange(@Nullable Object value, List<@Nullable Object> limits) {
+        Budget.work(Budget.STEP);
+        if (limits.size() != 2) {
+            throw Faults.notModelled("This form of ValidateRange", at);
+        }
+        boolean low = Numeric.number(value) < Numeric.number(limits.getFirst());
+        String limit = Cells.text(low ? limits.getFirst() : limits.getLast());
+        require(
+                isWithin(Numeric.number(value), limits),
+                "The " + Cells.text(value) + " argument is "
+                        + (low ? "less than the minimum" : "greater than the maximum")
+                        + " allowed range of " + limit + ". Supply an argument that is " + (low ? "greater" : "less")
+                        + " than or equal to " + limit + " and then try the command again.");
     }
 
     private List<@Nullable Object> arguments(String source) {

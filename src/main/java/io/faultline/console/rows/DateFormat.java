@@ -30,7 +30,7 @@ public final class DateFormat {
         StringBuilder text = new StringBuilder();
         Matcher token = TOKEN.matcher(expand(format));
         while (token.find()) {
-            String part = part(local, token.group());
+            String part = token.group().equals("K") ? date.zone().suffix : part(local, token.group());
             if (part.isEmpty()
                     && token.group().startsWith("F")
                     && !text.isEmpty()
@@ -83,7 +83,6 @@ public final class DateFormat {
             case 't' -> (date.getHour() < 12 ? "AM" : "PM").substring(0, width);
             case 'g' -> "A.D.";
             case 'z' -> length > 2 ? "+00:00" : "+" + digits(0, width);
-            case 'K' -> "+00:00";
             case '%' -> "";
             default -> literal(token);
         };

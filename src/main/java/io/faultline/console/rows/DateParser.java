@@ -49,7 +49,9 @@ public final class DateParser {
                 .strip();
         try {
             LocalDate date = date(day, today.local().toLocalDate());
-            return Optional.of(today.at(hasTime ? withTime(date, time) : date.atStartOfDay()));
+            boolean zoned = hasTime && (time.group(6) != null || time.group().matches("(?i).*(Z|GMT)"));
+            return Optional.of(today.at(hasTime ? withTime(date, time) : date.atStartOfDay())
+                    .in(zoned ? DateTime.Zone.LOCAL : DateTime.Zone.UNSPECIFIED));
         } catch (DateTimeException | NumberFormatException invalid) {
             return Optional.empty();
         }
@@ -160,7 +162,8 @@ public final class DateParser {
                             fields[1] < 0 ? 1 : fields[1],
                             fields[2] < 0 ? 1 : fields[2]);
             LocalDateTime local = date.atTime(hour(fields[3], half), fields[4], fields[5], fields[6]);
-            return at == text.length() ? Optional.of(today.at(local)) : Optional.empty();
+            DateTime.Zone zone = text.endsWith("Z") ? DateTime.Zone.LOCAL : DateTime.Zone.UNSPECIFIED;
+            return at == text.length() ? Optional.of(today.at(local).in(zone)) : Optional.empty();
         } catch (DateTimeException invalid) {
             return Optional.empty();
         }

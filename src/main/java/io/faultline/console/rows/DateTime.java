@@ -6,17 +6,52 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
 
 /// A .NET DateTime on the simulated calendar. Every simulation starts on [#FIRST_DAY], and all hosts use UTC.
 ///
 /// @param clock  the time of day at which the simulation started
 /// @param micros since then; negative for earlier dates
-public record DateTime(LocalTime clock, long micros) {
+/// @param zone   its `Kind`, which affects only how it is formatted
+public record DateTime(LocalTime clock, long micros, Zone zone) {
+    /// .NET's DateTimeKind, with the text of the format specifier `K`.
+    public enum Zone {
+        UNSPECIFIED(""),
+        UTC("Z"),
+        LOCAL("+00:00");
+
+        final String suffix;
+
+        Zone(String suffix) {
+            this.suffix = suffix;
+        }
+    }
+
     /// A Monday, and the first of its month, so that `Day 2` is also the second day of the month.
     public static final LocalDate FIRST_DAY = LocalDate.of(2026, 6, 1);
 
     public static final LocalDateTime EARLIEST = LocalDateTime.of(1, 1, 1, 0, 0);
     public static final LocalDateTime LATEST = LocalDateTime.of(9999, 12, 31, 23, 59, 59, 999_999_000);
+
+    /// Creates a local time.
+    public DateTime(LocalTime clock, long micros) {
+        this(clock, micros, Zone.LOCAL);
+    }
+
+    public DateTime in(Zone other) {
+        return new DateTime(clock, micros, other);
+    }
+
+    /// As in .NET, the zone does not count.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof DateTime date && clock.equals(date.clock) && micros == date.micros;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(micros);
+    }
 
     public static DateTime of(Moment moment) {
         return new DateTime(
@@ -48,7 +83,7 @@ public record DateTime(LocalTime clock, long micros) {
                     "ArgumentOutOfRangeException",
                     "The added or subtracted value results in an un-representable DateTime.");
         }
-        return new DateTime(clock, ChronoUnit.MICROS.between(FIRST_DAY.atTime(clock), local));
+        return new DateTime(clock, ChronoUnit.MICROS.between(FIRST_DAY.atTime(clock), local), zone);
     }
 
     public DateTime plus(Duration more) {

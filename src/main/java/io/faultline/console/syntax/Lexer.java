@@ -160,10 +160,12 @@ final class Lexer {
         }
     }
 
-    /// It counts only where parameters are declared.
+    /// Outside of parameter declarations only validation counts, which precedes a variable as a type does.
     private void attribute(int end) {
         if (!open.isEmpty() && open.peek().type() == PARAM) {
             add(ATTRIBUTE, end, place);
+        } else if (text.isValidation()) {
+            add(TYPE, end, Place.VALUE);
         } else {
             text.go(end);
         }

@@ -164,6 +164,10 @@ final class Scan {
         return 0;
     }
 
+    boolean isValidation() {
+        return text.regionMatches(true, at, "[Validate", 0, 9);
+    }
+
     /// `[math]::Round(`
     int staticEnd() {
         int end = matched(STATIC, at);

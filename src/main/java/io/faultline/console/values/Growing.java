@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A .NET collection that can grow, unlike an array. Its elements are in the order in which it enumerates them.
-public final class Growing extends ArrayList<@Nullable Object> {
+public final class Growing extends ArrayList<@Nullable Object> implements Enumerated {
     private static final long serialVersionUID = 1L;
     private static final Pattern TYPE = Pattern.compile("(arraylist|queue|stack)|(list|queue|stack|hashset)\\[(.+)]");
 
@@ -53,6 +53,11 @@ public final class Growing extends ArrayList<@Nullable Object> {
     /// @param type a short type name, such as `list[int]`
     boolean isOfType(String type) {
         return type.equals(kind) || type.equals(kind + "[" + elementType + "]");
+    }
+
+    @Override
+    public int version() {
+        return modCount;
     }
 
     Growing copy() {

@@ -10,7 +10,6 @@ import io.faultline.console.syntax.Span;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -215,13 +214,13 @@ final class Lists {
                 return map.values().stream().anyMatch(one -> same(one, first));
             }
             case "getenumerator" -> {
-                return Objects.entries(map);
+                return ScriptTable.view(map, Objects.entries(map));
             }
             case "item", "get_item" -> {
                 return Members.index(map, first);
             }
             case "clone" -> {
-                return map instanceof OrderedTable ? new OrderedTable(map) : new LinkedHashMap<>(map);
+                return map instanceof OrderedTable ? new OrderedTable(map) : new ScriptTable(map);
             }
             case "clear" -> map.clear();
             case "set_item" -> Members.put(map, first, given.getLast());

@@ -180,8 +180,8 @@ public final class Members {
 
     private static @Nullable Object table(Map<?, ?> map, String word) {
         return switch (word) {
-            case "keys" -> new ArrayList<>(map.keySet());
-            case "values" -> new ArrayList<>(map.values());
+            case "keys" -> ScriptTable.view(map, map.keySet());
+            case "values" -> ScriptTable.view(map, map.values());
             case "count" -> (long) map.size();
             case "isreadonly", "isfixedsize" -> false;
             default -> null;

@@ -34,7 +34,8 @@ public final class Numeric {
                                 () -> Faults.operator(
                                         "InvalidCastFromStringToInteger",
                                         "Cannot convert value \"" + Cells.text(value)
-                                                + "\" to type \"System.Int32\". Error: \"Input string was not in a correct format.\""));
+                                                + "\" to type \"System.Int32\". Error: \"The input string '"
+                                                + Cells.text(value) + "' was not in a correct format.\""));
     }
 
     public static @Nullable Object reckon(@Nullable Object left, @Nullable Object right, String operator) {

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -119,7 +118,7 @@ public record Operation(Consumer<Map<Object, @Nullable Object>> found) {
                     throw Faults.operator(
                             "AddHashTableToNonHashTable", "A hash table can only be added to another hash table.");
                 }
-                Map<Object, @Nullable Object> all = new LinkedHashMap<>(map);
+                Map<Object, @Nullable Object> all = new ScriptTable(map);
                 more.forEach((name, value) -> Lists.method(all, "add", Arrays.asList(name, value), NOWHERE));
                 Budget.length(all.size());
                 yield all;

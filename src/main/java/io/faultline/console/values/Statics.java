@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -198,7 +197,7 @@ public final class Statics {
             return collection;
         }
         return switch (of) {
-            case "hashtable" -> new LinkedHashMap<>();
+            case "hashtable" -> new ScriptTable(Map.of());
             case "ordereddictionary" -> new OrderedTable(Map.of());
             case "stringbuilder" -> new NetObjects.TextBuilder(first instanceof String text ? text : "");
             case "string" -> {

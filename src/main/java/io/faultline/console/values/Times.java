@@ -121,7 +121,8 @@ public final class Times {
             case "tolongtimestring" -> DateFormat.format(date, "T");
             case "toshortdatestring" -> DateFormat.format(date, "d");
             case "tolongdatestring" -> DateFormat.format(date, "D");
-            case "tolocaltime", "touniversaltime" -> date; // all hosts use UTC
+            case "tolocaltime" -> date.in(DateTime.Zone.LOCAL); // all hosts use UTC
+            case "touniversaltime" -> date.in(DateTime.Zone.UTC);
             case "isdaylightsavingtime" -> false;
             case "tofiletime", "tofiletimeutc" -> Spans.ticks(Duration.between(FILE_TIME_ZERO, date.local()));
             case "compareto" ->
@@ -157,7 +158,9 @@ public final class Times {
                             .orElseThrow(() -> notADate(first));
                 case "compare" -> method(toDate(first), "compareto", Arrays.<@Nullable Object>asList(second), at);
                 case "fromfiletime", "fromfiletimeutc" ->
-                    now.at(FILE_TIME_ZERO).plus(toSpan(first instanceof Number ? first : Numeric.cast("long", first)));
+                    now.at(FILE_TIME_ZERO)
+                            .in(word.endsWith("utc") ? DateTime.Zone.UTC : DateTime.Zone.LOCAL)
+                            .plus(toSpan(first instanceof Number ? first : Numeric.cast("long", first)));
                 case "isleapyear" -> Year.isLeap(whole(first));
                 case "daysinmonth" ->
                     (long) YearMonth.of(whole(first), whole(second)).lengthOfMonth();
@@ -167,7 +170,8 @@ public final class Times {
                     }
                     int[] parts =
                             Arrays.copyOf(given.stream().mapToInt(Times::whole).toArray(), 6);
-                    yield now.at(LocalDate.of(parts[0], parts[1], parts[2]).atTime(parts[3], parts[4], parts[5]));
+                    yield now.at(LocalDate.of(parts[0], parts[1], parts[2]).atTime(parts[3], parts[4], parts[5]))
+                            .in(DateTime.Zone.UNSPECIFIED);
                 }
                 default -> throw Faults.notModelled("[datetime]::" + word, at);
             };

@@ -15,9 +15,9 @@ import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Span;
 import io.faultline.console.values.Faults;
 import io.faultline.console.values.Members;
+import io.faultline.console.values.ScriptTable;
 import io.faultline.console.values.Texts;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -116,7 +116,7 @@ final class ConvertFrom {
     }
 
     private static Map<Object, @Nullable Object> table(String text) {
-        Map<Object, @Nullable Object> table = new LinkedHashMap<>();
+        Map<Object, @Nullable Object> table = new ScriptTable(Map.of());
         for (String line : Texts.scanned(text).lines().map(String::strip).toList()) {
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;

@@ -61,14 +61,18 @@ final class MeasureObject {
                                                 row -> row.kind() != Kind.SELECTED || row.spelled(one.label()) != null))
                         .map(one -> measure(call, input.rows().stream().map(one::value), one.label(), errors))
                         .toList();
-        return new Listing(rows, List.of(), Rows.Format.LIST, errors);
+        return new Listing(rows, List.of(), countsText(call) ? Rows.Format.TABLE : Rows.Format.LIST, errors);
+    }
+
+    private static boolean countsText(Call call) {
+        return call.has("Line") || call.has("Word") || call.has("Character");
     }
 
     private static Row measure(
             Call call, Stream<@Nullable Object> all, @Nullable String property, List<ShellError> errors) {
         List<Object> values =
                 Budget.track(all.filter(java.util.Objects::nonNull).toList());
-        if (call.has("Line") || call.has("Word") || call.has("Character")) {
+        if (countsText(call)) {
             List<String> texts = values.stream()
                     .map(one -> Budget.track(Texts.scanned(Cells.expanded(one))))
                     .toList();
@@ -112,7 +116,7 @@ final class MeasureObject {
                             ? calculate(statistic, values)
                             : null);
         }
-        return row.with("Property", property);
+        return row.with("StandardDeviation", null).with("Property", property);
     }
 
     private static Object calculate(String statistic, List<Object> values) {

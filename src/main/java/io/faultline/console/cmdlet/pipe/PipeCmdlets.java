@@ -14,6 +14,8 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
+import io.faultline.console.syntax.Span;
+import io.faultline.console.values.Faults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -118,7 +120,7 @@ public final class PipeCmdlets {
         List<Chosen> chosen = Chosen.of(call, "Property", input);
         List<Column> columns = input.rows().isEmpty()
                 ? List.of()
-                : chosen.stream().map(Chosen::column).toList();
+                : sized(call, chosen, input.rows().getFirst());
         if (chosen.stream().anyMatch(one -> one.block() != null)) {
             return input.with(Chosen.rows(input.rows(), chosen))
                     .shown(call.has("Wrap") ? fitting(columns) : columns, format);
@@ -131,6 +133,23 @@ public final class PipeCmdlets {
                 columns.isEmpty() && format == Rows.Format.LIST && !input.rows().isEmpty();
         return input.shown(
                 all ? every(input.rows().getFirst()) : columns.isEmpty() ? input.columns() : columns, format);
+    }
+
+    /// Widths count only if the first column has one. The columns without one then share the rest of the window,
+    /// whose width is unknown here; that makes no difference to a last column that is aligned to the left.
+    private static List<Column> sized(Call call, List<Chosen> chosen, Row first) {
+        List<Column> columns = chosen.stream().map(Chosen::column).toList();
+        if (columns.isEmpty() || columns.getFirst().width() == 0 || call.has("AutoSize")) {
+            return fitting(columns);
+        }
+        Column last = columns.getLast();
+        if (columns.subList(0, columns.size() - 1).stream().anyMatch(one -> one.width() == 0)
+                || (last.width() == 0
+                        && java.util.Objects.requireNonNullElseGet(
+                                last.rightAligned(), () -> chosen.getLast().value(first) instanceof Number))) {
+            throw Faults.notModelled("A table in which only some columns have a Width", new Span("", 0, 0));
+        }
+        return columns;
     }
 
     private static List<Column> fitting(List<Column> columns) {
@@ -184,7 +203,7 @@ public final class PipeCmdlets {
         for (int i = 0; i < descending.size(); i++) {
             Object first = (descending.get(i) ? right : left).keys().get(i);
             Object second = (descending.get(i) ? left : right).keys().get(i);
-            int order = Compare.ORDER.compare(first, second);
+            int order = compareKeys(first, second);
             if (order == 0 && cased && first instanceof String one && second instanceof String other) {
                 order = other.compareTo(one); // lower case comes first
             }
@@ -193,6 +212,22 @@ public final class PipeCmdlets {
             }
         }
         return 0;
+    }
+
+    /// PowerShell compares a number with a string as numbers or as strings, depending on which its algorithm takes
+    /// first. The order is certain only if the string is empty or begins with a letter.
+    private static int compareKeys(@Nullable Object first, @Nullable Object second) {
+        if (first instanceof String && second instanceof Number) {
+            return -Integer.signum(compareKeys(second, first));
+        }
+        if (first instanceof Number && second instanceof String text) {
+            if (!text.isEmpty() && !Character.isLetter(text.charAt(0))) {
+                throw Faults.notModelled(
+                        "Sorting numbers together with strings such as '" + text + "'", new Span("", 0, 0));
+            }
+            return text.isEmpty() ? 1 : -1;
+        }
+        return Compare.ORDER.compare(first, second);
     }
 
     /// A value itself, an object by its name.
