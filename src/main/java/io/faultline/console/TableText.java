@@ -16,7 +16,7 @@ final class TableText {
         for (int c = 0; c < rows.columns().size(); c++) {
             int width = rows.columns().get(c).length();
             for (List<String> row : rows.cells()) {
-                width = Math.max(width, row.get(c).length());
+                width = row.get(c).lines().mapToInt(String::length).reduce(width, Math::max);
             }
             widths.add(
                     rows.widths().get(c) > 0
@@ -27,8 +27,23 @@ final class TableText {
         List<String> lines = new ArrayList<>();
         lines.add(line(rows.columns(), widths, rows.right()));
         lines.add(line(rows.columns().stream().map(c -> "-".repeat(c.length())).toList(), widths, rows.right()));
-        rows.cells().forEach(row -> lines.add(line(row, widths, rows.right())));
+        for (List<String> row : rows.cells()) {
+            List<List<String>> parts =
+                    row.stream().map(cell -> cell.lines().toList()).toList();
+            int height = parts.stream().mapToInt(List::size).reduce(1, Math::max);
+            for (int i = 0; i < height; i++) {
+                lines.add(line(across(parts, i), widths, rows.right()));
+            }
+        }
         return String.join("\n", lines);
+    }
+
+    /// Returns one line of each cell.
+    private static List<String> across(List<List<String>> cells, int line) {
+        Budget.work(line == 0 ? 0 : cells.size());
+        return cells.stream()
+                .map(cell -> line < cell.size() ? cell.get(line) : "")
+                .toList();
     }
 
     static String list(Rows rows) {

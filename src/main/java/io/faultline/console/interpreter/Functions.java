@@ -1,5 +1,7 @@
 package io.faultline.console.interpreter;
 
+import io.faultline.console.ShellError;
+import io.faultline.console.ShellFailure;
 import io.faultline.console.Variables;
 import io.faultline.console.Where;
 import io.faultline.console.budget.Budget;
@@ -184,7 +186,19 @@ final class Functions {
         }
         boolean any = declared.type().isEmpty()
                 || (value == null && !NEVER_NULL.matcher(declared.type()).matches());
-        return any ? value : Numeric.cast(declared.type(), value);
+        try {
+            return any ? value : Numeric.cast(declared.type(), value);
+        } catch (Budget.Exceeded exceeded) {
+            throw exceeded;
+        } catch (ShellFailure failure) {
+            if (failure.error().kind() == ShellError.Kind.NOT_MODELLED) {
+                throw failure;
+            }
+            throw Faults.operator(
+                    "ParameterBindingArgumentTransformationException",
+                    "Cannot process argument transformation on parameter '" + declared.name() + "'. "
+                            + failure.error().text());
+        }
     }
 
     /// Turns unknown parameter names into arguments, unless the function is advanced: `t -X 1`.

@@ -9,9 +9,25 @@ import io.faultline.console.syntax.Element;
 import io.faultline.console.syntax.Invocation;
 import io.faultline.console.syntax.Span;
 import java.util.List;
+import java.util.Map;
 
 /// Which parameter of a cmdlet a name means.
 record ParameterNames(Cmdlet cmdlet) {
+    /// Parameters that Windows PowerShell 5.1 lacks. Only their full names count, so that no prefix becomes ambiguous.
+    private static final Map<String, List<String>> POWERSHELL_7 = Map.ofEntries(
+            Map.entry("ConvertFrom-Json", List.of("AsHashtable", "Depth", "NoEnumerate", "DateKind")),
+            Map.entry("ConvertTo-Csv", List.of("UseQuotes", "QuoteFields", "NoHeader", "IncludeTypeInformation")),
+            Map.entry("ConvertTo-Json", List.of("AsArray", "EnumsAsStrings", "EscapeHandling")),
+            Map.entry("Export-Csv", List.of("UseQuotes", "QuoteFields", "NoHeader", "IncludeTypeInformation")),
+            Map.entry("ForEach-Object", List.of("Parallel", "ThrottleLimit", "TimeoutSeconds", "AsJob")),
+            Map.entry("Get-Date", List.of("AsUTC", "UnixTimeSeconds")),
+            Map.entry("Measure-Object", List.of("AllStats")),
+            Map.entry("Select-Object", List.of("SkipIndex", "CaseInsensitive")),
+            Map.entry("Select-String", List.of("Raw", "NoEmphasis", "Culture")),
+            Map.entry("Sort-Object", List.of("Stable")),
+            Map.entry("Split-Path", List.of("Extension", "LeafBase")),
+            Map.entry("Where-Object", List.of("Not")));
+
     /// Whether all that are named are there.
     void check(Invocation invocation) {
         for (Element element : invocation.elements()) {
@@ -24,6 +40,10 @@ record ParameterNames(Cmdlet cmdlet) {
     }
 
     Parameter find(String name, Span at) {
+        if (POWERSHELL_7.getOrDefault(cmdlet.name(), List.of()).stream().anyMatch(name::equalsIgnoreCase)
+                && cmdlet.parameters().stream().noneMatch(own -> own.isCalled(name))) {
+            throw new Mistakes(cmdlet).notModelled("The PowerShell 7 parameter -" + name, at);
+        }
         List<Parameter> matches = named(name);
         return switch (matches.size()) {
             case 1 -> matches.getFirst();

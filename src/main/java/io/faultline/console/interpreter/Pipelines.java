@@ -123,7 +123,7 @@ final class Pipelines {
             stages.getFirst().write(source);
             return;
         }
-        Runnable unchanged = Enumerated.guard(value);
+        Runnable unchanged = Enumerated.guard(value, "An error occurred while enumerating through a collection: ", ".");
         for (Row row : source.rows()) {
             stages.getFirst().write(Listing.of(List.of(row)));
             unchanged.run();

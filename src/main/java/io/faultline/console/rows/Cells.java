@@ -49,9 +49,7 @@ public final class Cells {
 
     /// Returns a value as it appears inside a string, where a custom object lists its properties: `@{Name=N; Id=2}`.
     public static String expanded(@Nullable Object value) {
-        if (value instanceof Row row
-                && row.kind() == Kind.SELECTED
-                && row.known().isEmpty()) {
+        if (value instanceof Row row && isCustom(row)) {
             String properties = joined(
                     row.values().entrySet(),
                     "; ",
@@ -62,6 +60,13 @@ public final class Cells {
             return properties.isEmpty() ? "" : "@{" + properties + "}";
         }
         return text(value);
+    }
+
+    /// Returns whether a value is a custom object. Its `ToString()` is empty, and so is its text in a joined array.
+    public static boolean isCustom(@Nullable Object value) {
+        return value instanceof Row row
+                && row.kind() == Kind.SELECTED
+                && row.known().isEmpty();
     }
 
     /// Returns a value as tables and `-f` show it, with dates in the en-US format.

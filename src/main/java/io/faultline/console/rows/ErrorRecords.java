@@ -58,7 +58,10 @@ public final class ErrorRecords {
                                 .known(text))
                 .with("TargetObject", error.name().isEmpty() ? null : error.name())
                 .with("CategoryInfo", category)
-                .with("FullyQualifiedErrorId", error.id())
+                .with(
+                        "FullyQualifiedErrorId",
+                        (error.id().startsWith("WriteErrorException") ? "Microsoft.PowerShell.Commands." : "")
+                                + error.id())
                 .with("InvocationInfo", invocation)
                 .known(text);
     }

@@ -61,11 +61,21 @@ public final class Objects {
     /// Its names with what they stand for, as one sees them.
     public static List<Row> entries(Map<?, ?> map) {
         return map.entrySet().stream()
-                .map(entry -> Row.of(Kind.ENTRY)
-                        .with("Name", entry.getKey())
-                        .with("Value", entry.getValue())
-                        .with("Key", entry.getKey()))
+                .map(entry -> map instanceof KeyValuePairs
+                        ? Row.of(Kind.ENTRY)
+                                .with("Key", entry.getKey())
+                                .with("Value", entry.getValue())
+                                .with("Name", entry.getKey())
+                        : Row.of(Kind.ENTRY)
+                                .with("Name", entry.getKey())
+                                .with("Value", entry.getValue())
+                                .with("Key", entry.getKey()))
                 .toList();
+    }
+
+    /// Returns whether an entry is that of a generic dictionary.
+    public static boolean isPair(Row entry) {
+        return entry.values().keySet().iterator().next().equals("Key");
     }
 
     /// Returns whether a value can stand for a name in a pipeline.

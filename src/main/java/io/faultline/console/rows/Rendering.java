@@ -89,7 +89,12 @@ record Rendering(List<Row> rows, List<Column> all, boolean defaultView, Rows.For
 
     private String cell(Row row, Column column) {
         Object value = value(row, column);
-        Object shown = value instanceof Map<?, ?> table ? table.keySet() : value;
+        Object shown = value instanceof Map<?, ?> table
+                ? table.entrySet().stream()
+                        .map(entry -> Budget.track(
+                                "[" + Cells.text(entry.getKey()) + ", " + Cells.inner(entry.getValue()) + "]"))
+                        .toList()
+                : value;
         if (shown instanceof Collection<?> items && !row.kind().type().isSimulatorOnly(column.property())) {
             return shortened(items);
         }

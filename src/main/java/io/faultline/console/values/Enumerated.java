@@ -9,6 +9,11 @@ public interface Enumerated {
 
     /// Returns a check that fails once the value has been changed. It never fails for other kinds of values.
     static Runnable guard(@Nullable Object value) {
+        return guard(value, "", "");
+    }
+
+    /// Returns the same check, with text before and after its message.
+    static Runnable guard(@Nullable Object value, String prefix, String suffix) {
         if (!(value instanceof Enumerated collection)) {
             return () -> {};
         }
@@ -16,7 +21,8 @@ public interface Enumerated {
         return () -> {
             if (collection.version() != before) {
                 throw Faults.operator(
-                        "InvalidOperationException", "Collection was modified; enumeration operation may not execute.");
+                        "InvalidOperationException",
+                        prefix + "Collection was modified; enumeration operation may not execute." + suffix);
             }
         };
     }

@@ -263,6 +263,9 @@ public final class Members {
             return row.methods().get(word).apply(row, given);
         }
         if (word.equals("tostring")) {
+            if (given.isEmpty() && Cells.isCustom(of)) {
+                return "";
+            }
             if (given.size() == 2) {
                 return Culture.format(of, Cells.text(given.getFirst()), given.getLast(), at);
             }

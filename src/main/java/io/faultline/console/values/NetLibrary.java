@@ -8,6 +8,7 @@ import io.faultline.console.syntax.Span;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -30,6 +31,12 @@ public final class NetLibrary {
                     case "convert.frombase64string" -> fromBase64(Texts.scanned(Cells.text(first)));
                     case "net.webutility.htmlencode", "web.httputility.htmlencode" ->
                         limited(Texts.htmlEncoded(Cells.text(first)));
+                    case "bitconverter.tostring" ->
+                        given.size() == 1
+                                ? limited(HexFormat.ofDelimiter("-")
+                                        .withUpperCase()
+                                        .formatHex(bytes(first)))
+                                : null;
                     case "io.path.combine" -> combine(given.size() == 1 ? Objects.list(first) : given);
                     default -> null;
                 });

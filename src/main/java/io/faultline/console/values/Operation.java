@@ -175,7 +175,7 @@ public record Operation(Consumer<Map<Object, @Nullable Object>> found) {
         String separator = "";
         for (Object one : Objects.list(many)) {
             Budget.work(1);
-            all.append(separator).append(text.apply(one));
+            all.append(separator).append(many instanceof Collection<?> && Cells.isCustom(one) ? "" : text.apply(one));
             separator = between;
             Budget.length(all.length());
         }

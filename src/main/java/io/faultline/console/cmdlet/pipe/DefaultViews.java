@@ -12,6 +12,7 @@ import java.util.List;
 /// PowerShell's table views with fixed column widths: for hashtables, groups and versions.
 public final class DefaultViews {
     private static final List<Column> ENTRY = List.of(left("Name", 30), left("Value", 0));
+    private static final List<Column> PAIR = List.of(Column.of("Key"), Column.of("Value"));
     private static final Column COUNT = new Column("Count", "Count", 1, true, 5);
     private static final List<Column> GROUP = List.of(COUNT, left("Name", 25), left("Group", 0));
     private static final List<Column> VERSION =
@@ -38,6 +39,9 @@ public final class DefaultViews {
         if (GroupObject.isGroup(first)) {
             return listing.shown(first.names().contains("Group") ? GROUP : GROUP.subList(0, 2), Rows.Format.TABLE);
         }
-        return first.kind() == Kind.ENTRY ? listing.shown(ENTRY, Rows.Format.TABLE) : listing;
+        if (first.kind() == Kind.ENTRY) {
+            return listing.shown(Objects.isPair(first) ? PAIR : ENTRY, Rows.Format.TABLE);
+        }
+        return listing;
     }
 }

@@ -3,6 +3,8 @@ package io.faultline.console.cmdlet.pipe;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.rows.Cells;
+import io.faultline.console.rows.DateFormat;
+import io.faultline.console.rows.DateTime;
 import io.faultline.console.rows.EnumValue;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Version;
@@ -44,6 +46,7 @@ final class Json implements ValueHolder {
             case Boolean b -> text.append(b);
             case Double d when !Double.isFinite(d) -> quote(Cells.text(d));
             case Number n -> text.append(Cells.text(n));
+            case DateTime date -> quote(DateFormat.format(date, "yyyy-MM-ddTHH:mm:ss.FFFFFFFK"));
             case EnumValue member -> text.append(member.value());
             case Object nested
             when depth > deepest ->

@@ -6,6 +6,8 @@ import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.rows.DateParser;
+import io.faultline.console.rows.DateTime;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// ConvertFrom-Json: JSON objects become custom objects.
 final class JsonReader {
     private static final Pattern NUMBER = Pattern.compile("-?\\d++(\\.\\d++)?([eE][+-]?\\d++)?");
+    private static final Pattern DATE =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,7})?(Z|[+-]\\d\\d:\\d\\d)?");
 
     private final String text;
     private int position;
@@ -60,7 +64,7 @@ final class JsonReader {
             return Budget.recursive(this::array);
         }
         if (take("\"")) {
-            return string();
+            return dateOrString(string());
         }
         if (take("null")) {
             return null;
@@ -77,6 +81,15 @@ final class JsonReader {
         }
         position = number.end();
         return Numbers.amount(number.group()).orElseThrow(this::invalid);
+    }
+
+    private static Object dateOrString(String value) {
+        if (!DATE.matcher(value).matches()) {
+            return value;
+        }
+        return DateParser.parse(value, DateTime.now())
+                .<Object>map(date -> value.endsWith("Z") ? date.in(DateTime.Zone.UTC) : date)
+                .orElse(value);
     }
 
     private Row object() {

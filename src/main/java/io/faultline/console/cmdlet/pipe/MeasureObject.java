@@ -116,6 +116,9 @@ final class MeasureObject {
                             ? calculate(statistic, values)
                             : null);
         }
+        if (values.isEmpty() && property == null && call.has("Sum")) {
+            row.with("Sum", 0.0);
+        }
         return row.with("StandardDeviation", null).with("Property", property);
     }
 

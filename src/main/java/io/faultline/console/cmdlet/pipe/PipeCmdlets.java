@@ -160,7 +160,7 @@ public final class PipeCmdlets {
 
     private static List<Column> every(Row row) {
         return row.kind() == Kind.ENTRY
-                ? List.of(Column.of("Name"), Column.of("Value"))
+                ? List.of(Column.of(Objects.isPair(row) ? "Key" : "Name"), Column.of("Value"))
                 : row.values().keySet().stream().map(Column::of).toList();
     }
 
