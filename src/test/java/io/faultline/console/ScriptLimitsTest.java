@@ -131,7 +131,7 @@ class ScriptLimitsTest {
                 "$a = 'x'; 1..400 | % { $a = ,$a }; $a.Trim()",
                 "$l = [System.Collections.ArrayList]::new(); $l.Add($l) > $null; if ($l) { }",
                 "$l = [System.Collections.ArrayList]::new(); $l.Add($l) > $null; (1, 2)[$l]",
-                "$o = [pscustomobject]@{ Name = 1 }; $o.Name = $o; $o.ToString()",
+                "$o = [pscustomobject]@{ Name = 1 }; $o.Name = $o; 'a' -eq $o",
             })
     void deepNestingIsAnError(String script) {
         assertThat(run(script)).contains("600 levels");

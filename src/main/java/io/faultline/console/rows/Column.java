@@ -9,16 +9,27 @@ import org.jspecify.annotations.Nullable;
 /// @param label   its head, `MemoryAssigned(M)`; empty when it is not shown
 /// @param divisor what the raw value is divided by for people; 0 for the unit that fits
 /// @param width   its fixed width in a text table; 0 to fit its contents
+/// @param wraps   whether it shows all lines of a text, as with `Format-Table -Wrap`
 public record Column(
         String label,
         String property,
         long divisor,
         @Nullable Boolean rightAligned,
-        int width) {
+        int width,
+        boolean wraps) {
+    /// Creates a column that shows only the first line of a custom object's text.
+    public Column(String label, String property, long divisor, @Nullable Boolean rightAligned, int width) {
+        this(label, property, divisor, rightAligned, width, false);
+    }
+
 
     /// Creates a column that is aligned by the type of its values.
     public Column(String label, String property, long divisor) {
         this(label, property, divisor, null, 0);
+    }
+
+    public Column wrapping() {
+        return new Column(label, property, divisor, rightAligned, width, true);
     }
 
     boolean isShown() {

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param defaultView whether the columns are those of the type, and not chosen by the script
 record Rendering(List<Row> rows, List<Column> all, boolean defaultView, Rows.Format format) {
+    /// A cell that is cut after its first line keeps the width of its whole text, up to that of a window.
+    private static final int WIDEST_PADDING = 120;
+
     Rows render(List<ShellError> errors) {
         List<Column> columns = all.stream().filter(Column::isShown).toList();
         List<List<String>> cells = new ArrayList<>();
@@ -97,6 +100,14 @@ record Rendering(List<Row> rows, List<Column> all, boolean defaultView, Rows.For
                 : value;
         if (shown instanceof Collection<?> items && !row.kind().type().isSimulatorOnly(column.property())) {
             return shortened(items);
+        }
+        if (shown instanceof String text
+                && format == Rows.Format.TABLE
+                && Cells.isCustom(row)
+                && !column.wraps()
+                && text.contains("\n")) {
+            String first = Cells.text(text).lines().findFirst().orElse("") + "…";
+            return first + " ".repeat(Math.min(text.length() - first.length(), WIDEST_PADDING));
         }
         return shown instanceof Number ? Cells.text(shown, column.divisor()) : Cells.formatted(shown);
     }

@@ -116,6 +116,16 @@ public final class PipeCmdlets {
     }
 
     private static Listing laidOut(Call call, Listing given, Rows.Format format) {
+        Listing listing = withColumns(call, given, format);
+        if (!call.has("Wrap") || listing.rows().isEmpty()) {
+            return listing;
+        }
+        Row first = listing.rows().getFirst();
+        List<Column> columns = listing.columns().isEmpty() && Cells.isCustom(first) ? every(first) : listing.columns();
+        return listing.shown(columns.stream().map(Column::wrapping).toList(), format);
+    }
+
+    private static Listing withColumns(Call call, Listing given, Rows.Format format) {
         Listing input = given.opened();
         List<Chosen> chosen = Chosen.of(call, "Property", input);
         List<Column> columns = input.rows().isEmpty()
