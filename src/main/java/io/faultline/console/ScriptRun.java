@@ -73,6 +73,17 @@ public final class ScriptRun {
         }
     }
 
+    /// Stops a waiting script as Ctrl+C does. If it is inside `try` with `finally`, the next steps run those blocks.
+    ///
+    /// @return whether it has such steps left
+    public boolean interrupt() {
+        if (evaluator != null && coroutine != null && evaluator.told().interrupt()) {
+            return true;
+        }
+        end();
+        return false;
+    }
+
     /// Reports why the simulator refused commands of the last step. They become errors of the cmdlet that gave them.
     public void refuse(List<Refusal> refusals) {
         if (evaluator != null && !refusals.isEmpty()) {
@@ -144,7 +155,7 @@ public final class ScriptRun {
             throw Budget.late();
         }
         Budget.work(RESUME);
-        variables.jobs().look(moment.underWay());
+        variables.jobs().look(moment);
     }
 
     private void resume(Evaluator running) {
@@ -167,6 +178,10 @@ public final class ScriptRun {
         metered(running, () -> format(running, shown));
         if (exceeded != null) {
             variables.failures().add(exceeded);
+            if (running.told().hasSkippedFinally()) {
+                shown.add(new Reply.Text("WARNING: The finally block was not run. Running it after a computation was "
+                        + "stopped is not supported in this simulator."));
+            }
             shown.add(new Reply.Failed(exceeded));
             end();
             return ScriptStep.showing(shown, moment);

@@ -61,7 +61,7 @@ final class MigrationNotes {
     }
 
     /// `11_error_codes`
-    private static String why(String reason) {
+    static String why(String reason) {
         return switch (reason) {
             case "NetworkCut" -> "The connection was forcibly closed by the remote host (0x80072746).";
             case "NotEnoughSpace" -> "There is not enough space on the disk (0x80070070).";

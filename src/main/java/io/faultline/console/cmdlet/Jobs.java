@@ -5,13 +5,15 @@ import io.faultline.console.budget.SizeEstimator;
 import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Row;
+import io.faultline.console.Moment;
+import io.faultline.eventlog.OperationFailures;
 import io.faultline.fabric.command.Command;
+import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// What lines with `-AsJob` have begun, as their console remembers it. The objects are live: a script that holds one
@@ -28,11 +30,13 @@ public final class Jobs implements ValueHolder {
         final Row row;
         final List<Command> begun;
         final Map<String, @Nullable Object> arguments;
+        final SimTime started;
         final List<String> errors = new ArrayList<>();
         /// A step gives its commands at its end.
         boolean given;
 
-        Job(Row row, List<Command> begun, Map<String, @Nullable Object> arguments) {
+        Job(Row row, List<Command> begun, Map<String, @Nullable Object> arguments, SimTime started) {
+            this.started = started;
             this.arguments = arguments;
             this.row = row;
             this.begun = List.copyOf(begun);
@@ -44,7 +48,7 @@ public final class Jobs implements ValueHolder {
     }
 
     /// @param arguments of the cmdlet, which its commands refer to
-    public Row begin(String line, List<Command> commands, Map<String, @Nullable Object> arguments) {
+    public Row begin(String line, List<Command> commands, Map<String, @Nullable Object> arguments, SimTime now) {
         String id = Integer.toString(++count);
         Row row = Row.of(Kind.JOB)
                 .with("Id", count)
@@ -56,16 +60,18 @@ public final class Jobs implements ValueHolder {
                 .with("Command", line)
                 .known(id);
         Budget.allocate(SizeEstimator.shallow(arguments) + (long) SizeEstimator.ROW_BYTES * commands.size());
-        all.add(new Job(row, commands, arguments));
+        all.add(new Job(row, commands, arguments, now));
         return row;
     }
 
     /// The fabric has gone on.
-    public void look(Predicate<Command> underWay) {
+    public void look(Moment moment) {
         for (Job job : all) {
             Budget.work(job.isRunning() ? 4L * job.begun.size() : 1);
-            if (job.isRunning() && job.begun.stream().noneMatch(underWay)) {
-                job.row.with(STATE, "Completed");
+            if (job.isRunning() && job.begun.stream().noneMatch(moment.underWay())) {
+                OperationFailures.findAll(job.begun, job.started, moment.past())
+                        .forEach(failure -> job.errors.add(failure.text()));
+                job.row.with(STATE, job.errors.isEmpty() ? "Completed" : "Failed");
             }
             job.given = true;
         }

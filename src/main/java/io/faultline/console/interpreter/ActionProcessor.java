@@ -1,6 +1,7 @@
 package io.faultline.console.interpreter;
 
 import io.faultline.console.Confirmation;
+import io.faultline.console.Moment;
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.Where;
@@ -11,6 +12,7 @@ import io.faultline.console.cmdlet.Confirmations;
 import io.faultline.console.cmdlet.Waiting;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.syntax.Span;
+import io.faultline.eventlog.OperationFailures;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.command.Command;
 import java.time.Duration;
@@ -37,6 +39,9 @@ final class ActionProcessor {
     private final List<Supplier<Listing>> results = new ArrayList<>();
 
     private final Confirmations.Dialog dialog = new Confirmations.Dialog();
+    /// The pending commands that the cmdlet waits for, and that can fail after they have started.
+    private final List<Command> watched = new ArrayList<>();
+
     private @Nullable Call pending;
     private int commandCount;
 
@@ -119,13 +124,16 @@ final class ActionProcessor {
         if (!job && !returnsEarly && !commands.isEmpty() && patience.isZero()) {
             patience = Waiting.onWindows(call);
         }
+        if (!patience.isZero()) {
+            commands.stream().filter(OperationFailures::canFailLater).forEach(watched::add);
+        }
         pending = call;
         commandCount += commands.size();
         told.hold(call);
         told.tell(commands, patience, !hostShowsRefusals(call));
         told.await(action.awaited(call));
         if (job) {
-            Listing started = Listing.of(List.of(call.jobs().begin(span.text(), commands, call.bound())));
+            Listing started = Listing.of(List.of(call.jobs().begin(span.text(), commands, call.bound(), call.now())));
             if (output.isConsole()) {
                 output.write(started);
             } else {
@@ -159,7 +167,7 @@ final class ActionProcessor {
         }
         pending = null;
         boolean hostShowsRefusals = hostShowsRefusals(call);
-        boolean isFinal = results.isEmpty() && evaluator.plan().endsWith(span);
+        boolean isFinal = results.isEmpty() && watched.isEmpty() && evaluator.plan().endsWith(span);
         told.submit(
                 call.cmdlet().name(),
                 isFinal,
@@ -172,8 +180,11 @@ final class ActionProcessor {
 
     private void complete(Call call, List<Refusal> refusals, boolean hostShowsRefusals) {
         boolean allRefused = !refusals.isEmpty() && refusals.size() >= commandCount && !CommonParameters.isJob(call);
-        List<Supplier<Listing>> due = allRefused ? List.of() : List.copyOf(results);
+        List<Refusal> failures = allRefused ? List.of() : laterFailures(call);
+        boolean allFailed = allRefused || (!failures.isEmpty() && refusals.size() + failures.size() >= commandCount);
+        List<Supplier<Listing>> due = allFailed ? List.of() : List.copyOf(results);
         results.clear();
+        watched.clear();
         commandCount = 0;
         for (Refusal refusal : refusals) {
             ShellError error = error(refusal, call.where());
@@ -183,7 +194,13 @@ final class ActionProcessor {
                 output.fail(error);
             }
         }
+        failures.forEach(failure -> output.fail(error(failure, call.where())));
         due.forEach(result -> output.write(result.get()));
+    }
+
+    private List<Refusal> laterFailures(Call call) {
+        Moment now = told.moment();
+        return OperationFailures.findAll(watched.stream().filter(now.underWay().negate()).toList(), call.now(), now.past());
     }
 
     static ShellError error(Refusal refusal, Where where) {

@@ -54,6 +54,7 @@ final class ErrorHandling {
 
     private final Variables variables;
     private final Screen screen;
+    private final Told told;
     private Context context = new Context(false, null, null);
     private @Nullable Caught caught;
 
@@ -62,7 +63,8 @@ final class ErrorHandling {
 
     private @Nullable Object thrownValue;
 
-    ErrorHandling(Variables variables, Screen screen) {
+    ErrorHandling(Variables variables, Screen screen, Told told) {
+        this.told = told;
         this.variables = variables;
         this.screen = screen;
     }
@@ -158,17 +160,20 @@ final class ErrorHandling {
     }
 
     void runTry(Statement.Try attempt, Statements statements) {
+        Block last = attempt.last();
+        if (last == null) {
+            runAndCatch(attempt, statements);
+            return;
+        }
         RuntimeException pending = null;
         try {
-            runAndCatch(attempt, statements);
+            told.withFinally(() -> runAndCatch(attempt, statements));
         } catch (Budget.Exceeded | CancellationException ended) {
             throw ended;
-        } catch (RuntimeException unwinding) { // an error, a jump or a stopped pipeline
+        } catch (RuntimeException unwinding) { // an error, a jump, a stopped pipeline or Ctrl+C
             pending = unwinding;
         }
-        if (attempt.last() != null) {
-            statements.run(attempt.last());
-        }
+        statements.run(last);
         if (pending != null) {
             throw pending;
         }

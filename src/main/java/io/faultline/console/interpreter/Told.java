@@ -53,6 +53,19 @@ public final class Told implements ValueHolder {
     /// What a script that cannot be suspended still has to do after its only step.
     private @Nullable Consumer<List<Refusal>> completion;
 
+    /// The number of running `try` statements that have a `finally` block.
+    private int pendingFinally;
+
+    private boolean interrupted;
+    private boolean skippedFinally;
+
+    /// Unwinds a script after Ctrl+C. `finally` blocks run, but nothing can catch it.
+    static final class Interrupted extends RuntimeException {
+        Interrupted() {
+            super(null, null, false, false);
+        }
+    }
+
     public Told(Moment moment, CommandPrinter printer) {
         this.local = moment;
         this.moment = moment;
@@ -173,7 +186,7 @@ public final class Told implements ValueHolder {
         refusals = List.of();
         completion = then;
         if (suspension != null) {
-            suspension.run();
+            suspend(suspension);
             complete();
         }
     }
@@ -194,10 +207,46 @@ public final class Told implements ValueHolder {
         choice = null;
         while (choice == null) {
             cmdlet = name;
-            suspend.run();
+            suspend(suspend);
         }
         question = null;
         return choice;
+    }
+
+    private void suspend(Runnable untilNextStep) {
+        untilNextStep.run();
+        if (interrupted) {
+            interrupted = false;
+            question = null;
+            completion = null;
+            throw new Interrupted();
+        }
+    }
+
+    /// Runs the body and the `catch` blocks of a `try` statement that has a `finally` block.
+    void withFinally(Runnable body) {
+        pendingFinally++;
+        try {
+            body.run();
+        } catch (Budget.Exceeded exceeded) {
+            skippedFinally = true;
+            throw exceeded;
+        } finally {
+            pendingFinally--;
+        }
+    }
+
+    /// Makes a suspended script unwind when it continues, if it has a `finally` block to run.
+    ///
+    /// @return whether it has one
+    public boolean interrupt() {
+        interrupted = pendingFinally > 0;
+        return interrupted;
+    }
+
+    /// Returns whether a limit, or Ctrl+C during a computation, ended the script before a `finally` block.
+    public boolean hasSkippedFinally() {
+        return skippedFinally;
     }
 
     public void choose(Confirmation.Choice chosen) {

@@ -77,9 +77,10 @@ record ConsoleSide(
     ///
     /// @return whether there was one
     boolean goOn(Run run) {
-        if (!given.isRunning() || given.isAwaited(run) || given.isAsking() || run.isHandedIn()) {
+        if (!given.isRunning() || given.isAwaited(run) || given.isAsking() || run.isHandedIn() || given.isStopPending()) {
             return false;
         }
+        answer(run); // the output of the cmdlet that it waited for comes first
         List<Write> writes = new ArrayList<>();
         Outcome outcome = given.goOn(run, writes);
         if (!given.isRunning()) {

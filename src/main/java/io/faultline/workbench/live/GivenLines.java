@@ -124,7 +124,7 @@ public final class GivenLines {
     /// @return whether there was one
     boolean interrupt(Run run) {
         boolean any = holdsPrompt(run);
-        line.end();
+        line.interrupt();
         return any;
     }
 
@@ -200,6 +200,11 @@ public final class GivenLines {
     /// What a line that has returned by now shows, if any has.
     Optional<Outcome> answers(Run run) {
         return answers.next(run, line.text());
+    }
+
+    /// Whether the Ctrl+C that interrupted the script is still in force, and would stop its `finally` blocks too.
+    boolean isStopPending() {
+        return line.isCleaningUp() && !host.checkpoint();
     }
 
     /// Whether a script has more to do.

@@ -179,10 +179,12 @@ public final class LiveAttempt {
 
     /// Ends the line that has not come back yet; what it has told the fabric is done all the same.
     public CompletableFuture<Void> interrupt() {
-        return stopping(() -> done(ended -> {
+        CompletableFuture<Void> interrupted = stopping(() -> done(ended -> {
             turns.interrupt();
             ended.run();
         }));
+        post(() -> {}); // runs the script's finally blocks
+        return interrupted;
     }
 
     /// Makes a request that must not wait for a script that is computing.

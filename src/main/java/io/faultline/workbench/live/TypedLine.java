@@ -34,6 +34,7 @@ public final class TypedLine {
     private OperationProgress progress = new OperationProgress("", List.of(), SimTime.ZERO);
     private boolean asking;
     private boolean ended;
+    private boolean cleaningUp;
     private int commands;
 
     TypedLine(Variables variables, String typed) {
@@ -105,6 +106,19 @@ public final class TypedLine {
         asking = false;
         script.end();
         awaited = Awaited.NOTHING;
+    }
+
+    /// Stops it as Ctrl+C does, which leaves its `finally` blocks to be run.
+    void interrupt() {
+        cleaningUp = script.interrupt();
+        ended = !cleaningUp;
+        asking = false;
+        awaited = Awaited.NOTHING;
+    }
+
+    /// Whether it was interrupted and runs its `finally` blocks.
+    boolean isCleaningUp() {
+        return cleaningUp;
     }
 
     /// @param refused commands that the fabric has said no to

@@ -84,6 +84,43 @@ class PromptTest {
     }
 
     @Test
+    void ctrlCRunsFinallyButNotCatch() {
+        open(TestBench.TASK);
+        enter("try { Suspend-ClusterNode HV01 | Out-Null; sleep 500 } catch { 'caught' } "
+                + "finally { Resume-ClusterNode HV01 | Out-Null; 'cleanup' }; 'after'");
+
+        var _ = attempt().interrupt();
+        pass();
+
+        assertThat(texts()).containsExactly("^C", "cleanup");
+        assertThat(commands()).extracting(CommandLine::text).last().asString().startsWith("Resume-ClusterNode");
+        assertThat(screen.last().notices()).isEmpty();
+    }
+
+    @Test
+    void theOutputOfAClusterCmdletPrecedesThatOfTheNextStatement() {
+        open(TestBench.TASK);
+        enter("Move-ClusterGroup SQL01 -Node HV02; 'after'");
+        play(5);
+
+        assertThat(outcomes())
+                .filteredOn(outcome -> outcome instanceof Outcome.Answered || outcome.equals(new Outcome.Told("after")))
+                .extracting(outcome -> outcome.getClass().getSimpleName())
+                .containsExactly("Answered", "Told");
+    }
+
+    @Test
+    void aMigrationThatFailsWhileThePromptWaitsIsAnError() {
+        open(TestBench.TASK);
+        enter("Move-ClusterVirtualMachineRole SQL01 -Node HV02");
+        var _ = attempt().submit("Invoke-Fault -PowerLoss HV02");
+        play(1);
+
+        assertThat(outcomes().toString()).contains("Virtual machine migration for 'SQL01' failed. The RPC server");
+        assertThat(screen.last().notices()).isEmpty();
+    }
+
+    @Test
     void aConfirmationTakesOnlyItsAnswerAndAnEmptyOneMeansYes() {
         open(TestBench.TASK);
         enter("Stop-VM SQL01 -TurnOff -Confirm", "Stop-VM WEB01 -TurnOff -Confirm");
