@@ -30,7 +30,9 @@ class ClusterSwarmTest {
     /// (229794), back but cut off (801195) or evicted with frozen machines (887666) when it was to leave;
     /// a disk that moved from a node that had left (176672, 233830), whose cluster was removed (197449)
     /// or owner quarantined (503932), or with a machine that is no role (698769); a network that came
-    /// back (594593, 737689); a role that moved by a shutdown and started unasked (3051539 and on).
+    /// back (594593, 737689); a role that moved by a shutdown and started unasked (3051539 and on); a repair
+    /// within one server that waited for a network (64242); an empty thin volume on a removed drive (68751); a pool
+    /// whose quorum needs an evicted server (80937, 91836); a role whose local disk came back (94510).
     @Test
     void livesThatOnceDidNotHealDoNow() {
         LongStream.of(
@@ -38,7 +40,7 @@ class ClusterSwarmTest {
                         11033, 176, 481, 593, 3589, 42587, 48873, 54614, 65757, 66181, 88366, 134482, 158127, 229794,
                         176672, 233830, 197449, 310414, 503932, 594593, 737689, 698769, 801195, 887666, 976256, 3051539,
                         3036014, 3037784, 3046165, 17574, 18400, 19563, 21041, 22553, 23514, 26975, 28812, 34287, 41643,
-                        47399)
+                        47399, 64242, 68751, 80937, 91836, 94510)
                 .forEach(seed -> Swarm.run(seed, new Coverage()));
     }
 }

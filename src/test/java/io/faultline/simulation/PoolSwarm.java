@@ -253,6 +253,7 @@ final class PoolSwarm {
             }
         }
         simulation.settle(simulation.now().plus(Duration.ofHours(48)));
+        recoverPoolQuorum(simulation);
         removeDrivesOfLostServers(simulation);
         for (VirtualDisk disk : simulation.state().storage().disks()) {
             if (!disk.isAttached()) {
@@ -260,6 +261,36 @@ final class PoolSwarm {
             }
         }
         simulation.settle(simulation.now().plus(Duration.ofHours(48)));
+    }
+
+    /// A pool without quorum is read-only, so the drives of an evicted server cannot be removed: the server must come
+    /// back. It leaves the cluster that it has joined since, and is reinstalled if its Windows version is too old.
+    private static void recoverPoolQuorum(Simulation<FabricState, Command, Event, Timer> simulation) {
+        for (Drive drive : simulation.state().storage().drives()) {
+            FabricState state = simulation.state();
+            if (drive.pool() == null || state.storage().pool(drive.pool()).quorate()) {
+                continue;
+            }
+            Cluster cluster = state.cluster(state.storage().pool(drive.pool()).cluster());
+            HostId host = drive.host();
+            if (cluster.nodes().contains(host)) {
+                continue;
+            }
+            if (state.isNode(host)) {
+                Cluster other = state.clusterOf(host);
+                simulation.submit(
+                        other.nodes().size() == 1
+                                ? new OperatorCommand.RemoveCluster(other.id())
+                                : new OperatorCommand.RemoveNode(host));
+                simulation.settle(simulation.now().plus(Duration.ofHours(4)));
+            }
+            if (!state.host(host).windows().isAtLeast(cluster.version())) {
+                simulation.submit(new OperatorCommand.InstallHost(host, cluster.version()));
+                simulation.settle(simulation.now().plus(Duration.ofHours(4)));
+            }
+            simulation.submit(new OperatorCommand.AddNode(cluster.id(), host));
+            simulation.settle(simulation.now().plus(Duration.ofHours(48)));
+        }
     }
 
     /// An evicted server cannot rejoin if it is in another cluster now, or if its Windows version has become too old.

@@ -17,6 +17,8 @@ import io.faultline.spaces.Layout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// What a storage job takes of servers and wires. Each byte comes from all servers that have good copies, and goes to
 /// all that get some: so a job is one transfer, with its part of each drive set and each port.
@@ -83,11 +85,16 @@ final class RepairTraffic {
         networks.stream()
                 .filter(network -> Connectivity.carries(state, host, network))
                 .findFirst()
-                .or(() -> networks.stream().findFirst()) // and waits
+                .or(() -> isWithin(host) ? Optional.empty() : networks.stream().findFirst()) // and waits
                 .ifPresent(network -> {
                     take(Link.into(host, network), in);
                     take(Link.outOf(host, network), out);
                 });
+    }
+
+    /// Returns whether no other server reads or writes for the job, so that it can finish without a network.
+    private boolean isWithin(HostId host) {
+        return IntStream.range(0, read.length).allMatch(at -> at == host.index() || read[at] + written[at] == 0);
     }
 
     /// What servers in one site read for those that write in the other.
