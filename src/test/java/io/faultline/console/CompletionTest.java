@@ -27,6 +27,13 @@ class CompletionTest {
     }
 
     @Test
+    void aVariableHasThePropertiesOfWhatWasAssignedToIt() {
+        assertThat(after("$j = Start-VM SQL01 -AsJob\n$j.St")).containsExactly(".State");
+        assertThat(after("$vm = Get-Cluster; $vm = Get-VM SQL01; $vm.MemoryAs")).containsExactly(".MemoryAssigned");
+        assertThat(after("$unknown.St")).isEmpty();
+    }
+
+    @Test
     void parametersThatAreThereAreNotOfferedAgain() {
         assertThat(after("Suspend-ClusterNode -Name HV01 -"))
                 .containsExactly("-Drain", "-ForceDrain", "-TargetNode", "-Wait", "-Cluster");

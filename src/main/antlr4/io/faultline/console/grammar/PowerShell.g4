@@ -10,7 +10,8 @@ tokens {
     BAR, COMMA, DIVIDER, SEPARATOR, ASSIGN, LPAREN, SUB, ARRAY, HASH, LBRACE, LBRACKET, RPAREN, RBRACE, RBRACKET, PROPERTY, METHOD,
     RANGE, FORMAT, TIMES, PLUS, MINUS, COMPARE, BITS, LOGICAL, NOT, STEP,
     IF, ELSEIF, ELSE, FOREACH, IN, FOR, WHILE, DO, UNTIL, TRY, CATCH, FINALLY, LEAVE, SWITCH, FUNCTION, PARAM, STATIC,
-    CONSTANT, ATTRIBUTE, PHASE, CALL, LABEL, MEMBER, DOT, REDIRECT, TO, TRAP, UNTERMINATED, OTHER
+    CONSTANT, ATTRIBUTE, PHASE, CALL, LABEL, MEMBER, DOT, REDIRECT, TO, TRAP, UNTERMINATED, OTHER,
+    CHAIN, COALESCE, QUESTION, COLON
 }
 
 script
@@ -61,7 +62,7 @@ simple
     ;
 
 run
-    : pipeline (ASSIGN statement)?
+    : pipeline (ASSIGN statement | (CHAIN pipeline)+)?
     ;
 
 block
@@ -97,9 +98,11 @@ expression
     | expression FORMAT expression      # binary
     | expression TIMES expression       # binary
     | expression (PLUS | MINUS) expression # binary
+    | expression COALESCE expression    # binary
     | expression COMPARE expression     # binary
     | expression BITS expression        # binary
     | expression LOGICAL expression     # binary
+    | <assoc=right> expression QUESTION expression COLON expression # ternary
     ;
 
 list

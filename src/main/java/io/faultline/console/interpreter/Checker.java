@@ -331,6 +331,8 @@ public final class Checker {
                 actions += assignedProperties(step.target());
                 check(step.target());
             }
+            case Expression.Ternary choice ->
+                List.of(choice.condition(), choice.then(), choice.otherwise()).forEach(this::check);
             case Expression.Binary both -> {
                 check(both.left());
                 check(both.right());

@@ -7,8 +7,9 @@ import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Type;
-import io.faultline.console.syntax.Piece;
+import io.faultline.console.rows.Column;
 import io.faultline.console.syntax.Piece.Kind;
+import io.faultline.console.syntax.Piece;
 import io.faultline.console.syntax.Quotes;
 import io.faultline.fabric.state.FabricState;
 import java.util.List;
@@ -87,8 +88,18 @@ public final class Completer {
 
     /// Asked of a result itself, so that nothing is offered that is not there.
     private Stream<String> properties(String pipeline) {
+        if (returnsJob(pipeline)) {
+            return io.faultline.console.rows.Kind.JOB.columns().stream().map(Column::property);
+        }
         List<String> found = pipeline.isBlank() ? List.of() : columns(ofOne(pipeline));
         return (found.isEmpty() && !pipeline.isBlank() ? columns(pipeline) : found).stream();
+    }
+
+    /// A preview starts no job and knows none, so there is no object to ask.
+    private static boolean returnsJob(String pipeline) {
+        return Piece.of(pipeline).reversed().stream()
+                .takeWhile(piece -> piece.kind() != Kind.PIPE)
+                .anyMatch(piece -> piece.text().matches("(?i)-AsJob|(Get|Start|Wait)-Job"));
     }
 
     /// The same for the first object only, which has the properties of all: `Get-VM SQL01` for `Get-VM`.
@@ -108,7 +119,7 @@ public final class Completer {
     }
 
     private List<String> columns(String pipeline) {
-        return preview.apply(pipeline + " | Get-Member") instanceof Rows rows
+        return preview.apply(pipeline + " | Get-Member | Select-Object Name") instanceof Rows rows
                 ? rows.cells().stream().map(List::getFirst).distinct().toList()
                 : List.of();
     }

@@ -81,10 +81,11 @@ record Cursor(String text, List<Piece> before, Piece begun, int from, int pipe) 
                 && (before.getLast().kind() == Kind.CLOSE || before.getLast().kind() == Kind.END);
     }
 
-    /// What stands in the last parentheses, or before the pipe when a variable is asked: its rows have the properties.
+    /// What stands in the last parentheses, before the pipe for `$_`, or what was assigned to another variable.
     String owner() {
         if (before.getLast().kind() == Kind.VARIABLE) {
-            return upstream();
+            String name = before.getLast().text();
+            return name.equals("$_") || name.equalsIgnoreCase("$PSItem") ? upstream() : assignedTo(name);
         }
         int depth = 0;
         for (int i = begun.from() - 1; i >= 0; i--) {
@@ -94,6 +95,30 @@ record Cursor(String text, List<Piece> before, Piece begun, int from, int pipe) 
             }
         }
         return "";
+    }
+
+    /// Returns the right side of the last finished assignment to a variable; empty if there is none.
+    private String assignedTo(String variable) {
+        List<Piece> pieces = Piece.of(text);
+        String source = "";
+        int start = -1;
+        int depth = 0;
+        for (int i = 1; i < pieces.size(); i++) {
+            Piece piece = pieces.get(i);
+            if (piece.text().equals("=") && pieces.get(i - 1).text().equalsIgnoreCase(variable)) {
+                start = piece.to();
+                depth = 0;
+            } else if (piece.kind() == Kind.OPEN || piece.kind() == Kind.BLOCK) {
+                depth++;
+            } else if (piece.kind() == Kind.CLOSE || piece.kind() == Kind.END) {
+                depth--;
+            }
+            if (start >= 0 && start <= piece.from() && (depth < 0 || (depth == 0 && piece.kind() == Kind.NEXT))) {
+                source = text.substring(start, piece.from()).strip();
+                start = -1;
+            }
+        }
+        return source;
     }
 
     String upstream() {

@@ -123,6 +123,8 @@ final class Expressions {
             case Expression.Unary unary -> unary(unary);
             case Expression.Step step -> step(step);
             case Expression.Binary both -> binary(both);
+            case Expression.Ternary choice ->
+                value(Objects.isTrue(value(choice.condition())) ? choice.then() : choice.otherwise());
         };
     }
 
@@ -264,6 +266,7 @@ final class Expressions {
         return switch (both.operator().toLowerCase(Locale.ROOT)) {
             case "and" -> Objects.isTrue(left) && Objects.isTrue(value(both.right()));
             case "or" -> Objects.isTrue(left) || Objects.isTrue(value(both.right()));
+            case "??" -> left != null ? left : value(both.right());
             case "xor" -> Objects.isTrue(left) ^ Objects.isTrue(value(both.right()));
             default -> operation.of(left, both.operator(), value(both.right()));
         };

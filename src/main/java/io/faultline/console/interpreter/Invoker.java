@@ -48,6 +48,7 @@ final class Invoker {
             "Out-String",
             "Format-Table",
             "Format-List",
+            "Join-String",
             "ConvertTo-Csv",
             "Export-Csv",
             "ConvertTo-Html",

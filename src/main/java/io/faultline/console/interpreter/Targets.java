@@ -24,7 +24,11 @@ record Targets(Evaluator evaluator) {
     void assign(Statement.Assignment assignment) {
         String operator =
                 assignment.operator().substring(0, assignment.operator().length() - 1);
-        if (!operator.isEmpty()) {
+        if (operator.equals("??")) {
+            if (evaluator.value(assignment.target()) == null) {
+                assign(assignment.target(), evaluator.value(assignment.value()));
+            }
+        } else if (!operator.isEmpty()) {
             Object before = assignment.target() instanceof Expression.Variable(String name, var _)
                     ? evaluator.variables().own(name)
                     : evaluator.value(assignment.target());

@@ -1,6 +1,7 @@
 package io.faultline.console.rows;
 
 import io.faultline.console.budget.Budget;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +26,24 @@ public record EnumValue(String type, String name, @Nullable Long number) {
     /// @param type the full name, with or without `System.`
     public static Optional<EnumValue> find(String type, String name) {
         Budget.work(2 + (type.length() + (long) name.length()) / 16);
-        PropertyType.Enumeration known = Index.BY_NAME.getOrDefault(type, Index.BY_NAME.get("System." + type));
+        PropertyType.Enumeration known = declared(type);
         return Optional.ofNullable(known == null ? null : known.members().get(name));
+    }
+
+    /// Returns the members of a declared enumeration in the order of their numbers.
+    public static List<EnumValue> all(String type) {
+        PropertyType.Enumeration known = declared(type);
+        if (known == null) {
+            throw ValueErrors.notSupported("Listing the values of [" + type + "]");
+        }
+        Budget.work(known.members().size());
+        return known.members().values().stream()
+                .sorted(Comparator.comparingLong(EnumValue::value))
+                .toList();
+    }
+
+    private static PropertyType.@Nullable Enumeration declared(String type) {
+        return Index.BY_NAME.getOrDefault(type, Index.BY_NAME.get("System." + type));
     }
 
     /// Returns the member of the same enumeration that a string converts to: by its name or an unambiguous prefix.

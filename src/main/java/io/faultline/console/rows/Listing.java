@@ -6,7 +6,9 @@ import io.faultline.console.ShellFailure;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.budget.SizeEstimator;
 import io.faultline.console.budget.ValueHolder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -134,6 +136,9 @@ public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, 
         if (columns.isEmpty() && rows.stream().anyMatch(row -> row.kind() == Kind.VALIDATION)) {
             return render(shown, Rows.Format.REPORT);
         }
+        if (columns.isEmpty() && errors.isEmpty() && rows.stream().allMatch(row -> row.kind() == Kind.MEMBER)) {
+            return membersByType(shown);
+        }
         if (rows.stream().allMatch(row -> row.kind() == Kind.EXPANDED)) {
             return render(shown, Rows.Format.VALUES);
         }
@@ -144,6 +149,18 @@ public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, 
                         && rows.stream().anyMatch(row -> row.kind().type().layout() == ObjectType.Layout.LIST))
                 || (shown.size() > 4 && rows.stream().anyMatch(this::isFree));
         return render(shown, list ? Rows.Format.LIST : Rows.Format.TABLE);
+    }
+
+    /// Shows the output of Get-Member as text: a heading and a table for each type. Programs get the same values.
+    private Rows membersByType(List<Column> shown) {
+        Map<String, List<Row>> types = new LinkedHashMap<>();
+        rows.forEach(row -> types.computeIfAbsent(Cells.text(row.get("TypeName")), _ -> new ArrayList<>())
+                .add(row));
+        List<List<String>> texts = new ArrayList<>();
+        types.forEach((type, members) -> texts.add(List.of((texts.isEmpty() ? "" : "\n") + "   TypeName: " + type
+                + "\n\n" + with(members).render(shown, Rows.Format.TABLE).text())));
+        var values = render(shown, Rows.Format.TABLE).values();
+        return new Rows(List.of(Rows.SCALAR), texts, values, List.of(false), List.of(0), Rows.Format.VALUES, errors);
     }
 
     private Rows render(List<Column> shown, Rows.Format how) {

@@ -75,6 +75,9 @@ public sealed interface Expression extends Link {
 
     record Binary(Expression left, String operator, Expression right, Span span) implements Expression {}
 
+    /// `$up ? 'Up' : 'Down'`
+    record Ternary(Expression condition, Expression then, Expression otherwise, Span span) implements Expression {}
+
     /// `$i++`, `++$i`
     ///
     /// @param first whether it is done before it is asked for

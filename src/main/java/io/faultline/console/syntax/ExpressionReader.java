@@ -19,6 +19,12 @@ final class ExpressionReader {
     Expression expression(ExpressionContext tree) {
         return switch (tree) {
             case PlainContext plain -> list(plain.list());
+            case TernaryContext ternary ->
+                new Expression.Ternary(
+                        expression(ternary.expression(0)),
+                        expression(ternary.expression(1)),
+                        expression(ternary.expression(2)),
+                        statements.span(ternary));
             case BinaryContext binary -> {
                 TerminalNode operator = (TerminalNode) binary.getChild(1);
                 yield new Expression.Binary(

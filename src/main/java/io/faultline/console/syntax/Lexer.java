@@ -75,6 +75,10 @@ final class Lexer {
                     HASH,
                     ARRAY,
                     SUB,
+                    CHAIN,
+                    COALESCE,
+                    QUESTION,
+                    COLON,
                     PARAM -> true;
             default -> false;
         };
@@ -107,6 +111,10 @@ final class Lexer {
             add(REDIRECT, redirect, place);
             return;
         }
+        if (text.isNext("&&") || text.isNext("||")) {
+            add(CHAIN, text.at() + 2, Place.STATEMENT);
+            return;
+        }
         switch (c) {
             case '\n', '\r' -> {
                 if (isFolded()) {
@@ -122,7 +130,7 @@ final class Lexer {
                     separator();
                 }
             }
-            case '|' -> one(text.isNext("||") ? OTHER : BAR, Place.STATEMENT);
+            case '|' -> one(BAR, Place.STATEMENT);
             case ',' -> {
                 boolean divides = !open.isEmpty()
                         && (open.peek().type() == METHOD || open.peek().type() == PARAM);

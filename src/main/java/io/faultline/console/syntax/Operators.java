@@ -33,6 +33,8 @@ public final class Operators {
     private static final Set<String> PLAIN = Set.of("join", "is", "isnot", "as");
     private static final List<String> SIGNS =
             List.of("++", "--", "+=", "-=", "*=", "/=", "%=", "..", "+", "-", "*", "/", "%", "=");
+    /// The operators of PowerShell 7. The null-conditional `?.` and `?[` and a `::` behind a value are not supported.
+    private static final List<String> CONDITIONAL_SIGNS = List.of("??=", "??", "?.", "?[", "?", "::", ":");
     private static final Map<String, Integer> SIGN_TYPES =
             Map.of("++", STEP, "--", STEP, "..", RANGE, "+", PLUS, "-", MINUS, "*", TIMES, "/", TIMES, "%", TIMES);
 
@@ -76,10 +78,19 @@ public final class Operators {
     static String sign(Scan text) {
         String next =
                 "" + (Scan.isDash(text.peek()) ? '-' : text.peek()) + (Scan.isDash(text.peek(1)) ? '-' : text.peek(1));
-        return SIGNS.stream().filter(next::startsWith).findFirst().orElse("");
+        return SIGNS.stream()
+                .filter(next::startsWith)
+                .findFirst()
+                .or(() -> CONDITIONAL_SIGNS.stream().filter(text::isNext).findFirst())
+                .orElse("");
     }
 
     static int signType(String sign) {
-        return sign.endsWith("=") ? ASSIGN : SIGN_TYPES.getOrDefault(sign, OTHER);
+        return switch (sign) {
+            case "??" -> COALESCE;
+            case "?" -> QUESTION;
+            case ":" -> COLON;
+            default -> sign.endsWith("=") ? ASSIGN : SIGN_TYPES.getOrDefault(sign, OTHER);
+        };
     }
 }

@@ -53,7 +53,7 @@ public record Piece(Kind kind, String text, int from, int to) {
             case RPAREN -> Kind.CLOSE;
             case LBRACE, HASH -> Kind.BLOCK;
             case RBRACE -> Kind.END;
-            case SEPARATOR, ASSIGN, IN, LEAVE -> Kind.NEXT;
+            case SEPARATOR, CHAIN, ASSIGN, IN, LEAVE -> Kind.NEXT;
             default -> Kind.OTHER;
         };
     }

@@ -78,6 +78,7 @@ public final class Syntax {
                 case SEPARATOR -> operators = 0;
                 case NOT, MINUS, PLUS, TIMES, COMPARE, LOGICAL, BITS, RANGE, FORMAT, STEP, TYPE, ASSIGN, PROPERTY ->
                     operators++;
+                case COALESCE, QUESTION -> operators++;
                 default -> {}
             }
             if (depth > DEEPEST || operators > MOST_OPERATORS) {

@@ -239,16 +239,35 @@ final class TreeReader {
     }
 
     private Statement run(RunContext tree, Span span) {
-        if (tree.ASSIGN() == null) {
-            return new Statement.Run(pipeline(tree.pipeline()), span);
+        if (!tree.CHAIN().isEmpty()) {
+            return chain(tree, span);
         }
-        if (!(pipeline(tree.pipeline()).links() instanceof List<Link> links
+        if (tree.ASSIGN() == null) {
+            return new Statement.Run(pipeline(tree.pipeline(0)), span);
+        }
+        if (!(pipeline(tree.pipeline(0)).links() instanceof List<Link> links
                 && links.size() == 1
                 && links.getFirst() instanceof Expression target)) {
-            throw Misreading.notAssignable(span(tree.pipeline()));
+            throw Misreading.notAssignable(span(tree.pipeline(0)));
         }
         return new Statement.Assignment(
                 target, ExpressionReader.operator(tree.ASSIGN().getText()), statement(tree.statement()), span);
+    }
+
+    /// Reads `a && b || c` as `if ($true) { a }; if ($?) { b }; if (-not $?) { c }`.
+    private Statement chain(RunContext tree, Span span) {
+        List<Statement> steps = new ArrayList<>();
+        for (int i = 0; i < tree.pipeline().size(); i++) {
+            Span at = span(tree.pipeline(i));
+            Expression condition = i == 0 ? new Expression.Literal(true, at) : new Expression.Variable("?", at);
+            if (i > 0 && tree.CHAIN(i - 1).getText().equals("||")) {
+                condition = new Expression.Unary("not", condition, at);
+            }
+            Block body = new Block(List.of(new Statement.Run(pipeline(tree.pipeline(i)), at)), at);
+            steps.add(new Statement.If(
+                    List.of(new Statement.Branch(new Pipeline(List.of(condition), at), body)), null, at));
+        }
+        return new Statement.Together(new Block(steps, span));
     }
 
     /// `if ($vm = Get-VM SQL01)` asks for what it has set.

@@ -9,6 +9,8 @@ import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Version;
 import io.faultline.console.syntax.Span;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,6 +55,14 @@ public final class Statics {
             case "io.path.getextension" -> fileName(first).substring(extensionStart(first));
             case "io.path.getfilenamewithoutextension" -> fileName(first).substring(0, extensionStart(first));
 
+            case "enum.getvalues" -> EnumValue.all(typeName(first));
+            case "enum.getnames" ->
+                EnumValue.all(typeName(first)).stream().map(EnumValue::name).toList();
+            case "uri.escapedatastring" ->
+                URLEncoder.encode(Texts.scanned(Cells.text(first)), StandardCharsets.UTF_8)
+                        .replace("+", "%20")
+                        .replace("*", "%2A")
+                        .replace("%7E", "~");
             case "stopwatch.startnew" -> new NetObjects.Stopwatch(true);
             case "char.isdigit" -> Cells.text(first).chars().allMatch(Character::isDigit);
             case "char.isletter" -> Cells.text(first).chars().allMatch(Character::isLetter);
@@ -128,6 +138,10 @@ public final class Statics {
         return text.matches(type.equals("double") ? "[+-]?[\\d,.]++([eE][+-]?\\d++)?" : "[+-]?\\d++")
                 ? Numeric.tryCast(type, text)
                 : null;
+    }
+
+    private static String typeName(@Nullable Object type) {
+        return Cells.text(type instanceof Row row ? row.get("FullName") : type);
     }
 
     private static String fileName(@Nullable Object path) {

@@ -15,7 +15,9 @@ import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Version;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Objects as texts that other programs read.
@@ -30,19 +32,31 @@ final class ConvertTo {
                 "Get-VM | Select-Object Name, State | ConvertTo-Json",
                 (Body.Filter) (call, input) -> said(
                         List.of(Json.of(
-                                call.has("InputObject")
-                                        ? call.value("InputObject")
-                                        : Objects.whole(input.rows().stream()
-                                                .map(Objects::value)
-                                                .toList()),
+                                jsonInput(call, input),
                                 call.has("Compress"),
                                 call.number("Depth").orElse(2).intValue())),
                         input),
                 Parameter.expression("InputObject", "Specifies the value to convert. You can also pipe objects.")
                         .at(0),
+                Parameter.flag("AsArray", "Encloses even a single object in brackets (PowerShell 7)."),
                 Parameter.flag("Compress", "Writes the JSON on a single line."),
                 Parameter.whole(
                         "Depth", 1, 100, "Specifies the number of nested levels to include. The default is 2."));
+    }
+
+    private static @Nullable Object jsonInput(Call call, Listing input) {
+        List<@Nullable Object> values = call.has("InputObject")
+                ? Collections.singletonList(call.value("InputObject"))
+                : input.rows().stream().<@Nullable Object>map(Objects::value).toList();
+        return call.has("AsArray") ? values : Objects.whole(values);
+    }
+
+    private static Parameter useQuotes() {
+        return Parameter.choice(
+                "UseQuotes",
+                "Microsoft.PowerShell.Commands.BaseCsvWritingCommand+QuoteKind",
+                new String[] {"Never", "Always", "AsNeeded"},
+                "Specifies which values are enclosed in quotation marks (PowerShell 7). The default is Always.");
     }
 
     static Cmdlet csv() {
@@ -53,6 +67,7 @@ final class ConvertTo {
                 "Get-VM | Select-Object Name, State | ConvertTo-Csv -NoTypeInformation",
                 (Body.Filter) (call, input) -> said(lines(call, input), input),
                 Delimiter.parameter(),
+                useQuotes(),
                 Parameter.flag("NoTypeInformation", "Omits the #TYPE header. This simulator always omits it."));
     }
 
@@ -71,6 +86,7 @@ final class ConvertTo {
                         .at(0)
                         .required(),
                 Delimiter.parameter(),
+                useQuotes(),
                 encoding(),
                 Parameter.flag("NoTypeInformation", "Omits the #TYPE header. This simulator always omits it."),
                 Parameter.flag(
@@ -94,23 +110,31 @@ final class ConvertTo {
 
     private static List<String> lines(Call call, Listing input) {
         String between = Delimiter.of(call);
+        String quotes = call.text("UseQuotes").orElse("Always");
         List<String> lines = new ArrayList<>();
         if (!input.rows().isEmpty()) {
             List<String> names = columns(input.rows().getFirst());
-            lines.add(line(names, between));
+            lines.add(line(names, between, quotes));
             input.rows()
                     .forEach(row -> lines.add(line(
                             names.stream()
                                     .<@Nullable Object>map(name -> Chosen.read(row, name))
                                     .toList(),
-                            between)));
+                            between,
+                            quotes)));
         }
         return lines;
     }
 
-    private static String line(List<? extends @Nullable Object> cells, String between) {
-        return Budget.scoped(() -> Cells.joined(
-                cells, between, cell -> cell == null ? "" : "\"" + text(cell).replace("\"", "\"\"") + "\""));
+    private static String line(List<? extends @Nullable Object> cells, String between, String quotes) {
+        return Budget.scoped(() -> Cells.joined(cells, between, cell -> cell == null ? "" : quoted(text(cell), between, quotes)));
+    }
+
+    private static String quoted(String text, String between, String quotes) {
+        boolean needed = quotes.equals("AsNeeded")
+                ? Stream.of(between, "\"", "\n", "\r").anyMatch(text::contains)
+                : quotes.equals("Always");
+        return needed ? "\"" + text.replace("\"", "\"\"") + "\"" : text;
     }
 
     /// Returns the properties that an object is exported with. A string has only its length.

@@ -14,6 +14,7 @@ import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.syntax.Numbers;
 import io.faultline.console.values.Faults;
+import io.faultline.console.values.OrderedTable;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,10 +29,12 @@ final class JsonReader {
             Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,7})?(Z|[+-]\\d\\d:\\d\\d)?");
 
     private final String text;
+    private final boolean asHashtable;
     private int position;
 
-    private JsonReader(String text) {
+    private JsonReader(String text, boolean asHashtable) {
         this.text = text;
+        this.asHashtable = asHashtable;
     }
 
     static Cmdlet cmdlet() {
@@ -41,7 +44,7 @@ final class JsonReader {
                 "Converts JSON text to objects.",
                 "'{ \"Name\": \"SQL01\" }' | ConvertFrom-Json",
                 (Body.Filter) (call, input) -> {
-                    JsonReader reader = new JsonReader(ConvertFrom.text(call, input));
+                    JsonReader reader = new JsonReader(ConvertFrom.text(call, input), call.has("AsHashtable"));
                     Budget.work(reader.text.length());
                     Object value = reader.text.isBlank() ? null : reader.value();
                     reader.skipSpaces();
@@ -52,7 +55,8 @@ final class JsonReader {
                             Objects.list(value).stream().map(Objects::row).toList(), input.errors());
                 },
                 Parameter.expression("InputObject", "Specifies the JSON text. You can also pipe it to this cmdlet.")
-                        .at(0));
+                        .at(0),
+                Parameter.flag("AsHashtable", "Returns hashtables instead of custom objects (PowerShell 7)."));
     }
 
     private @Nullable Object value() {
@@ -92,7 +96,7 @@ final class JsonReader {
                 .orElse(value);
     }
 
-    private Row object() {
+    private Object object() {
         Row object = Row.of(Kind.SELECTED);
         while (!take("}")) {
             expect(object.names().isEmpty() ? "" : ",");
@@ -101,7 +105,7 @@ final class JsonReader {
             expect(":");
             object.with(name, value());
         }
-        return object;
+        return asHashtable ? new OrderedTable(object.values()) : object;
     }
 
     private List<@Nullable Object> array() {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Counts, and sums up one property.
 final class MeasureObject {
-    private static final List<String> STATISTICS = List.of("Average", "Sum", "Maximum", "Minimum");
+    private static final List<String> STATISTICS = List.of("Average", "Sum", "Maximum", "Minimum", "StandardDeviation");
 
     private MeasureObject() {}
 
@@ -40,6 +40,8 @@ final class MeasureObject {
                 (Body.Filter) MeasureObject::apply,
                 PipeCmdlets.property(),
                 Parameter.flag("Average", "Calculates the average value."),
+                Parameter.flag("StandardDeviation", "Calculates the sample standard deviation (PowerShell 7)."),
+                Parameter.flag("AllStats", "Calculates all statistics (PowerShell 7)."),
                 Parameter.flag("Line", "Counts the lines of text."),
                 Parameter.flag("Word", "Counts the words."),
                 Parameter.flag("Character", "Counts the characters."),
@@ -97,7 +99,8 @@ final class MeasureObject {
                     .with("Property", property);
         }
         Row row = Row.of(Kind.MEASURE).with("Count", values.size());
-        List<Object> invalid = call.has("Sum") || call.has("Average")
+        List<Object> invalid = Stream.of("Sum", "Average", "StandardDeviation", "AllStats")
+                        .anyMatch(call::has)
                 ? values.stream().filter(one -> !isNumeric(one)).toList()
                 : List.of();
         for (Object one : invalid) {
@@ -112,14 +115,14 @@ final class MeasureObject {
         for (String statistic : STATISTICS) {
             row.with(
                     statistic,
-                    call.has(statistic) && !values.isEmpty() && invalid.isEmpty()
+                    (call.has(statistic) || call.has("AllStats")) && !values.isEmpty() && invalid.isEmpty()
                             ? calculate(statistic, values)
                             : null);
         }
         if (values.isEmpty() && property == null && call.has("Sum")) {
             row.with("Sum", 0.0);
         }
-        return row.with("StandardDeviation", null).with("Property", property);
+        return row.with("Property", property);
     }
 
     private static Object calculate(String statistic, List<Object> values) {
@@ -134,6 +137,13 @@ final class MeasureObject {
                 values.stream().mapToDouble(Numeric::number).summaryStatistics();
         return switch (statistic) {
             case "Average" -> found.getAverage();
+            case "StandardDeviation" -> {
+                double squares = values.stream()
+                        .mapToDouble(one -> Numeric.number(one) - found.getAverage())
+                        .map(distance -> distance * distance)
+                        .sum();
+                yield values.size() < 2 ? 0.0 : Math.sqrt(squares / (values.size() - 1));
+            }
             case "Sum" -> found.getSum();
             case "Maximum" -> found.getMax();
             default -> found.getMin();

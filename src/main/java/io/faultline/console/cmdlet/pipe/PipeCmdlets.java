@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What stands after a pipe: choosing, sorting, counting and laying out.
@@ -43,6 +44,7 @@ public final class PipeCmdlets {
                 JsonReader.cmdlet(),
                 ConvertToHtml.cmdlet(),
                 TextCmdlets.selectString(),
+                JoinString.cmdlet(),
                 TextCmdlets.splitPath(),
                 TextCmdlets.joinPath(),
                 TextCmdlets.unique(),
@@ -60,13 +62,17 @@ public final class PipeCmdlets {
                         property(),
                         Parameter.flag("CaseSensitive", "Distinguishes upper and lower case."),
                         Parameter.flag("Descending", "Sorts in descending order."),
+                        Parameter.whole("Top", 1, Integer.MAX_VALUE, "Returns only the first objects (PowerShell 7)."),
+                        Parameter.whole(
+                                "Bottom", 1, Integer.MAX_VALUE, "Returns only the last objects (PowerShell 7)."),
+                        Parameter.flag("Stable", "Keeps equal objects in order, as this simulator always does."),
                         Parameter.flag("Unique", "Removes duplicates from the results.")),
                 Cmdlet.of(
                         "Format-Table",
                         Module.UTILITY,
                         "Formats the output as a table.",
                         "Get-ClusterNode | Format-Table Name, State",
-                        (Body.Filter) PipeCmdlets::tables,
+                        (Body.Filter) (call, input) -> grouped(call, input, Rows.Format.TABLE),
                         property(),
                         Parameter.expression(
                                 "GroupBy", "Displays a separate table for each value of the specified property."),
@@ -79,8 +85,9 @@ public final class PipeCmdlets {
                         Module.UTILITY,
                         "Formats the output as a list, with each property on a separate line.",
                         "Get-Cluster | Format-List *",
-                        (Body.Filter) (call, input) -> laidOut(call, input, Rows.Format.LIST),
+                        (Body.Filter) (call, input) -> grouped(call, input, Rows.Format.LIST),
                         property(),
+                        Parameter.expression("GroupBy", "Displays a heading for each value of the specified property."),
                         Parameter.flag(
                                 "Force",
                                 "Includes hidden properties. This parameter has no effect in this simulator.")));
@@ -92,9 +99,9 @@ public final class PipeCmdlets {
     }
 
     /// Without heads, or with more of them, it is a text.
-    private static Listing tables(Call call, Listing input) {
+    private static Listing grouped(Call call, Listing input, Rows.Format format) {
         if (!call.has("GroupBy") && !call.has("HideTableHeaders")) {
-            return laidOut(call, input, Rows.Format.TABLE);
+            return laidOut(call, input, format);
         }
         List<Chosen> by = Chosen.of(call, "GroupBy", input);
         Map<String, List<Row>> groups = new LinkedHashMap<>();
@@ -107,8 +114,7 @@ public final class PipeCmdlets {
         }
         List<Row> texts = new ArrayList<>();
         groups.forEach((name, rows) -> {
-            String table =
-                    laidOut(call, input.with(rows), Rows.Format.TABLE).show().text();
+            String table = laidOut(call, input.with(rows), format).show().text();
             String shown = call.has("HideTableHeaders") ? table.replaceFirst(".*\n.*\n", "") : table;
             texts.add(Objects.row(name + shown));
         });
@@ -193,7 +199,12 @@ public final class PipeCmdlets {
                 previous = next;
             }
         }
-        return input.with(rows);
+        if (Stream.of("Top", "Bottom", "Stable").filter(call::has).count() > 1) {
+            throw call.oneSet();
+        }
+        int end = Math.min(rows.size(), call.number("Top").orElse(rows.size()).intValue());
+        int start = Math.max(0, end - call.number("Bottom").orElse(end).intValue());
+        return input.with(rows.subList(start, end));
     }
 
     /// An object with its sort keys, which are evaluated once.

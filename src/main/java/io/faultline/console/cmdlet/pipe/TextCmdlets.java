@@ -80,6 +80,7 @@ final class TextCmdlets {
                 path(),
                 Parameter.flag("Parent", "Returns the folder that contains the item. This is the default."),
                 Parameter.flag("Leaf", "Returns the last element."),
+                Parameter.flag("Extension", "Returns the extension of the last element (PowerShell 7)."),
                 Parameter.flag("Qualifier", "Returns the drive."),
                 Parameter.flag("NoQualifier", "Returns the path without its drive."));
     }
@@ -136,6 +137,10 @@ final class TextCmdlets {
             return call.has("Qualifier") ? path.substring(0, drive) : path.substring(drive);
         }
         int last = trimmed(path).lastIndexOf('\\');
+        if (call.has("Extension")) {
+            int dot = trimmed(path).lastIndexOf('.');
+            return dot > last && !trimmed(path).endsWith(".") ? trimmed(path).substring(dot) : "";
+        }
         if (call.has("Leaf")) {
             return last < 0 && drive > 0 ? path : trimmed(path).substring(last + 1);
         }

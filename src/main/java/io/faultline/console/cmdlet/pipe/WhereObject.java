@@ -48,6 +48,7 @@ final class WhereObject implements Body.Filter {
             parameters.add(Parameter.flag(
                     operator.toUpperCase(Locale.ROOT), "Compares the property with the value by using this operator."));
         }
+        parameters.add(Parameter.flag("Not", "Selects the objects whose property is false or empty (PowerShell 7)."));
         return new Cmdlet(
                 "Where-Object",
                 Module.CORE,
@@ -74,13 +75,16 @@ final class WhereObject implements Body.Filter {
 
     private static Predicate<Row> condition(Call call) {
         if (call.value("Property") instanceof ScriptBlock block) {
+            if (call.has("Not")) {
+                throw call.oneSet();
+            }
             return row -> Objects.isTrue(Objects.whole(block.run(Objects.value(row))));
         }
         String property = Cells.text(call.value("Property"));
         List<String> operators = OPERATORS.stream()
                 .filter(o -> call.bound().containsKey(o.toUpperCase(Locale.ROOT)))
                 .toList();
-        if (operators.size() > 1) {
+        if (operators.size() > (call.has("Not") ? 0 : 1)) {
             throw call.oneSet();
         }
         if (operators.isEmpty() == call.bound().containsKey("Value")) {
@@ -94,8 +98,9 @@ final class WhereObject implements Body.Filter {
         Operation operation = new Operation();
         return row -> {
             Object left = Members.property(Objects.value(row), property, false, NOWHERE);
-            return Objects.isTrue(
-                    operators.isEmpty() ? left : operation.of(left, operators.getFirst(), call.value("Value")));
+            return operators.isEmpty()
+                    ? Objects.isTrue(left) != call.has("Not")
+                    : Objects.isTrue(operation.of(left, operators.getFirst(), call.value("Value")));
         };
     }
 }
