@@ -9,6 +9,7 @@ import io.faultline.console.rows.Compare;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.syntax.Block;
 import io.faultline.console.syntax.Expression;
+import io.faultline.console.syntax.Invocation;
 import io.faultline.console.syntax.Pipeline;
 import io.faultline.console.syntax.Routine;
 import io.faultline.console.syntax.Statement;
@@ -56,7 +57,7 @@ record Statements(Evaluator evaluator, Output output) {
         switch (statement) {
             case Statement.Run(Pipeline pipeline, var _) -> {
                 Pipelines.run(evaluator, pipeline, output);
-                failures.done(failuresBefore);
+                failures.done(callsFunction(pipeline) ? failures.count() : failuresBefore);
             }
             case Statement.Assignment assignment -> {
                 evaluator.assign(assignment);
@@ -73,6 +74,13 @@ record Statements(Evaluator evaluator, Output output) {
             case Statement.Labelled(String name, Statement loop, var _) -> run(loop, name);
             case Statement.Leave leave -> leave(leave);
         }
+    }
+
+    /// The errors of the commands in a function do not make its call fail, so `$?` is true after it returns.
+    private boolean callsFunction(Pipeline pipeline) {
+        return pipeline.links().size() == 1
+                && pipeline.links().getFirst() instanceof Invocation command
+                && evaluator.variables().function(command.name()).isPresent();
     }
 
     private void choose(Statement.If choice) {

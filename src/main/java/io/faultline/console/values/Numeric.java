@@ -140,7 +140,6 @@ public final class Numeric {
             case "decimal" -> Decimals.of(value);
             case "ipaddress", "net.ipaddress" -> value == null ? null : IpAddress.of(value);
             case "cultureinfo", "globalization.cultureinfo" -> Culture.of(value);
-            case "uri" -> value == null ? null : WebAddress.of(value);
             case "dayofweek" -> dayOfWeek(value);
             case "string" -> Operation.text(value);
             case "char" -> character(value);

@@ -52,7 +52,8 @@ final class JoinString {
 
     private static String text(Call call, @Nullable Object value) {
         if (call.has("FormatString")) {
-            return Operation.text(new Operation().of(call.value("FormatString"), "f", Collections.singletonList(value)));
+            String format = call.text("FormatString").orElse("");
+            return Operation.text(new Operation().of(format, "f", Collections.singletonList(value)));
         }
         String quote = call.has("SingleQuote") ? "'" : call.has("DoubleQuote") ? "\"" : "";
         return quote + Operation.text(value) + quote;
