@@ -240,7 +240,7 @@ export class CommandLine extends LiveElement<ConsoleView> {
   /** Of a completed line only the word that is new. */
   private tail(line: string): string {
     const { text, caret } = this.question ?? { text: this.text, caret: this.text.length };
-    return line.slice(text.slice(0, caret).search(/\S*$/), line.length - (text.length - caret)) || line;
+    return line.slice(text.slice(0, caret).search(/(?<=\)|\$\w+)\.\w*$|(?<!\S)(?!\S*(?:\)|\$\w+)\.\w*$)\S*$/), line.length - (text.length - caret)) || line;
   }
 
   /** A text that was completed: what stood behind the caret still does. */

@@ -10,7 +10,6 @@ import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.MigrationEvent;
 import io.faultline.fabric.event.StorageEvent;
 import io.faultline.kernel.Recorded;
-import io.faultline.kernel.SimTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,12 +26,18 @@ public final class OperationFailures {
         return subject(command) != null || (command instanceof OperatorCommand.SuspendNode suspend && suspend.drain());
     }
 
+    /// Returns the number of the latest event before these commands run, if one of them can fail later; otherwise 0.
+    public static long position(List<Command> commands, Supplier<List<Recorded<Event>>> past) {
+        List<Recorded<Event>> history = commands.stream().anyMatch(OperationFailures::canFailLater) ? past.get() : List.of();
+        return history.isEmpty() ? 0 : history.getLast().seq();
+    }
+
     /// Returns the errors of those operations that failed.
     ///
     /// @param finished commands whose operations have ended
-    /// @param started  when they were accepted
+    /// @param started  their [#position]
     /// @param past     the history, oldest first
-    public static List<Refusal> findAll(List<Command> finished, SimTime started, Supplier<List<Recorded<Event>>> past) {
+    public static List<Refusal> findAll(List<Command> finished, long started, Supplier<List<Recorded<Event>>> past) {
         List<Command> fallible = finished.stream().filter(OperationFailures::canFailLater).toList();
         List<Recorded<Event>> history = fallible.isEmpty() ? List.of() : past.get();
         return fallible.stream()
@@ -40,11 +45,10 @@ public final class OperationFailures {
                 .toList();
     }
 
-    private static Optional<Refusal> find(Command command, SimTime started, List<Recorded<Event>> past) {
+    private static Optional<Refusal> find(Command command, long started, List<Recorded<Event>> past) {
         VmId vm = subject(command);
         for (Recorded<Event> entry : past.reversed()) {
-            // A drain can fail at once. A failed move at that instant belongs to an earlier command.
-            if (started.isAfter(entry.at()) || (vm != null && started.equals(entry.at()))) {
+            if (entry.seq() <= started) {
                 break;
             }
             Optional<Refusal> failure = command instanceof OperatorCommand.SuspendNode suspend

@@ -150,7 +150,8 @@ public record PoolSpace(long rawBytes, long allocated, long reserveBytes, int al
         for (Drive drive : storage.drives()) {
             int at = drive.id().index();
             boolean ours = pool.id().equals(drive.pool());
-            if (ours || used[at] > 0) {
+            // An empty thin volume uses no bytes, but its pieces still count towards the server of a removed drive.
+            if (ours || used[at] > 0 || holdsPieces(storage, at)) {
                 int host = drive.host().index();
                 if (numbers[host] == 0) {
                     hosts.add(state.host(drive.host()));
@@ -195,6 +196,10 @@ public record PoolSpace(long rawBytes, long allocated, long reserveBytes, int al
                 .map(drive -> state.host(drive.host()).place().rack())
                 .distinct()
                 .count();
+    }
+
+    private static boolean holdsPieces(LocalStorage storage, int drive) {
+        return storage.disks().stream().anyMatch(disk -> disk.layout().piecesOn(drive) > 0);
     }
 
     private static int[] places(List<String> names) {

@@ -8,7 +8,6 @@ import io.faultline.console.rows.Row;
 import io.faultline.console.Moment;
 import io.faultline.eventlog.OperationFailures;
 import io.faultline.fabric.command.Command;
-import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,12 +29,12 @@ public final class Jobs implements ValueHolder {
         final Row row;
         final List<Command> begun;
         final Map<String, @Nullable Object> arguments;
-        final SimTime started;
+        final long started;
         final List<String> errors = new ArrayList<>();
         /// A step gives its commands at its end.
         boolean given;
 
-        Job(Row row, List<Command> begun, Map<String, @Nullable Object> arguments, SimTime started) {
+        Job(Row row, List<Command> begun, Map<String, @Nullable Object> arguments, long started) {
             this.started = started;
             this.arguments = arguments;
             this.row = row;
@@ -48,7 +47,7 @@ public final class Jobs implements ValueHolder {
     }
 
     /// @param arguments of the cmdlet, which its commands refer to
-    public Row begin(String line, List<Command> commands, Map<String, @Nullable Object> arguments, SimTime now) {
+    public Row begin(String line, List<Command> commands, Map<String, @Nullable Object> arguments, Moment now) {
         String id = Integer.toString(++count);
         Row row = Row.of(Kind.JOB)
                 .with("Id", count)
@@ -60,7 +59,7 @@ public final class Jobs implements ValueHolder {
                 .with("Command", line)
                 .known(id);
         Budget.allocate(SizeEstimator.shallow(arguments) + (long) SizeEstimator.ROW_BYTES * commands.size());
-        all.add(new Job(row, commands, arguments, now));
+        all.add(new Job(row, commands, arguments, OperationFailures.position(commands, now.past())));
         return row;
     }
 

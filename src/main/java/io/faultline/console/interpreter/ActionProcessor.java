@@ -42,6 +42,7 @@ final class ActionProcessor {
     /// The pending commands that the cmdlet waits for, and that can fail after they have started.
     private final List<Command> watched = new ArrayList<>();
 
+    private long watchedFrom;
     private @Nullable Call pending;
     private int commandCount;
 
@@ -126,6 +127,7 @@ final class ActionProcessor {
         }
         if (!patience.isZero()) {
             commands.stream().filter(OperationFailures::canFailLater).forEach(watched::add);
+            watchedFrom = Math.max(watchedFrom, OperationFailures.position(commands, told.moment().past()));
         }
         pending = call;
         commandCount += commands.size();
@@ -133,7 +135,7 @@ final class ActionProcessor {
         told.tell(commands, patience, !hostShowsRefusals(call));
         told.await(action.awaited(call));
         if (job) {
-            Listing started = Listing.of(List.of(call.jobs().begin(span.text(), commands, call.bound(), call.now())));
+            Listing started = Listing.of(List.of(call.jobs().begin(span.text(), commands, call.bound(), told.moment())));
             if (output.isConsole()) {
                 output.write(started);
             } else {
@@ -180,7 +182,7 @@ final class ActionProcessor {
 
     private void complete(Call call, List<Refusal> refusals, boolean hostShowsRefusals) {
         boolean allRefused = !refusals.isEmpty() && refusals.size() >= commandCount && !CommonParameters.isJob(call);
-        List<Refusal> failures = allRefused ? List.of() : laterFailures(call);
+        List<Refusal> failures = allRefused ? List.of() : laterFailures();
         boolean allFailed = allRefused || (!failures.isEmpty() && refusals.size() + failures.size() >= commandCount);
         List<Supplier<Listing>> due = allFailed ? List.of() : List.copyOf(results);
         results.clear();
@@ -198,9 +200,9 @@ final class ActionProcessor {
         due.forEach(result -> output.write(result.get()));
     }
 
-    private List<Refusal> laterFailures(Call call) {
+    private List<Refusal> laterFailures() {
         Moment now = told.moment();
-        return OperationFailures.findAll(watched.stream().filter(now.underWay().negate()).toList(), call.now(), now.past());
+        return OperationFailures.findAll(watched.stream().filter(now.underWay().negate()).toList(), watchedFrom, now.past());
     }
 
     static ShellError error(Refusal refusal, Where where) {

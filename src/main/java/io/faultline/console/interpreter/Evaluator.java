@@ -48,7 +48,7 @@ public final class Evaluator implements ValueHolder {
         this.operation = new Operation(groups -> variables.set("Matches", groups));
         this.told = told;
         this.screen = new Screen(budget);
-        this.errors = new ErrorHandling(variables, screen);
+        this.errors = new ErrorHandling(variables, screen, told);
         this.invoker = new Invoker(this, told);
         this.expressions = new Expressions(this);
     }
@@ -125,6 +125,8 @@ public final class Evaluator implements ValueHolder {
         } catch (ShellFailure failure) {
             variables.failures().add(failure.error());
             errors.report(failure.error());
+        } catch (Told.Interrupted _) {
+            // Its finally blocks have run, and the console has shown ^C.
         } catch (Jump jump) {
             if (jump.type() == Jump.Type.EXIT
                     && told.moment().state().directory().session().remote() != null) {

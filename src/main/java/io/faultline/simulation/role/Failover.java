@@ -28,6 +28,7 @@ import io.faultline.fabric.event.RoleEvent.RoleGivenUp;
 import io.faultline.fabric.event.StorageEvent.RedirectedAccessSet;
 import io.faultline.fabric.event.StorageEvent.ShareAccessSet;
 import io.faultline.fabric.event.StorageEvent.StoragePathReturned;
+import io.faultline.fabric.event.StorageEvent.VolumeReturned;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.event.VmEvent.VmSaved;
 import io.faultline.fabric.event.VmEvent.VmStopped;
@@ -77,6 +78,12 @@ public final class Failover {
             on(ClusterFormed.class, (e, turn) -> startAll(e.cluster(), turn)),
             on(CsvCoordinatorMoved.class, (e, turn) -> retryOn(e.volume(), turn)),
             on(StoragePathReturned.class, (e, turn) -> retryOn(e.volume(), turn)),
+            on(VolumeReturned.class, (e, turn) -> {
+                // A local disk or a share has no coordinator whose return would trigger the retry.
+                if (turn.state().volume(e.volume()).cluster() == null) {
+                    retryAll(turn);
+                }
+            }),
             on(VmStopped.class, (e, turn) -> retryFor(turn.state().vm(e.vm()), turn)),
             on(VmTurnedOff.class, (e, turn) -> retryFor(turn.state().vm(e.vm()), turn)),
             on(VmSaved.class, (e, turn) -> retryFor(turn.state().vm(e.vm()), turn)),

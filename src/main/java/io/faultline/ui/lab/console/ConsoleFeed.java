@@ -16,10 +16,12 @@ import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Outcome;
 import java.time.LocalTime;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// outcome.
 public final class ConsoleFeed implements Pane {
     private static final int KEPT = 400;
+    private static final int KEPT_ASSIGNMENTS = 30;
+    private static final int LONGEST_ASSIGNMENT = 500;
     /// The server keeps a copy of what the page shows. New entries are shown whatever their size.
     private static final long KEPT_CHARACTERS = 500_000;
 
@@ -63,6 +67,9 @@ public final class ConsoleFeed implements Pane {
     private final TreeMap<Long, Long> sizes = new TreeMap<>();
 
     private final Prompts prompts = new Prompts();
+    /// The latest short lines that set a variable. Completion reads them to find its properties.
+    private final SequencedSet<String> assignments = new LinkedHashSet<>();
+
     private boolean asking;
     private String shownPrompt = "";
     private @Nullable String shownWaits;
@@ -86,7 +93,17 @@ public final class ConsoleFeed implements Pane {
         } else if (!text.endsWith("\n") && Shell.isOpen(text)) {
             console.goOn(text);
         } else {
+            remember(text.strip());
             bench.enter(text.strip());
+        }
+    }
+
+    private void remember(String line) {
+        if (line.length() <= LONGEST_ASSIGNMENT && Shell.remembers(line)) {
+            assignments.addLast(line);
+            if (assignments.size() > KEPT_ASSIGNMENTS) {
+                assignments.removeFirst();
+            }
         }
     }
 
@@ -224,10 +241,11 @@ public final class ConsoleFeed implements Pane {
 
     private List<String> complete(String text, int caret) {
         FabricState now = state;
+        String earlier = String.join("\n", assignments) + "\n;";
         return now == null || text.isBlank()
                 ? List.of()
-                : Shell.complete(now, text, caret).stream()
-                        .map(completion -> completed(text, completion))
+                : Shell.complete(now, earlier + text, earlier.length() + Math.max(0, caret)).stream()
+                        .map(completion -> completed(earlier + text, completion).substring(earlier.length()))
                         .toList();
     }
 
