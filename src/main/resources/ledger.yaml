@@ -556,7 +556,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 02_heartbeat_failover/disk full
     test: io.faultline.simulation.storage.StorageResiliencyTest#aFullVolumeStopsOnlyWhatHasToGrowFrom2016On
-    note: A full volume is an injected fault, and disks that need to grow do so at that moment. Get-Volume calculates free space from the disk sizes. The need to resume VMs manually comes from a book on Windows Server 2016.
+    note: Checkpoints and replication logs can fill a volume until any action frees space on it. An injected full volume needs Repair-Fault. Disks that need to grow do so at the moment the volume fills. Get-Volume calculates free space from the disk sizes. The need to resume VMs manually comes from a book on Windows Server 2016.
 
   - id: migration.phases
     behaviour: Live migration reserves memory on the destination, copies memory in passes, pauses the VM to copy the remaining pages, and resumes it on the destination.

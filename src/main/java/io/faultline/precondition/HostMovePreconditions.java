@@ -51,7 +51,7 @@ public final class HostMovePreconditions {
             found.add(new Refusal(
                     "InvalidState",
                     "PausedCritical",
-                    id + " cannot be migrated while it is " + vm.state() + ". Restore its storage first."));
+                    id + " cannot be migrated while it is " + vm.state() + ". " + VolumeSpace.remedy(state, vm)));
         }
         if (vm.isPaused()) {
             found.add(MigrationPreconditions.paused(vm));

@@ -43,7 +43,7 @@ public final class MigrationPreconditions {
             found.add(new Refusal(
                     "InvalidState",
                     "PausedCritical",
-                    id + " cannot be migrated while it is " + vm.state() + ". Restore its storage first."));
+                    id + " cannot be migrated while it is " + vm.state() + ". " + VolumeSpace.remedy(state, vm)));
         }
         if (state.migrationOf(id).isPresent() || state.maintenance().move(id).isPresent()) {
             found.add(new Refusal("0x80071748", "AlreadyMigrating", id + " is already being migrated."));

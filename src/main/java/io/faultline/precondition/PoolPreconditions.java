@@ -189,8 +189,8 @@ public final class PoolPreconditions {
         if (sizeBytes > most.sizeBytes() || sizeBytes <= 0) {
             found.add(same(
                     "VolumeSize",
-                    "The maximum volume size on Windows Server " + version + " is " + (most.sizeBytes() >> 40)
-                            + " TB."));
+                    "This simulator supports volumes of up to " + (most.sizeBytes() >> 40)
+                            + " TB, the largest size that Microsoft recommends for Windows Server " + version + "."));
         }
         return found;
     }

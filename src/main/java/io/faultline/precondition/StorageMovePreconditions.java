@@ -25,7 +25,11 @@ public final class StorageMovePreconditions {
     public static List<Refusal> refusals(FabricState state, VmId id, VolumeId to) {
         Vm vm = state.vm(id);
         if (vm.spec().volumes().equals(List.of(to))) {
-            return List.of(new Refusal("AlreadyThere", "AlreadyThere", id + " is already stored on " + to + "."));
+            return List.of(new Refusal(
+                    "AlreadyThere",
+                    "AlreadyThere",
+                    id + " is already stored on " + to + ". Moving a whole VM to another folder of the same volume is"
+                            + " not supported in this simulator. Use -VHDs to move its disks."));
         }
         return refusals(state, vm, List.of(to), ofAllFiles(state, vm, state.volume(to)));
     }
@@ -66,7 +70,10 @@ public final class StorageMovePreconditions {
                     "SourceUnavailable",
                     "The system cannot find the file specified: " + vm.owner() + " cannot access " + source.id()
                             + ", where " + id + " is stored."));
-        } else if (vm.isStalled()) {
+        } else if (vm.isStalled()
+                && VolumeSpace.findFull(state, vm)
+                        .filter(full -> full.trouble().remainder() != null)
+                        .isEmpty()) {
             found.add(new Refusal(
                     "InvalidState",
                     "PausedCritical",
@@ -74,7 +81,7 @@ public final class StorageMovePreconditions {
                             + vm.state()
                             + VolumeSpace.findFull(state, vm)
                                     .map(full -> ", because " + full.id() + " is full.")
-                                    .orElse(".")));
+                                    .orElse(". Run Resume-VM first.")));
         }
         targets.forEach(to -> found.addAll(ofDestination(state, vm, state.volume(to))));
         found.addAll(ofFiles);

@@ -81,6 +81,16 @@ public final class VolumeSpace {
                 * Math.min(log.unsent(now.isAfter(log.at()) ? now : log.at()), (double) replication.largestLog(state)));
     }
 
+    /// Returns the sentence that says how to get a VM out of the Paused-Critical state.
+    static String remedy(FabricState state, Vm vm) {
+        if (StorageMovePreconditions.findUnreachable(state, vm.owner(), vm).isPresent()) {
+            return "Restore its storage first.";
+        }
+        return findFull(state, vm)
+                .map(full -> "Free up space on " + full.id() + ", and then run Resume-VM.")
+                .orElse("Run Resume-VM first.");
+    }
+
     /// Returns the first volume of the VM that is marked as full.
     public static Optional<Volume> findFull(FabricState state, Vm vm) {
         return vm.spec().volumes().stream()

@@ -37,6 +37,7 @@ import io.faultline.simulation.role.StartOrder;
 import io.faultline.simulation.storage.CsvCoordination;
 import io.faultline.simulation.storage.CsvRedirection;
 import io.faultline.simulation.storage.DiskGroup;
+import io.faultline.simulation.storage.FullVolumes;
 import io.faultline.simulation.storage.StorageResiliency;
 import io.faultline.simulation.support.Gone;
 import io.faultline.simulation.support.Reaction;
@@ -94,7 +95,8 @@ final class Phenomena {
                             ReplicationCycles.REACTIONS,
                             RecoveryRuns.REACTIONS,
                             TaskScheduler.REACTIONS,
-                            Checkpoints.REACTIONS)
+                            Checkpoints.REACTIONS,
+                            FullVolumes.REACTIONS)
                     .flatMap(List::stream)
                     .toList(),
             Reaction::concerns);

@@ -5,6 +5,7 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.VhdMove;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.VolumeId;
+import io.faultline.kernel.Aside;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,13 @@ public sealed interface StorageEvent extends Event {
     record RedirectedAccessSet(VolumeId volume, boolean on) implements StorageEvent {}
 
     /// No space is left.
-    record VolumeFilled(VolumeId volume) implements StorageEvent {}
+    ///
+    /// @param byFiles whether the files of VMs filled it, rather than an injected fault or an exhausted pool
+    record VolumeFilled(VolumeId volume, @Aside boolean byFiles) implements StorageEvent {
+        public VolumeFilled(VolumeId volume) {
+            this(volume, false);
+        }
+    }
 
     record VolumeFreed(VolumeId volume) implements StorageEvent {}
 

@@ -5,6 +5,7 @@ import io.faultline.fabric.VmId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// What is wrong with a volume.
 ///
@@ -15,6 +16,7 @@ import java.util.Optional;
 /// @param stalls     VMs that stand still because of it, as far as they do
 /// @param signedOff  hosts whose iSCSI initiator has no session with its target: they do not see it
 /// @param denied     hosts whose computer account may not use the files on a share
+/// @param remainder  the bytes that were left when the files of VMs no longer fitted; null if they did not fill it
 public record VolumeTrouble(
         boolean lost,
         List<HostId> cutOff,
@@ -22,9 +24,10 @@ public record VolumeTrouble(
         boolean full,
         List<Stall> stalls,
         List<HostId> signedOff,
-        List<HostId> denied) {
+        List<HostId> denied,
+        @Nullable Long remainder) {
     public static final VolumeTrouble NONE =
-            new VolumeTrouble(false, List.of(), false, false, List.of(), List.of(), List.of());
+            new VolumeTrouble(false, List.of(), false, false, List.of(), List.of(), List.of(), null);
 
     /// @param full for want of space, else for want of its storage
     public record Stall(VmId vm, boolean full) {}
@@ -45,7 +48,7 @@ public record VolumeTrouble(
     }
 
     public VolumeTrouble withLost(boolean isLost) {
-        return new VolumeTrouble(isLost, cutOff, redirected, full, stalls, signedOff, denied);
+        return new VolumeTrouble(isLost, cutOff, redirected, full, stalls, signedOff, denied, remainder);
     }
 
     public VolumeTrouble withPath(HostId node, boolean has) {
@@ -54,22 +57,27 @@ public record VolumeTrouble(
         if (!has) {
             next.add(node);
         }
-        return new VolumeTrouble(lost, next, redirected, full, stalls, signedOff, denied);
+        return new VolumeTrouble(lost, next, redirected, full, stalls, signedOff, denied, remainder);
     }
 
     public VolumeTrouble withRedirected(boolean on) {
-        return new VolumeTrouble(lost, cutOff, on, full, stalls, signedOff, denied);
+        return new VolumeTrouble(lost, cutOff, on, full, stalls, signedOff, denied, remainder);
     }
 
     public VolumeTrouble withFull(boolean isFull) {
-        return new VolumeTrouble(lost, cutOff, redirected, isFull, stalls, signedOff, denied);
+        return new VolumeTrouble(lost, cutOff, redirected, isFull, stalls, signedOff, denied, null);
+    }
+
+    /// Marks the volume as filled by the files of VMs.
+    public VolumeTrouble filledByFiles(long freeBytes) {
+        return new VolumeTrouble(lost, cutOff, redirected, true, stalls, signedOff, denied, freeBytes);
     }
 
     /// Adds the stall, or replaces an older one of the same VM.
     public VolumeTrouble with(Stall stall) {
         List<Stall> next = new ArrayList<>(without(stall.vm()).stalls);
         next.add(stall);
-        return new VolumeTrouble(lost, cutOff, redirected, full, next, signedOff, denied);
+        return new VolumeTrouble(lost, cutOff, redirected, full, next, signedOff, denied, remainder);
     }
 
     public VolumeTrouble without(VmId vm) {
@@ -80,7 +88,8 @@ public record VolumeTrouble(
                 full,
                 stalls.stream().filter(s -> !s.vm().equals(vm)).toList(),
                 signedOff,
-                denied);
+                denied,
+                remainder);
     }
 
     public VolumeTrouble withSession(HostId host, boolean has) {
@@ -89,7 +98,7 @@ public record VolumeTrouble(
         if (!has) {
             next.add(host);
         }
-        return new VolumeTrouble(lost, cutOff, redirected, full, stalls, next, denied);
+        return new VolumeTrouble(lost, cutOff, redirected, full, stalls, next, denied, remainder);
     }
 
     public VolumeTrouble withAccess(HostId host, boolean granted) {
@@ -98,6 +107,6 @@ public record VolumeTrouble(
         if (!granted) {
             next.add(host);
         }
-        return new VolumeTrouble(lost, cutOff, redirected, full, stalls, signedOff, next);
+        return new VolumeTrouble(lost, cutOff, redirected, full, stalls, signedOff, next, remainder);
     }
 }

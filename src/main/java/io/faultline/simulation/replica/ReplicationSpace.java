@@ -48,7 +48,7 @@ final class ReplicationSpace {
         for (VolumeId id : primary.volumes()) {
             if (primary.shareOn(id) > 0
                     && VolumeSpace.free(turn.state(), turn.state().volume(id), turn.now()) < 0) {
-                turn.emit(new StorageEvent.VolumeFilled(id));
+                turn.emit(new StorageEvent.VolumeFilled(id, true));
             }
         }
     }

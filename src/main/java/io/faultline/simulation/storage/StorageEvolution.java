@@ -63,7 +63,8 @@ public final class StorageEvolution {
                                 e.vhds())));
             case StorageMigrationCompleted e ->
                 MissedWrites.copied(
-                        state.withMaintenance(state.maintenance().withoutMove(e.vm()))
+                        stallMoved(state, e)
+                                .withMaintenance(state.maintenance().withoutMove(e.vm()))
                                 .withVm(e.vm(), vm -> moved(state, vm, e.volume())),
                         e.vm());
             case StorageMigrationFailed e ->
@@ -76,7 +77,7 @@ public final class StorageEvolution {
             case CsvIoTimedOut e -> state;
             case CsvOffline e -> volume(state, e.volume(), v -> v.withCoordinator(null));
             case RedirectedAccessSet e -> trouble(state, e.volume(), t -> t.withRedirected(e.on()));
-            case VolumeFilled e -> trouble(state, e.volume(), t -> t.withFull(true));
+            case VolumeFilled e -> trouble(state, e.volume(), t -> FullVolumes.filled(state, e, at));
             case VolumeFreed e -> trouble(state, e.volume(), t -> t.withFull(false));
             case DiskMoveBegan e ->
                 volume(state, e.volume(), v -> v.withNext(e.to()))
@@ -150,6 +151,21 @@ public final class StorageEvolution {
         return trouble(state, vm.spec().volume(), t -> t.with(stall))
                 .withVm(vm.paused(VmState.PAUSED_CRITICAL, at)
                         .withRole(vm.role() == RoleState.PENDING ? RoleState.ONLINE : vm.role()));
+    }
+
+    /// A Paused-Critical VM stays paused on its new volume until it is resumed.
+    private static FabricState stallMoved(FabricState state, StorageMigrationCompleted event) {
+        Vm vm = state.vm(event.vm());
+        VolumeId from = vm.spec().volume();
+        return state.volume(from)
+                .trouble()
+                .stallOf(vm.id())
+                .filter(stall -> vm.isStalled())
+                .map(stall -> trouble(
+                        trouble(state, from, t -> t.without(vm.id())),
+                        moved(state, vm, event.volume()).spec().volume(),
+                        t -> t.with(stall)))
+                .orElse(state);
     }
 
     public static FabricState resumed(FabricState state, VmResumed event, SimTime at) {

@@ -146,7 +146,7 @@ public final class Checkpoints {
                 if (volume.trouble().full()) {
                     StorageResiliency.outOfSpace(vm.id(), turn);
                 } else {
-                    turn.emit(new VolumeFilled(id));
+                    turn.emit(new VolumeFilled(id, true));
                 }
             }
         }
