@@ -1471,7 +1471,7 @@ behaviours:
     note: Domain controllers always answer, and every account may join hosts. Changing the domain of a cluster node is not supported.
 
   - id: group.core
-    behaviour: Cluster Group and Available Storage can be moved. The cluster name, IP address and witness can be taken offline and brought online.
+    behaviour: Cluster Group and Available Storage can be moved. A drain moves Cluster Group, and Available Storage if it is empty. The cluster name, IP address and witness can be taken offline and brought online.
     status: simplified
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 09_cmdlets/Get-ClusterGroup

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param quorum        its witness, and whether it was forced
 /// @param cut           since when its members do not all hear each other
 /// @param rules         what it was told about its roles together
+/// @param coreGroupDrainedFrom the owner of the core group according to the events, if a drain has since moved it
 public record Cluster(
         ClusterId id,
         WindowsVersion version,
@@ -27,7 +28,8 @@ public record Cluster(
         SimTime since,
         Quorum quorum,
         Cut cut,
-        ClusterRules rules) {
+        ClusterRules rules,
+        @Nullable HostId coreGroupDrainedFrom) {
 
     /// Without rules for its roles.
     public Cluster(
@@ -40,7 +42,7 @@ public record Cluster(
             SimTime since,
             Quorum quorum,
             Cut cut) {
-        this(id, version, settings, nodes, up, coreGroupOwner, since, quorum, cut, ClusterRules.NONE);
+        this(id, version, settings, nodes, up, coreGroupOwner, since, quorum, cut, ClusterRules.NONE, null);
     }
 
     /// Without a witness.
@@ -61,35 +63,42 @@ public record Cluster(
     }
 
     public Cluster withNodes(List<HostId> next) {
-        return new Cluster(id, version, settings, next, up, coreGroupOwner, since, quorum, cut, rules);
+        return new Cluster(id, version, settings, next, up, coreGroupOwner, since, quorum, cut, rules, coreGroupDrainedFrom);
     }
 
     /// Raised to a newer functional level; what was set stays set.
     public Cluster withVersion(WindowsVersion next) {
-        return new Cluster(id, next, settings, nodes, up, coreGroupOwner, since, quorum, cut, rules);
+        return new Cluster(id, next, settings, nodes, up, coreGroupOwner, since, quorum, cut, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withSettings(ClusterSettings next) {
-        return new Cluster(id, version, next, nodes, up, coreGroupOwner, since, quorum, cut, rules);
+        return new Cluster(id, version, next, nodes, up, coreGroupOwner, since, quorum, cut, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withUp(boolean isUp, SimTime at) {
-        return new Cluster(id, version, settings, nodes, isUp, coreGroupOwner, at, quorum, cut, rules);
+        return new Cluster(id, version, settings, nodes, isUp, coreGroupOwner, at, quorum, cut, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withCoreGroupOwner(@Nullable HostId node) {
-        return new Cluster(id, version, settings, nodes, up, node, since, quorum, cut, rules);
+        return new Cluster(id, version, settings, nodes, up, node, since, quorum, cut, rules, null);
+    }
+
+    /// Returns the cluster after a drain has moved its core group, which no event of its own records.
+    public Cluster withCoreGroupDrainedTo(HostId node) {
+        HostId recorded = coreGroupDrainedFrom == null ? coreGroupOwner : coreGroupDrainedFrom;
+        return new Cluster(
+                id, version, settings, nodes, up, node, since, quorum, cut, rules, node.equals(recorded) ? null : recorded);
     }
 
     public Cluster withQuorum(Quorum next) {
-        return new Cluster(id, version, settings, nodes, up, coreGroupOwner, since, next, cut, rules);
+        return new Cluster(id, version, settings, nodes, up, coreGroupOwner, since, next, cut, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withCut(Cut next) {
-        return new Cluster(id, version, settings, nodes, up, coreGroupOwner, since, quorum, next, rules);
+        return new Cluster(id, version, settings, nodes, up, coreGroupOwner, since, quorum, next, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withRules(ClusterRules next) {
-        return new Cluster(id, version, settings, nodes, up, coreGroupOwner, since, quorum, cut, next);
+        return new Cluster(id, version, settings, nodes, up, coreGroupOwner, since, quorum, cut, next, coreGroupDrainedFrom);
     }
 }

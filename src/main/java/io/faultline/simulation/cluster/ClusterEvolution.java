@@ -81,7 +81,8 @@ public final class ClusterEvolution {
             case NodeResumed e ->
                 state.withNode(e.node(), n -> n.withPaused(false, at).withDrain(DrainStatus.NOT_INITIATED, null));
             case NodeStopBegan e -> state.withNode(e.node(), n -> n.withLeaving(true));
-            case NodeDrainStarted e -> state.withNode(e.node(), n -> n.withDrain(DrainStatus.IN_PROGRESS, e.target()));
+            case NodeDrainStarted e ->
+                CoreGroups.drained(state, e).withNode(e.node(), n -> n.withDrain(DrainStatus.IN_PROGRESS, e.target()));
             case NodeDrained e -> state.withNode(e.node(), n -> n.withDrain(DrainStatus.COMPLETED, null));
             case NodeDrainFailed e -> state.withNode(e.node(), n -> n.withDrain(DrainStatus.FAILED, null));
             case NodeWeightSet e -> state.withNode(e.node(), n -> n.withWeight(e.weight()));

@@ -13,6 +13,7 @@ import io.faultline.fabric.command.RoleCommand.MoveCoreGroup;
 import io.faultline.fabric.command.RoleCommand.SetCoreResource;
 import io.faultline.fabric.event.ClusterEvent.CoreGroupMoved;
 import io.faultline.fabric.event.ClusterEvent.CoreResourceSet;
+import io.faultline.fabric.event.ClusterEvent.NodeDrainStarted;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.RoleEvent;
 import io.faultline.fabric.event.Timer;
@@ -23,6 +24,7 @@ import io.faultline.precondition.DiskPreconditions;
 import io.faultline.simulation.storage.DiskGroup;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a cluster itself is made of is moved to another node, taken offline and brought online (ledger `group.core`).
 public final class CoreGroups {
@@ -62,7 +64,7 @@ public final class CoreGroups {
                     "NothingToMove",
                     "There is no disk in Available Storage of " + c.cluster() + ".");
         } else {
-            if (core && !to.get().equals(from)) {
+            if (core && (!to.get().equals(from) || cluster.coreGroupDrainedFrom() != null)) {
                 turn.emit(new CoreGroupMoved(c.cluster(), to.get()));
             }
             disks.stream()
@@ -70,6 +72,19 @@ public final class CoreGroups {
                     .filter(disk -> DiskGroup.can(turn.state(), disk, to.get()))
                     .forEach(disk -> DiskGroup.arbitrate(disk.id(), disk.coordinator(), to.get(), turn));
         }
+    }
+
+    /// Moves the core group off a node whose drain begins. It is derived state, so that stored histories stay valid.
+    static FabricState drained(FabricState state, NodeDrainStarted event) {
+        Cluster cluster = state.clusterOf(event.node());
+        if (!event.node().equals(cluster.coreGroupOwner())) {
+            return state;
+        }
+        return Stream.concat(Stream.ofNullable(event.target()), state.members(cluster).stream())
+                .filter(node -> !node.equals(event.node()) && state.takesRoles(node))
+                .findFirst()
+                .map(node -> state.withCluster(cluster.withCoreGroupDrainedTo(node)))
+                .orElse(state);
     }
 
     public static void set(SetCoreResource c, Turn<FabricState, Event, Timer> turn) {

@@ -279,8 +279,14 @@ public final class Membership {
     private static void coreGroup(HostId lost, Turn<FabricState, Event, Timer> turn) {
         Cluster cluster = turn.state().clusterOf(lost);
         List<HostId> members = turn.state().members(cluster);
-        if (cluster.up() && lost.equals(cluster.coreGroupOwner()) && !members.isEmpty()) {
+        HostId owner = cluster.coreGroupOwner();
+        if (!cluster.up() || members.isEmpty() || owner == null) {
+            return;
+        }
+        if (lost.equals(owner)) {
             turn.emit(new CoreGroupMoved(cluster.id(), members.getFirst()));
+        } else if (lost.equals(cluster.coreGroupDrainedFrom())) {
+            turn.emit(new CoreGroupMoved(cluster.id(), owner)); // stored histories record the move at this point
         }
     }
 
