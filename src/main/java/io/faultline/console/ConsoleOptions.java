@@ -6,20 +6,24 @@ package io.faultline.console;
 ///     are always awaited
 /// @param confirms whether cmdlets ask for confirmation; the host must then call [ScriptRun#answer]
 /// @param strictNames whether a name that fits a VM and its replica is refused; otherwise it causes a warning
-public record ConsoleOptions(boolean blocking, boolean confirms, boolean strictNames) {
+/// @param verbatim whether a cmdlet gives its command even if the VM is already in the requested state
+public record ConsoleOptions(boolean blocking, boolean confirms, boolean strictNames, boolean verbatim) {
 
-    /// For journals, scenario files, menus, scheduled tasks and labs that do not opt in.
-    public static final ConsoleOptions DEFAULT = new ConsoleOptions(false, false, false);
+    /// For journals and the faults of labs, in which each line stands for one command.
+    public static final ConsoleOptions JOURNAL = new ConsoleOptions(false, false, false, true);
+
+    /// For scenario files, menus, scheduled tasks and labs that do not opt in.
+    public static final ConsoleOptions DEFAULT = new ConsoleOptions(false, false, false, false);
 
     /// For the prompt of the sandbox and of labs with `interactiveConsole`.
-    public static final ConsoleOptions INTERACTIVE = new ConsoleOptions(true, true, true);
+    public static final ConsoleOptions INTERACTIVE = new ConsoleOptions(true, true, true, false);
 
     public ConsoleOptions(boolean blocking, boolean confirms) {
-        this(blocking, confirms, false);
+        this(blocking, confirms, false, false);
     }
 
     /// Returns options that resolve names in the same way, but neither block nor ask.
     public ConsoleOptions namesOnly() {
-        return new ConsoleOptions(false, false, strictNames);
+        return new ConsoleOptions(false, false, strictNames, false);
     }
 }

@@ -24,7 +24,8 @@ public final class Shell {
 
     /// The same where it is known how far transfers are: jobs then say what they have done.
     public static Reply interpret(FabricState state, SimTime now, List<Flow> flows, String line) {
-        return firstReply(new Variables(), line, new Moment(state, now, flows));
+        var variables = new Variables(ScriptHost.STANDALONE, ScriptLimits.STANDARD, ConsoleOptions.JOURNAL);
+        return firstReply(variables, line, new Moment(state, now, flows));
     }
 
     /// Returns what a line means at a prompt with these options, as if every confirmation were given.

@@ -28,7 +28,8 @@ public final class OperationFailures {
 
     /// Returns the number of the latest event before these commands run, if one of them can fail later; otherwise 0.
     public static long position(List<Command> commands, Supplier<List<Recorded<Event>>> past) {
-        List<Recorded<Event>> history = commands.stream().anyMatch(OperationFailures::canFailLater) ? past.get() : List.of();
+        List<Recorded<Event>> history =
+                commands.stream().anyMatch(OperationFailures::canFailLater) ? past.get() : List.of();
         return history.isEmpty() ? 0 : history.getLast().seq();
     }
 
@@ -38,7 +39,8 @@ public final class OperationFailures {
     /// @param started  their [#position]
     /// @param past     the history, oldest first
     public static List<Refusal> findAll(List<Command> finished, long started, Supplier<List<Recorded<Event>>> past) {
-        List<Command> fallible = finished.stream().filter(OperationFailures::canFailLater).toList();
+        List<Command> fallible =
+                finished.stream().filter(OperationFailures::canFailLater).toList();
         List<Recorded<Event>> history = fallible.isEmpty() ? List.of() : past.get();
         return fallible.stream()
                 .flatMap(command -> find(command, started, history).stream())
@@ -78,8 +80,7 @@ public final class OperationFailures {
         return switch (event) {
             case ClusterEvent.NodeDrained e ->
                 command instanceof OperatorCommand.SuspendNode c && c.node().equals(e.node());
-            case MigrationEvent.LiveMigrationCompleted e ->
-                changesHost(command) && e.vm().equals(subject(command));
+            case MigrationEvent.LiveMigrationCompleted e -> changesHost(command) && e.vm().equals(subject(command));
             default -> false;
         };
     }
@@ -89,7 +90,8 @@ public final class OperationFailures {
     }
 
     private static Optional<Refusal> ofDrain(HostId node, Event event) {
-        if (!(event instanceof ClusterEvent.NodeDrainFailed failed) || !failed.node().equals(node)) {
+        if (!(event instanceof ClusterEvent.NodeDrainFailed failed)
+                || !failed.node().equals(node)) {
             return Optional.empty();
         }
         String roles = IntStream.range(0, failed.staying().size())
@@ -113,9 +115,8 @@ public final class OperationFailures {
             case MigrationEvent.LiveMigrationCancelled e when toHost && e.vm().equals(vm) -> "Cancelled";
             case MigrationEvent.VmExportFailed e when export && e.vm().equals(vm) -> e.reason();
             case StorageEvent.StorageMigrationFailed e
-            when !export
-                    && !(command instanceof OperatorCommand.MoveVirtualMachineRole)
-                    && e.vm().equals(vm) -> e.reason();
+            when !export && !(command instanceof OperatorCommand.MoveVirtualMachineRole) && e.vm().equals(vm) ->
+                e.reason();
             default -> null;
         };
         String operation = export ? "Export" : toHost ? "Virtual machine migration" : "Storage migration";

@@ -105,7 +105,7 @@ class AdministratorTest {
 
     @Test
     void aRefusalIsAnErrorToo() {
-        ScriptRun run = new ScriptRun(new Variables(), "Start-VM SQL01; $?; $Error[0].Exception.Message");
+        ScriptRun run = new ScriptRun(new Variables(), "Resume-VM SQL01; $?; $Error[0].Exception.Message");
         run.next(new Moment(FABRIC, Bench.NOW, List.of()));
         run.refuse(List.of(new Refusal("0x1", "Running", "It runs already.")));
         assertThat(run.next(new Moment(FABRIC, Bench.NOW, List.of())).shown())

@@ -105,12 +105,12 @@ class ExecutionModelTest {
     @Test
     void aRefusalIsAnErrorOfItsCmdlet() {
         ScriptRun run = start(
-                "Get-VM SQL01 | Start-VM -ea SilentlyContinue -ev e; \"$? $e $($e[0].CategoryInfo.Activity)\"",
+                "Get-VM SQL01 | Resume-VM -ea SilentlyContinue -ev e; \"$? $e $($e[0].CategoryInfo.Activity)\"",
                 ConsoleOptions.DEFAULT);
 
         assertThat(run.next(MOMENT).handlesRefusals()).isTrue();
         run.refuse(REFUSED);
-        assertThat(run.next(MOMENT).shown()).containsExactly(new Reply.Text("False busy Start-VM"));
+        assertThat(run.next(MOMENT).shown()).containsExactly(new Reply.Text("False busy Resume-VM"));
     }
 
     @Test

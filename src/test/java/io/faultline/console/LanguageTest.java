@@ -8,8 +8,8 @@ import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.DirectoryCommand.EnterSession;
 import io.faultline.fabric.command.DirectoryCommand.LeaveSession;
 import io.faultline.fabric.command.OperatorCommand.SetNodeWeight;
-import io.faultline.fabric.command.OperatorCommand.StartVm;
 import io.faultline.fabric.command.OperatorCommand.SuspendNode;
+import io.faultline.fabric.command.OperatorCommand.SuspendVm;
 import io.faultline.fabric.state.FabricState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -147,9 +147,9 @@ class LanguageTest {
     @Test
     void whatWasActedOnIsShownAsItIsThen() {
         for (String line : List.of(
-                "Start-VM SQL01 -Passthru | ForEach-Object Name",
-                "$vm = Start-VM SQL01 -Passthru; $vm.Name",
-                "Get-VM SQL01 | Start-VM -Passthru | Select-Object -ExpandProperty Name | ForEach-Object { $_ }")) {
+                "Stop-VM SQL01 -Passthru | ForEach-Object Name",
+                "$vm = Stop-VM SQL01 -Passthru; $vm.Name",
+                "Get-VM SQL01 | Stop-VM -Passthru | Select-Object -ExpandProperty Name | ForEach-Object { $_ }")) {
             ScriptRun run = new ScriptRun(new Variables(), line);
             assertThat(next(run, FABRIC).shown()).as(line).isEmpty();
             assertThat(next(run, FABRIC).shown()).as(line).containsExactly(new Reply.Text("SQL01"));
@@ -158,10 +158,10 @@ class LanguageTest {
 
     @Test
     void aBlockRunsOnAHostAsIfOneWentThere() {
-        assertThat(commands("Invoke-Command HV02 { Start-VM SQL01 }"))
+        assertThat(commands("Invoke-Command HV02 { Suspend-VM SQL01 }"))
                 .containsExactly(
                         new EnterSession(FABRIC.hosts().get(1).id(), false),
-                        new StartVm(FABRIC.vms().getFirst().id()),
+                        new SuspendVm(FABRIC.vms().getFirst().id()),
                         new LeaveSession());
         assertThat(said("Invoke-Command HV01, HV02 { (Get-VMHost).Count } | ForEach-Object { $_ + 1 }"))
                 .isEqualTo("2\n2");
@@ -208,10 +208,10 @@ class LanguageTest {
     @Test
     void aFunctionGivesItsCommandsOneByOne() {
         ScriptRun run = new ScriptRun(
-                new Variables(), "function Reset($vm) { Stop-VM $vm -TurnOff; Start-VM $vm }; Reset SQL01; 'done'");
+                new Variables(), "function Reset($vm) { Stop-VM $vm -TurnOff; Suspend-VM $vm }; Reset SQL01; 'done'");
         assertThat(next(run, FABRIC).commands()).hasSize(1);
         assertThat(next(run, FABRIC).commands())
-                .containsExactly(new StartVm(FABRIC.vms().getFirst().id()));
+                .containsExactly(new SuspendVm(FABRIC.vms().getFirst().id()));
         assertThat(next(run, FABRIC).shown()).containsExactly(new Reply.Text("done"));
     }
 
@@ -233,7 +233,7 @@ class LanguageTest {
     @Test
     void whatTheFabricRefusesCanBeCaught() {
         ScriptRun run = new ScriptRun(
-                new Variables(), "try { Start-VM SQL01 -ErrorAction Stop; 'never' } catch { \"no: $_\" }");
+                new Variables(), "try { Resume-VM SQL01 -ErrorAction Stop; 'never' } catch { \"no: $_\" }");
         next(run, FABRIC);
         run.refuse(List.of(new Refusal("0x1", "Running", "It runs already.")));
         assertThat(next(run, FABRIC).shown()).containsExactly(new Reply.Text("no: It runs already."));

@@ -17,12 +17,14 @@ class LateFailureTest {
               - { name: A, on: HV01, memory: 60GB, volume: CSV1, disk: 100GB }
               - { name: B, on: HV02, memory: 60GB, volume: CSV1, disk: 100GB }
             """;
-    private static final String DRAIN = "try { Suspend-ClusterNode HV01 -Drain -Wait -ErrorAction Stop; 'drained' } "
-            + "catch { \"caught $_\" }";
+    private static final String DRAIN =
+            "try { Suspend-ClusterNode HV01 -Drain -Wait -ErrorAction Stop; 'drained' } " + "catch { \"caught $_\" }";
 
     @Test
     void aFailedDrainCanBeCaughtAndNamesTheRole() {
-        assertThat(output(DRAIN)).startsWith("caught An error occurred pausing node 'HV01'.").contains("\nA: ");
+        assertThat(output(DRAIN))
+                .startsWith("caught An error occurred pausing node 'HV01'.")
+                .contains("\nA: ");
     }
 
     @Test
@@ -50,6 +52,12 @@ class LateFailureTest {
         assertThat(output(start, "Invoke-Fault -Volume CSV2", finish))
                 .startsWith("Failed")
                 .contains("Storage migration for 'A' failed.");
+    }
+
+    @Test
+    void aVmInTheRequestedStateCausesAWarningAndIsPassedThrough() {
+        assertThat(output("(Start-VM A -Passthru -ErrorAction Stop).Name"))
+                .isEqualTo("WARNING: The virtual machine is already in the specified state.\nA");
     }
 
     @Test

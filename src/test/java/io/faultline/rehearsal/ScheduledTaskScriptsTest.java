@@ -58,7 +58,7 @@ class ScheduledTaskScriptsTest {
     void aLineThatIsRefusedLetsTheOthersComeAndIsToldOf() {
         Scripted out = Scripted.of(
                 FABRIC,
-                "Register-ScheduledTask -TaskName Twice -Script 'Start-VM SQL01','Stop-VM APP01'",
+                "Register-ScheduledTask -TaskName Twice -Script 'Resume-VM SQL01','Stop-VM APP01'",
                 "Start-ScheduledTask Twice",
                 "settle");
         assertThat(out.all(TaskEnded.class)).extracting(TaskEnded::state).containsExactly(TaskState.FAILED);

@@ -198,6 +198,16 @@ class VirtualDiskScriptsTest {
         assertThat(shown(end)).containsExactly("6 Finance");
     }
 
+    @Test
+    void aVmThatIsAlreadyInTheRequestedStateIsNoError() {
+        Scripted end = Scripted.of(
+                CLUSTER,
+                "Start-VM SQL01; $a = $?; Stop-VM SQL01 -TurnOff; Stop-VM SQL01; $b = $?",
+                "$c = Test-Path C:\\ClusterStorage\\CSV1",
+                "Get-VM SQL01 | Where-Object { $a -and $b -and $c } | Select-Object State");
+        assertThat(shown(end)).containsExactly("Off");
+    }
+
     private static List<String> shown(Scripted end) {
         return end.run().answers().getLast().rows().cells().stream()
                 .map(cells -> String.join(" ", cells))

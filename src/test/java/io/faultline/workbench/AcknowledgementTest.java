@@ -76,7 +76,7 @@ class AcknowledgementTest {
 
     @Test
     void aRefusalOfTheFabricIsACommandLikeAnyOther() {
-        CompletableFuture<Outcome> line = bench.attempt(id).submit("Start-VM -Name WEB01");
+        CompletableFuture<Outcome> line = bench.attempt(id).submit("Resume-VM -Name WEB01");
         bench.commit();
         assertThat(line.join())
                 .isInstanceOfSatisfying(

@@ -1,11 +1,11 @@
 package io.faultline.console.cmdlet;
 
+import io.faultline.console.Moment;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.budget.SizeEstimator;
 import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Row;
-import io.faultline.console.Moment;
 import io.faultline.eventlog.OperationFailures;
 import io.faultline.fabric.command.Command;
 import java.util.ArrayList;

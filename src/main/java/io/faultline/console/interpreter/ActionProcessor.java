@@ -70,6 +70,9 @@ final class ActionProcessor {
                 Set<String> declined = declinedTargets(call, commands);
                 call = call.at(told.moment()); // time may have passed
                 commands = without(declined, call);
+                if (commands.isEmpty() && !declined.isEmpty()) {
+                    return;
+                }
             }
         } catch (ShellFailure failure) {
             output.write(Listing.of(List.of(), List.of(Invoker.nonTerminating(failure))));
@@ -127,7 +130,9 @@ final class ActionProcessor {
         }
         if (!patience.isZero()) {
             commands.stream().filter(OperationFailures::canFailLater).forEach(watched::add);
-            watchedFrom = Math.max(watchedFrom, OperationFailures.position(commands, told.moment().past()));
+            watchedFrom = Math.max(
+                    watchedFrom,
+                    OperationFailures.position(commands, told.moment().past()));
         }
         pending = call;
         commandCount += commands.size();
@@ -135,7 +140,8 @@ final class ActionProcessor {
         told.tell(commands, patience, !hostShowsRefusals(call));
         told.await(action.awaited(call));
         if (job) {
-            Listing started = Listing.of(List.of(call.jobs().begin(span.text(), commands, call.bound(), told.moment())));
+            Listing started =
+                    Listing.of(List.of(call.jobs().begin(span.text(), commands, call.bound(), told.moment())));
             if (output.isConsole()) {
                 output.write(started);
             } else {
@@ -143,7 +149,7 @@ final class ActionProcessor {
             }
         } else if (!action.result().equals(Body.Result.NONE)) {
             results.add(() -> action.result().of(call, call.at(told.moment()), commands));
-        } else if (action.shows() || (!commands.isEmpty() && (piped || CommonParameters.passes(call)))) {
+        } else if (action.shows() || CommonParameters.passes(call) || (!commands.isEmpty() && piped)) {
             Answering.asked(call).ifPresent(this::writeLater);
         } else if (!commands.isEmpty() && (output.isConsole() || returnsEarly)) {
             Answering.of(call).ifPresent(asked -> told.answer(asked.answer(call, commands)));
@@ -169,7 +175,8 @@ final class ActionProcessor {
         }
         pending = null;
         boolean hostShowsRefusals = hostShowsRefusals(call);
-        boolean isFinal = results.isEmpty() && watched.isEmpty() && evaluator.plan().endsWith(span);
+        boolean isFinal =
+                results.isEmpty() && watched.isEmpty() && evaluator.plan().endsWith(span);
         told.submit(
                 call.cmdlet().name(),
                 isFinal,
@@ -202,7 +209,8 @@ final class ActionProcessor {
 
     private List<Refusal> laterFailures() {
         Moment now = told.moment();
-        return OperationFailures.findAll(watched.stream().filter(now.underWay().negate()).toList(), watchedFrom, now.past());
+        return OperationFailures.findAll(
+                watched.stream().filter(now.underWay().negate()).toList(), watchedFrom, now.past());
     }
 
     static ShellError error(Refusal refusal, Where where) {

@@ -114,8 +114,8 @@ record Validation(Evaluator evaluator, Declaration declared, Span at) {
                 each(
                         items,
                         one -> Objects.isTrue(new Operation().of(Cells.text(one), "match", first)),
-                        "does not match the \"" + allowed + "\" pattern. Supply an argument that matches \""
-                                + allowed + "\" and try the command again");
+                        "does not match the \"" + allowed + "\" pattern. Supply an argument that matches \"" + allowed
+                                + "\" and try the command again");
             case "script" ->
                 each(
                         items,

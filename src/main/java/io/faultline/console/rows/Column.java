@@ -22,7 +22,6 @@ public record Column(
         this(label, property, divisor, rightAligned, width, false);
     }
 
-
     /// Creates a column that is aligned by the type of its values.
     public Column(String label, String property, long divisor) {
         this(label, property, divisor, null, 0);

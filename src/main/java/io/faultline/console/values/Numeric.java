@@ -30,12 +30,11 @@ public final class Numeric {
         return value == null
                 ? 0
                 : Compare.number(value)
-                        .orElseThrow(
-                                () -> Faults.operator(
-                                        "InvalidCastFromStringToInteger",
-                                        "Cannot convert value \"" + Cells.text(value)
-                                                + "\" to type \"System.Int32\". Error: \"The input string '"
-                                                + Cells.text(value) + "' was not in a correct format.\""));
+                        .orElseThrow(() -> Faults.operator(
+                                "InvalidCastFromStringToInteger",
+                                "Cannot convert value \"" + Cells.text(value)
+                                        + "\" to type \"System.Int32\". Error: \"The input string '"
+                                        + Cells.text(value) + "' was not in a correct format.\""));
     }
 
     public static @Nullable Object reckon(@Nullable Object left, @Nullable Object right, String operator) {

@@ -63,20 +63,24 @@ public record Cluster(
     }
 
     public Cluster withNodes(List<HostId> next) {
-        return new Cluster(id, version, settings, next, up, coreGroupOwner, since, quorum, cut, rules, coreGroupDrainedFrom);
+        return new Cluster(
+                id, version, settings, next, up, coreGroupOwner, since, quorum, cut, rules, coreGroupDrainedFrom);
     }
 
     /// Raised to a newer functional level; what was set stays set.
     public Cluster withVersion(WindowsVersion next) {
-        return new Cluster(id, next, settings, nodes, up, coreGroupOwner, since, quorum, cut, rules, coreGroupDrainedFrom);
+        return new Cluster(
+                id, next, settings, nodes, up, coreGroupOwner, since, quorum, cut, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withSettings(ClusterSettings next) {
-        return new Cluster(id, version, next, nodes, up, coreGroupOwner, since, quorum, cut, rules, coreGroupDrainedFrom);
+        return new Cluster(
+                id, version, next, nodes, up, coreGroupOwner, since, quorum, cut, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withUp(boolean isUp, SimTime at) {
-        return new Cluster(id, version, settings, nodes, isUp, coreGroupOwner, at, quorum, cut, rules, coreGroupDrainedFrom);
+        return new Cluster(
+                id, version, settings, nodes, isUp, coreGroupOwner, at, quorum, cut, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withCoreGroupOwner(@Nullable HostId node) {
@@ -87,18 +91,31 @@ public record Cluster(
     public Cluster withCoreGroupDrainedTo(HostId node) {
         HostId recorded = coreGroupDrainedFrom == null ? coreGroupOwner : coreGroupDrainedFrom;
         return new Cluster(
-                id, version, settings, nodes, up, node, since, quorum, cut, rules, node.equals(recorded) ? null : recorded);
+                id,
+                version,
+                settings,
+                nodes,
+                up,
+                node,
+                since,
+                quorum,
+                cut,
+                rules,
+                node.equals(recorded) ? null : recorded);
     }
 
     public Cluster withQuorum(Quorum next) {
-        return new Cluster(id, version, settings, nodes, up, coreGroupOwner, since, next, cut, rules, coreGroupDrainedFrom);
+        return new Cluster(
+                id, version, settings, nodes, up, coreGroupOwner, since, next, cut, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withCut(Cut next) {
-        return new Cluster(id, version, settings, nodes, up, coreGroupOwner, since, quorum, next, rules, coreGroupDrainedFrom);
+        return new Cluster(
+                id, version, settings, nodes, up, coreGroupOwner, since, quorum, next, rules, coreGroupDrainedFrom);
     }
 
     public Cluster withRules(ClusterRules next) {
-        return new Cluster(id, version, settings, nodes, up, coreGroupOwner, since, quorum, cut, next, coreGroupDrainedFrom);
+        return new Cluster(
+                id, version, settings, nodes, up, coreGroupOwner, since, quorum, cut, next, coreGroupDrainedFrom);
     }
 }

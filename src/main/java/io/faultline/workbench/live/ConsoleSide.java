@@ -77,7 +77,11 @@ record ConsoleSide(
     ///
     /// @return whether there was one
     boolean goOn(Run run) {
-        if (!given.isRunning() || given.isAwaited(run) || given.isAsking() || run.isHandedIn() || given.isStopPending()) {
+        if (!given.isRunning()
+                || given.isAwaited(run)
+                || given.isAsking()
+                || run.isHandedIn()
+                || given.isStopPending()) {
             return false;
         }
         answer(run); // the output of the cmdlet that it waited for comes first

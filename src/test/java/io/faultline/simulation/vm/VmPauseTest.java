@@ -60,7 +60,6 @@ class VmPauseTest {
         "Checkpoint-VM WEB01, Paused",
         "Stop-VM WEB01, NotRunning",
         "Start-VM WEB01, Paused",
-        "Suspend-VM WEB01, NotRunning",
     })
     void itRefusesWhatNeedsItsGuest(String line, String reason) {
         Scripted end = paused(line).wasRefused(reason);

@@ -57,8 +57,8 @@ class OurFaultTest {
 
     @Test
     void theAttemptGoesOnAfterItAndComesBackWithoutTheLine() {
-        bench.attempt(id).submit("Start-VM -Name WEB01");
         bench.attempt(id).submit("Stop-VM -Name WEB01");
+        bench.attempt(id).submit("Start-VM -Name WEB01");
         bench.pass(Duration.ofSeconds(5));
         bench.attempt(id).change(Pace::paused);
         bench.pass(Duration.ofSeconds(1));
@@ -68,7 +68,7 @@ class OurFaultTest {
         bench.attempt(id).subscribe(true, again);
         assertThat(again.last().state()).isEqualTo(before);
         assertThat(again.last().newCommands()).extracting(CommandLine::text).containsExactly("Stop-VM -Name WEB01");
-        assertThat(bench.sql.queryForObject("select spoiled from attempt_line where seq = 1", String.class))
+        assertThat(bench.sql.queryForObject("select spoiled from attempt_line where seq = 2", String.class))
                 .contains("planted");
     }
 

@@ -133,7 +133,7 @@ class ScriptTypingTest {
 
     @Test
     void aJobThatTheFabricRefusesHasFailed() {
-        bench.attempt(id).submit("$job = Start-VM SQL01 -AsJob; $job.State");
+        bench.attempt(id).submit("$job = Resume-VM SQL01 -AsJob; $job.State");
         bench.pass(Duration.ofSeconds(1));
         assertThat(told()).last().isEqualTo("Failed");
     }

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.host;
 
+import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -27,9 +28,19 @@ public final class HostCmdlets {
                         Module.MANAGEMENT,
                         "Restarts a host.",
                         "Restart-Computer -ComputerName HV01",
-                        (Body.Action) call -> each(call, "ComputerName", OperatorCommand.RestartHost::new),
+                        (Body.Action) HostCmdlets::restart,
                         computer(),
                         Waiting.flag(),
+                        Parameter.choice(
+                                "For",
+                                "Microsoft.PowerShell.Commands.WaitForServiceTypes",
+                                new Object[] {"Wmi", "WinRM", "PowerShell"},
+                                "Specifies the service to wait for. In this simulator, all start with the host."),
+                        Parameter.whole(
+                                "Delay",
+                                1,
+                                Short.MAX_VALUE,
+                                "Specifies the seconds between queries. This simulator notices the restart at once."),
                         force()),
                 Cmdlet.of(
                         "Stop-Computer",
@@ -70,6 +81,18 @@ public final class HostCmdlets {
                                         "Specifies the Windows Server version.")
                                 .at(1)
                                 .required()));
+    }
+
+    private static List<Command> restart(Call call) {
+        if (!call.has("Wait") && (call.has("For") || call.has("Delay"))) {
+            throw call.fails(
+                    ShellError.Kind.PARAMETER,
+                    "InvalidParameter",
+                    "WaitRequired",
+                    "The For and Delay parameters are valid only when the Wait parameter is specified.",
+                    "Add -Wait.");
+        }
+        return each(call, "ComputerName", OperatorCommand.RestartHost::new);
     }
 
     private static Parameter computer() {

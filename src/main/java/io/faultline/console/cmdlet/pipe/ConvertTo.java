@@ -127,7 +127,8 @@ final class ConvertTo {
     }
 
     private static String line(List<? extends @Nullable Object> cells, String between, String quotes) {
-        return Budget.scoped(() -> Cells.joined(cells, between, cell -> cell == null ? "" : quoted(text(cell), between, quotes)));
+        return Budget.scoped(() ->
+                Cells.joined(cells, between, cell -> cell == null ? "" : quoted(text(cell), between, quotes)));
     }
 
     private static String quoted(String text, String between, String quotes) {

@@ -38,15 +38,24 @@ final class JoinString {
     }
 
     private static Listing join(Call call, Listing input) {
-        if (Stream.of("FormatString", "SingleQuote", "DoubleQuote").filter(call::has).count() > 1) {
+        if (Stream.of("FormatString", "SingleQuote", "DoubleQuote")
+                        .filter(call::has)
+                        .count()
+                > 1) {
             throw call.oneSet();
         }
         List<Chosen> property = Chosen.of(call, "Property", input);
         String joined = Cells.joined(
                 input.rows(),
                 Operation.text(call.value("Separator")),
-                row -> text(call, property.isEmpty() ? Objects.value(row) : property.getFirst().value(row)));
-        String result = call.text("OutputPrefix").orElse("") + joined + call.text("OutputSuffix").orElse("");
+                row -> text(
+                        call,
+                        property.isEmpty()
+                                ? Objects.value(row)
+                                : property.getFirst().value(row)));
+        String result = call.text("OutputPrefix").orElse("")
+                + joined
+                + call.text("OutputSuffix").orElse("");
         return Listing.of(List.of(Objects.row(result)), input.errors());
     }
 

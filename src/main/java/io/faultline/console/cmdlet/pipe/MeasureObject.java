@@ -99,10 +99,10 @@ final class MeasureObject {
                     .with("Property", property);
         }
         Row row = Row.of(Kind.MEASURE).with("Count", values.size());
-        List<Object> invalid = Stream.of("Sum", "Average", "StandardDeviation", "AllStats")
-                        .anyMatch(call::has)
-                ? values.stream().filter(one -> !isNumeric(one)).toList()
-                : List.of();
+        List<Object> invalid =
+                Stream.of("Sum", "Average", "StandardDeviation", "AllStats").anyMatch(call::has)
+                        ? values.stream().filter(one -> !isNumeric(one)).toList()
+                        : List.of();
         for (Object one : invalid) {
             errors.add(call.fails(
                             ShellError.Kind.PARAMETER,

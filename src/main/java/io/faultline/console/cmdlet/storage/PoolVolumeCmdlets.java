@@ -61,10 +61,7 @@ public final class PoolVolumeCmdlets {
                         Module.STORAGE,
                         "Expands a virtual disk and its volume.",
                         "Resize-VirtualDisk -FriendlyName Volume1 -Size 5TB",
-                        (Body.Action) call -> each(
-                                call,
-                                disk -> new PoolCommand.ResizeVirtualDisk(
-                                        disk, call.number("Size").orElseThrow().longValue())),
+                        (Body.Action) PoolVolumeCmdlets::resize,
                         disks(),
                         Parameter.amount("Size", "Specifies the new size.").required()),
                 Cmdlet.of(
@@ -153,6 +150,14 @@ public final class PoolVolumeCmdlets {
                 .flatMap(name -> Pools.disks(call, name).stream())
                 .map(command)
                 .toList();
+    }
+
+    private static List<Command> resize(Call call) {
+        long bytes = call.number("Size").orElseThrow().longValue();
+        List<Command> commands = each(call, disk -> new PoolCommand.ResizeVirtualDisk(disk, bytes));
+        call.warn("This simulator also expands the partition and the volume. On Windows, run Resize-Partition"
+                + " afterwards.");
+        return commands;
     }
 
     private static List<Command> made(Call call, boolean csv) {

@@ -23,7 +23,9 @@ import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.DataDisk;
+import io.faultline.fabric.vm.DiskType;
 import io.faultline.fabric.vm.HardDrive;
+import io.faultline.fabric.vm.VhdFile;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmDrives;
 import java.util.ArrayList;
@@ -232,14 +234,16 @@ public final class DiskFiles {
     private static List<Command> resize(Call call) {
         long bytes = call.number("SizeBytes").orElseThrow().longValue();
         return call.texts("Path").stream()
-                .flatMap(path -> resize(call, path, bytes))
+                .flatMap(path -> resize(call, path.replaceFirst("(?i)_\\d+\\.avhdx$", END), bytes))
                 .toList();
     }
 
     /// A file that is named after a VM is found in any folder, as in earlier releases.
     private static Stream<Command> resize(Call call, String text, long bytes) {
         Optional<VhdPath> path = parse(call, text);
-        if (path.flatMap(call.state().maintenance().vhds()::find).isPresent()) {
+        Optional<VhdFile> detached = path.flatMap(call.state().maintenance().vhds()::find);
+        if (detached.isPresent()) {
+            warnOfAllocation(call, detached.get(), bytes);
             return Stream.of(new HardwareCommand.ResizeVhd(host(call), path.orElseThrow(), bytes));
         }
         List<Attached> found = byHandle(call, text)
@@ -252,6 +256,7 @@ public final class DiskFiles {
                                 || path.isPresent()
                                 || one.vm().owner().equals(host(call)))
                         .toList());
+        found.forEach(one -> warnOfAllocation(call, one.drive().file(), bytes));
         if (found.stream().allMatch(one -> one.drive().implicit())) {
             return Lookup.vms(call, vm(text)).stream().map(vm -> new HardwareCommand.ResizeDisk(vm, bytes));
         }
@@ -268,6 +273,13 @@ public final class DiskFiles {
                 : found.getFirst().vm().owner();
         return Stream.of(
                 new HardwareCommand.ResizeVhd(host, found.getFirst().drive().path(), bytes));
+    }
+
+    private static void warnOfAllocation(Call call, VhdFile file, long bytes) {
+        if (file.type() == DiskType.DYNAMIC && file.resized(bytes).fileBytes() > file.fileBytes()) {
+            call.warn("In this simulator, expanding a fully allocated dynamic disk takes the added space at once."
+                    + " On Windows, the file grows only when the guest writes to it.");
+        }
     }
 
     /// `SQL01` of `D:\VMs\SQL01.vhdx`.

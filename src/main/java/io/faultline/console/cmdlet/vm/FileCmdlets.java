@@ -19,6 +19,7 @@ import io.faultline.fabric.VhdPath;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.DataDisk;
 import io.faultline.precondition.VhdPreconditions;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class FileCmdlets {
                 Cmdlet.of(
                         "Test-Path",
                         Module.MANAGEMENT,
-                        "Determines whether virtual hard disk files exist. Other items are not supported in this simulator.",
+                        "Determines whether virtual hard disk files or the root folders of CSVs exist. Other items are not supported in this simulator.",
                         "Test-Path -Path 'C:\\ClusterStorage\\Volume1\\WEB01.vhdx'",
                         (Body.Query) call -> Listing.of(paths(call).stream()
                                 .map(text -> Objects.row(exists(call, text)))
@@ -95,6 +96,13 @@ public final class FileCmdlets {
     private static boolean exists(Call call, String text) {
         FabricState state = call.state();
         Budget.work(state.vms().size());
+        String folder = text.endsWith("\\") ? text : text + "\\";
+        for (Volume volume : state.volumes()) {
+            String file = VhdPaths.format(state, new VhdPath(volume.id(), DataDisk.END));
+            if (volume.isCsv() && file.equalsIgnoreCase(folder + DataDisk.END)) {
+                return VhdPreconditions.isOnline(state, volume.id());
+            }
+        }
         VhdPath path;
         try {
             path = file(call, text);

@@ -145,6 +145,10 @@ public final class InventoryCmdlets {
                 call.number("Generation").map(Number::intValue).orElse(1),
                 disk);
         command.replacedFile(call.state().maintenance().vhds()).ifPresent(path -> reportExisting(call, path));
+        if (bytes > 0) {
+            call.warn("In this simulator, the new disk takes its full size on the volume. On Windows, it starts at"
+                    + " 4 MB. For such a disk, run New-VHD and then New-VM -VHDPath.");
+        }
         return List.of(command);
     }
 

@@ -13,8 +13,11 @@ import io.faultline.fabric.VmId;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.vm.StopKind;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.fabric.vm.VmState;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Starting, stopping and pausing virtual machines.
 public final class VmCmdlets {
@@ -27,7 +30,7 @@ public final class VmCmdlets {
                         Module.HYPER_V,
                         "Starts a virtual machine, or resumes a saved one.",
                         "Start-VM -Name WEB01",
-                        (Body.Action) call -> each(call, OperatorCommand.StartVm::new),
+                        (Body.Action) call -> each(call, VmState.RUNNING, OperatorCommand.StartVm::new),
                         name(),
                         VmNames.computer()),
                 Cmdlet.of(
@@ -48,7 +51,8 @@ public final class VmCmdlets {
                         Module.HYPER_V,
                         "Saves the state of a virtual machine.",
                         "Save-VM -Name WEB01",
-                        (Body.Action) call -> each(call, vm -> new OperatorCommand.StopVm(vm, StopKind.SAVE)),
+                        (Body.Action)
+                                call -> each(call, VmState.SAVED, vm -> new OperatorCommand.StopVm(vm, StopKind.SAVE)),
                         name(),
                         VmNames.computer()),
                 Cmdlet.of(
@@ -56,7 +60,7 @@ public final class VmCmdlets {
                         Module.HYPER_V,
                         "Pauses a virtual machine. It keeps its memory, but the guest does not respond.",
                         "Suspend-VM -Name WEB01",
-                        (Body.Action) call -> each(call, OperatorCommand.SuspendVm::new),
+                        (Body.Action) call -> each(call, VmState.PAUSED, OperatorCommand.SuspendVm::new),
                         name(),
                         VmNames.computer()),
                 Cmdlet.of(
@@ -64,7 +68,9 @@ public final class VmCmdlets {
                         Module.HYPER_V,
                         "Resumes a paused virtual machine.",
                         "Resume-VM -Name WEB01",
-                        (Body.Action) call -> each(call, OperatorCommand.ResumeVm::new),
+                        (Body.Action) call -> vms(call)
+                                .<Command>map(OperatorCommand.ResumeVm::new)
+                                .toList(),
                         name(),
                         VmNames.computer()));
     }
@@ -83,13 +89,29 @@ public final class VmCmdlets {
             throw call.oneSet();
         }
         StopKind how = call.has("TurnOff") ? StopKind.TURN_OFF : call.has("Save") ? StopKind.SAVE : StopKind.SHUTDOWN;
-        return each(call, vm -> new OperatorCommand.StopVm(vm, how));
+        return each(
+                call, how == StopKind.SAVE ? VmState.SAVED : VmState.OFF, vm -> new OperatorCommand.StopVm(vm, how));
     }
 
-    private static List<Command> each(Call call, Function<VmId, Command> command) {
-        return call.texts("Name").stream()
-                .flatMap(name -> Lookup.vms(call, name).stream())
+    private static List<Command> each(Call call, VmState target, Function<VmId, Command> command) {
+        return vms(call)
+                .filter(vm -> call.variables().options().verbatim() || needsChange(call, vm, target))
                 .map(command)
                 .toList();
+    }
+
+    private static Stream<VmId> vms(Call call) {
+        return call.texts("Name").stream().flatMap(name -> Lookup.vms(call, name).stream());
+    }
+
+    /// Warns about a VM that has the target state and is not about to leave it.
+    private static boolean needsChange(Call call, VmId id, VmState target) {
+        Vm vm = call.state().vm(id);
+        boolean settled = target == VmState.PAUSED || vm.wanted() == (target == VmState.RUNNING);
+        if (vm.state() == target && settled && call.state().host(vm.owner()).isRunning()) {
+            call.warn("The virtual machine is already in the specified state.");
+            return false;
+        }
+        return true;
     }
 }

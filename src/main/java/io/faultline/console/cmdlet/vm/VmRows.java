@@ -15,6 +15,7 @@ import io.faultline.fabric.migration.HostMigration;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.replica.ReplicationState;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Checkpoint;
 import io.faultline.fabric.vm.DynamicMemory;
 import io.faultline.fabric.vm.StartAction;
 import io.faultline.fabric.vm.Vm;
@@ -180,9 +181,14 @@ final class VmRows {
         if (vm.isStalled()) {
             return "Disk(s) encountered critical IO errors";
         }
-        boolean moves = state.migrationOf(vm.id()).filter(m -> !m.isQueued()).isPresent()
-                || state.maintenance().move(vm.id()).isPresent();
-        return moves ? "Migrating" : "Operating normally";
+        if (state.migrationOf(vm.id()).filter(m -> !m.isQueued()).isPresent()) {
+            return "Migrating";
+        }
+        if (state.maintenance().move(vm.id()).isPresent()) {
+            return "Moving storage";
+        }
+        boolean merges = vm.spec().disks().checkpoints().stream().anyMatch(Checkpoint::merges);
+        return merges ? "Merging disks" : "Operating normally";
     }
 
     /// The words of Hyper-V's integration service; a guest that still boots has not been heard yet.
