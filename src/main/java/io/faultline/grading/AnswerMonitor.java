@@ -42,6 +42,12 @@ final class AnswerMonitor implements Monitor {
     private int wrong;
     private int before;
     private boolean missed;
+
+    /// Whether its state comes from an earlier try.
+    private boolean carried;
+
+    /// Whether it was missed in an earlier try. The event happening again does not make up for that.
+    private boolean revealed;
     /// Judges what is said after its step was done, by what was true then.
     private @Nullable Supplier<Ruling> late;
 
@@ -100,6 +106,35 @@ final class AnswerMonitor implements Monitor {
         return true;
     }
 
+    CarriedAnswer toCarried() {
+        return new CarriedAnswer(
+                check.id(), given, tries, missed, locked != null, ruling.state(), ruling.points(), ruling.said(), truth);
+    }
+
+    /// Takes over the state of an earlier try.
+    void restore(CarriedAnswer earlier, SimTime now) {
+        carried = true;
+        given = earlier.given();
+        tries = earlier.tries();
+        missed = earlier.missed();
+        revealed = missed;
+        truth = earlier.truth();
+        at = given.isEmpty() ? null : now;
+        locked = earlier.locked() ? now : null;
+        boolean open = earlier.state() == Verdict.State.OPEN;
+        wrong = open ? tries : 0;
+        ruling = new Ruling(earlier.state(), earlier.feedback(), open ? null : now, earlier.points());
+    }
+
+    boolean isCarried() {
+        return carried;
+    }
+
+    /// Returns whether it is a prediction that still earns its full points, but has no answer yet.
+    boolean awaitsPrediction() {
+        return check.isPrediction() && given.isEmpty() && locked == null && !missed;
+    }
+
     @Override
     public int wrongAnswers() {
         return wrong;
@@ -133,8 +168,8 @@ final class AnswerMonitor implements Monitor {
 
     private void lock(Moment moment) {
         if (locked == null) {
-            missed = given.isEmpty() && rules == MarkingRules.SECOND && check.isPrediction();
-            if (!missed) {
+            missed = revealed || (given.isEmpty() && rules == MarkingRules.SECOND && check.isPrediction());
+            if (!missed || !given.isEmpty()) {
                 close(moment);
             }
         }

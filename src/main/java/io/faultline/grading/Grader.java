@@ -11,10 +11,12 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Past;
+import io.faultline.lab.Question;
 import io.faultline.lab.Step;
 import io.faultline.lab.Variant;
 import io.faultline.lab.view.LabView;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Judges one attempt at a lab. It is fed every entry of the history once, in order, with the state as it is when the
@@ -193,6 +196,45 @@ public final class Grader {
         sheet = null;
         bought.add(new HintBought(step, number, mode.costOf(hint.get().cost()), now));
         return true;
+    }
+
+    /// Returns the state of every question, for a retry.
+    public List<CarriedAnswer> carriedAnswers() {
+        return questions(steps.values()).map(AnswerMonitor::toCarried).toList();
+    }
+
+    /// Takes over the state of a question from an earlier try.
+    public void restore(CarriedAnswer earlier) {
+        sheet = null;
+        questions(steps.values())
+                .filter(question -> question.check().id().equals(earlier.check()))
+                .forEach(question -> question.restore(earlier, now));
+        close(openSteps, Moment.quiet(now, state, views));
+    }
+
+    /// Returns the unanswered predictions that would lose points if their event happened now.
+    public List<Check> predictionsAtRisk() {
+        return questions(handedIn == null ? openSteps : List.of())
+                .filter(AnswerMonitor::awaitsPrediction)
+                .map(AnswerMonitor::check)
+                .toList();
+    }
+
+    /// Returns whether an event that the learner caused would lock a prediction. It changes no verdict.
+    public boolean wouldLock(Check prediction, Recorded<Event> entry, FabricState before, FabricState after) {
+        Moment moment = Moment.of(entry, before, after, views, lab.startsAt(), true);
+        return prediction
+                .question()
+                .flatMap(Question::lock)
+                .filter(lock -> moment.matches(lock.events()))
+                .isPresent();
+    }
+
+    private static Stream<AnswerMonitor> questions(Collection<StepWatch> of) {
+        return of.stream()
+                .flatMap(step -> step.monitors().stream())
+                .filter(AnswerMonitor.class::isInstance)
+                .map(AnswerMonitor.class::cast);
     }
 
     /// What was earned under an older model stands from now on, and the steps that were done are.
@@ -376,6 +418,9 @@ public final class Grader {
         }
         if (any) {
             openWhatCan();
+            if (questions(openSteps).anyMatch(AnswerMonitor::isCarried)) {
+                close(openSteps, moment); // a step may open with all of its questions answered
+            }
         }
     }
 
