@@ -1,5 +1,6 @@
 package io.faultline.course;
 
+import io.faultline.course.store.AssignedAttempts;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.Givens;
 import io.faultline.workbench.model.AttemptId;
@@ -30,6 +31,11 @@ final class GivenAttempts implements Givens {
                 .param("ids", attempts.stream().map(AttemptId::value).toList())
                 .query((row, number) -> new AttemptId(row.getLong("attempt_id")))
                 .list());
+    }
+
+    @Override
+    public void replace(AttemptId current, AttemptId retry) {
+        new AssignedAttempts(sql).replace(current, retry);
     }
 
     @Override

@@ -24,6 +24,9 @@ public interface Givens {
         public boolean isReleased(AttemptId attempt) {
             return true;
         }
+
+        @Override
+        public void replace(AttemptId current, AttemptId retry) {}
     };
 
     /// Those of these that are no practice.
@@ -34,4 +37,7 @@ public interface Givens {
 
     /// Whether its owner may read what people look for when they mark it: others may still be at work.
     boolean isReleased(AttemptId attempt);
+
+    /// Makes a retry count in place of the current try, without using up an attempt. It joins the caller's transaction.
+    void replace(AttemptId current, AttemptId retry);
 }

@@ -42,6 +42,12 @@ final class OpenAttempts {
         return Optional.ofNullable(attempt);
     }
 
+    /// Adds an attempt that has just been stored, unless somebody has loaded it already.
+    void adopt(LiveAttempt attempt) {
+        attempt.presence().touch();
+        live.putIfAbsent(attempt.opening().id(), attempt);
+    }
+
     Optional<LiveAttempt> inMemory(AttemptId id) {
         return Optional.ofNullable(live.get(id));
     }

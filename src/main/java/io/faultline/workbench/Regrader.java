@@ -1,5 +1,6 @@
 package io.faultline.workbench;
 
+import io.faultline.grading.CarriedAnswer;
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Situation;
@@ -7,12 +8,18 @@ import io.faultline.lab.Variant;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
+import io.faultline.workbench.model.CarriedLine;
+import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Written;
+import io.faultline.workbench.replay.Branch;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.replay.Upgrade;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Judges an attempt anew, under any revision of its lab, by doing again what its journal says. Nothing is
 /// written. Whoever asks has made sure whose attempt it is. May be called from several threads.
@@ -44,7 +51,7 @@ public final class Regrader {
             return new Outcome.Diverged(
                     0, "This revision selects different scenarios from those that the learner answered.");
         }
-        Written written = around.lines().written(attempt);
+        Written written = regradeCarried(opening, revised, around.lines().written(attempt), new HashMap<>());
         Beginning beginning = around.tasks().of(opening, revised);
         Replay.Result result = around.replay().of(beginning, written);
         if (written.last().isPresent() || (!isEqual(result) && isOfAnotherModel(opening, written))) {
@@ -58,6 +65,41 @@ public final class Regrader {
             case Replay.Result.Broken(var fault) ->
                 new Outcome.Diverged(written.lines().size(), "The attempt cannot be replayed: " + fault.getMessage());
         };
+    }
+
+    /// Grades the answers that were carried over from earlier tries again, in the tries where they were given. One
+    /// whose try does not replay under the revision keeps its result.
+    ///
+    /// @param graded the answers of each try that has been replayed, by its ID
+    private Written regradeCarried(Opening opening, Lab revised, Written written, Map<Long, List<CarriedAnswer>> graded) {
+        List<JournalLine> lines = new ArrayList<>();
+        for (JournalLine line : written.lines()) {
+            if (line.kind() != JournalLine.Kind.CARRIED) {
+                lines.add(line);
+                continue;
+            }
+            CarriedLine carried = CarriedLine.parse(line.text());
+            CarriedAnswer answer = answersOf(carried.source(), opening, revised, graded).stream()
+                    .filter(other -> other.check().equals(carried.answer().check()))
+                    .findFirst()
+                    .orElse(carried.answer());
+            String text = new CarriedLine(carried.source(), answer).text();
+            lines.add(new JournalLine(line.seq(), line.at(), line.kind(), text, line.spoiled()));
+        }
+        return written.with(lines);
+    }
+
+    private List<CarriedAnswer> answersOf(long id, Opening opening, Lab revised, Map<Long, List<CarriedAnswer>> graded) {
+        List<CarriedAnswer> answers = graded.get(id);
+        if (answers == null) {
+            AttemptId source = new AttemptId(id);
+            Written written = regradeCarried(opening, revised, around.lines().written(source), graded);
+            answers = around.replay().of(around.tasks().of(opening, revised), written) instanceof Replay.Result.Equal(var run)
+                    ? Branch.Knowledge.of(source, run).answers()
+                    : List.of();
+            graded.put(id, answers);
+        }
+        return answers;
     }
 
     private boolean isOfAnotherModel(Opening opening, Written written) {

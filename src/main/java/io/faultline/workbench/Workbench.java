@@ -12,20 +12,26 @@ import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptRow;
+import io.faultline.workbench.model.AttemptTry;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.Closed;
 import io.faultline.workbench.model.CommandLine;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Sitting;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
+import io.faultline.workbench.model.TrySummary;
+import io.faultline.workbench.replay.TryMeter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.stereotype.Service;
@@ -42,6 +48,8 @@ public class Workbench {
     private final Oversight oversight;
     private final Givens givens;
     private final Accounts accounts;
+    private final Retries retries;
+    private final Sandboxes sandboxes;
 
     Workbench(
             OpenAttempts attempts,
@@ -56,6 +64,8 @@ public class Workbench {
         this.current = current;
         this.oversight = oversight;
         this.accounts = accounts;
+        this.retries = new Retries(attempts, around, givens, Thread::startVirtualThread);
+        this.sandboxes = new Sandboxes(attempts, around);
     }
 
     /// Begins a new attempt for the caller, guided.
@@ -100,7 +110,68 @@ public class Workbench {
     /// @throws io.faultline.source.ProblemException when its blueprint cannot be read
     @ForSignedIn
     public AttemptId open(Prepared prepared) {
-        return Preparation.of(current.require().id(), prepared, around);
+        return sandboxes.open(current.require().id(), prepared);
+    }
+
+    /// Opens a blueprint as a sandbox for the caller, after running its script.
+    ///
+    /// @return completed with a [io.faultline.source.ProblemException] if the file cannot be used
+    @ForSignedIn
+    public CompletableFuture<AttemptId> openFile(String name, String text) {
+        PersonId owner = current.require().id();
+        return CompletableFuture.supplyAsync(
+                () -> sandboxes.open(owner, name, text),
+                task -> Thread.ofPlatform().daemon().name("sandbox-import").start(task));
+    }
+
+    /// Returns a source of the file for `simulate` that holds a sandbox's blueprint and its commands so far.
+    @ForSignedIn
+    public Supplier<String> sandboxFile(AttemptId id) {
+        Opening opening = mayBeSeen(id);
+        if (opening.task() instanceof Task.OfLab) {
+            throw notYours();
+        }
+        return () -> sandboxes.save(opening);
+    }
+
+    /// Returns all tries of an attempt in order. The last one counts.
+    @ForSignedIn
+    public List<AttemptTry> tries(AttemptId id) {
+        return around.attempts().retries().triesOf(mayBeSeen(id).id());
+    }
+
+    /// Returns whether the caller may start a new try from this one.
+    @ForSignedIn
+    public boolean canRetry(AttemptId id) {
+        return mayBeSeen(id).owner().equals(current.require().id())
+                && retries.refusal(around.attempts().retries().triesOf(id)).isEmpty();
+    }
+
+    /// Starts a new try from a point of any try of the caller's. It replaces the current try, whose answers and hints
+    /// carry over.
+    ///
+    /// @return completed once it is stored, or with a [io.faultline.workbench.model.RetryRefusedException]
+    @ForSignedIn
+    public CompletableFuture<AttemptId> retry(AttemptId id, RetryPoint point) {
+        Opening source = mayBeSeen(id);
+        if (!source.owner().equals(current.require().id())) {
+            throw notYours();
+        }
+        return retries.start(source, point);
+    }
+
+    /// Measures downtime, data loss and moves in a try of an attempt that has several.
+    ///
+    /// @return completed with nothing if the try cannot be replayed
+    @ForSignedIn
+    public CompletableFuture<Optional<TrySummary>> summarize(AttemptId id) {
+        if (tries(id).size() < 2) {
+            throw notYours();
+        }
+        return CompletableFuture.supplyAsync(
+                () -> attempts.find(id)
+                        .map(live -> TryMeter.summarize(around.replay(), live.beginning(), around.lines().written(id))),
+                Thread::startVirtualThread);
     }
 
     /// Comes back to an attempt, or looks at one.
@@ -116,7 +187,7 @@ public class Workbench {
         Optional<LiveAttempt> live = attempts.find(id);
         Optional<Closed> closed =
                 live.isPresent() ? Optional.empty() : around.attempts().find(id).map(this::closed);
-        return new Attempt(attempts, opening, live.map(LiveAttempt::beginning), closed, otherOwner, purpose(id));
+        return new Attempt(attempts, opening, live.map(LiveAttempt::beginning), closed, otherOwner, purpose(opening));
     }
 
     /// The caller's own attempts, the one last seen first.
@@ -173,7 +244,10 @@ public class Workbench {
         return new Closed(closure.at(), closure.why(), around.attempts().keepsake(opening.id()), lines);
     }
 
-    private Purpose purpose(AttemptId id) {
+    private Purpose purpose(Opening opening) {
+        AttemptId id = opening.replaced()
+                ? around.attempts().retries().triesOf(opening.id()).getLast().id()
+                : opening.id();
         if (givens.of(List.of(id)).isEmpty()) {
             return Purpose.PRACTICE;
         }

@@ -14,6 +14,7 @@ final class LabBench {
         int times = options.number("--times", FreshJvm.TIMES);
         int attempts = options.number("--attempts", 300);
         replay(times);
+        retry(times);
         heap(times);
         cost(attempts, options.number("--seconds", 120));
     }
@@ -24,6 +25,16 @@ final class LabBench {
         table.row("", run[0], run[1], run[2], run[3]);
         table.print();
         Goal.atMost("replay of 30 minutes, ms, warm", run[1], 20);
+    }
+
+    private static void retry(int times) throws IOException, InterruptedException {
+        double[] run = FreshJvm.medians(times, AttemptLoad.class, "retry");
+        Table table = new Table("30 minutes of work", "reopening", "retry");
+        table.row("ms, warm", run[0], run[1]);
+        table.row("allocated MB", run[2] / 1e6, run[3] / 1e6);
+        table.print();
+        Goal.atMost("time of a retry, to reopening", run[1] / run[0], 1.5);
+        Goal.atMost("memory of a retry, to reopening", run[3] / run[2], 1.5);
     }
 
     private static void heap(int times) throws IOException, InterruptedException {

@@ -9,11 +9,14 @@ import io.faultline.workbench.library.LabRevisions;
 import io.faultline.workbench.library.Labs;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Surroundings;
+import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
+import io.faultline.workbench.model.RetryPoint;
+import io.faultline.workbench.model.Write;
 import io.faultline.workbench.model.Written;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Tasks;
@@ -46,6 +49,7 @@ public final class AttemptLoad {
     public static void main(String[] args) throws Exception {
         switch (args[0]) {
             case "replay" -> replay();
+            case "retry" -> retry();
             case "heap" -> heap(Integer.parseInt(args[1]), args[2].equals("busy"));
             case "cost" -> cost(Integer.parseInt(args[1]), args[2].equals("busy"), Integer.parseInt(args[3]));
             default -> throw new IllegalArgumentException("Unknown question " + args[0] + ".");
@@ -53,18 +57,57 @@ public final class AttemptLoad {
         System.exit(0);
     }
 
+    /// Prints the milliseconds and the allocated bytes of reopening 30 minutes of work, and of retrying it from its end.
+    private static void retry() {
+        var threads = (com.sun.management.ThreadMXBean) java.lang.management.ManagementFactory.getThreadMXBean();
+        try (TestBench bench = TestBench.inMemory()) {
+            bench.keepsRevisions();
+            double[][] samples = new double[4][200];
+            for (int round = 0; round < samples[0].length; round++) {
+                AttemptId id = bench.open(LAB);
+                bench.around.lines().write(halfAnHour().stream()
+                        .<Write>map(line -> new Write.AddLine(id, line))
+                        .toList());
+                List<Runnable> sides = List.of(() -> bench.attempt(id), () -> {
+                    var started = new Retries(bench.attempts, bench.around, Givens.NONE, Runnable::run)
+                            .start(bench.attempt(id).opening(), new RetryPoint.At(SimTime.ofSeconds(30 * 60)));
+                    bench.commit();
+                    bench.attempt(started.join());
+                });
+                for (int side = 0; side < 2; side++) {
+                    long bytes = threads.getCurrentThreadAllocatedBytes();
+                    long start = System.nanoTime();
+                    sides.get(side).run();
+                    samples[side][round] = (System.nanoTime() - start) / 1e6;
+                    samples[side + 2][round] = threads.getCurrentThreadAllocatedBytes() - bytes;
+                }
+            }
+            for (double[] figure : samples) {
+                double[] warm = Arrays.copyOfRange(figure, figure.length / 2, figure.length);
+                Arrays.sort(warm);
+                System.out.print(warm[warm.length / 2] + " ");
+            }
+            System.out.println();
+        }
+    }
+
+    private static List<JournalLine> halfAnHour() {
+        List<JournalLine> lines = new ArrayList<>();
+        for (int i = 0; i < 30 * 60 / EVERY_SECONDS; i++) {
+            SimTime at = SimTime.ofSeconds((i + 1) * EVERY_SECONDS);
+            String line = LabLines.line(i);
+            if (!line.startsWith("Get-")) {
+                lines.add(JournalLine.of(lines.size() + 1, at, JournalLine.Kind.COMMAND, line));
+            }
+        }
+        return lines;
+    }
+
     /// Milliseconds to replay thirty minutes: the first time in the process, and the median when warm.
     private static void replay() {
         try (TestBench bench = TestBench.inMemory()) {
             Beginning beginning = bench.around.tasks().of(LAB, Terms.of(Mode.GUIDED, 1));
-            List<JournalLine> lines = new ArrayList<>();
-            for (int i = 0; i < 30 * 60 / EVERY_SECONDS; i++) {
-                SimTime at = SimTime.ofSeconds((i + 1) * EVERY_SECONDS);
-                String line = LabLines.line(i);
-                if (!line.startsWith("Get-")) {
-                    lines.add(JournalLine.of(lines.size() + 1, at, JournalLine.Kind.COMMAND, line));
-                }
-            }
+            List<JournalLine> lines = halfAnHour();
             Written written = new Written(lines, List.of(), List.of());
             Replay replay = new Replay(FabricSimulation::from);
             double[] millis = new double[400];

@@ -45,6 +45,10 @@ public final class BenchRoom {
     public final Drafts drafts;
 
     public BenchRoom(AccountRoom accounts, Oversight oversight, LabLibrary library) {
+        this(accounts, oversight, library, Givens.NONE);
+    }
+
+    public BenchRoom(AccountRoom accounts, Oversight oversight, LabLibrary library, Givens givens) {
         JdbcTemplate sql = accounts.database.batches();
         JournalTables lines = new JournalTables(sql);
         TransactionTemplate transactions =
@@ -65,7 +69,7 @@ public final class BenchRoom {
         standings = new Standings(accounts.database.sql(), attempts);
         regrader = new Regrader(around);
         collector = new Collector(attempts);
-        workbench = new Workbench(attempts, around, accounts.current, oversight, Givens.NONE, accounts.accounts);
+        workbench = new Workbench(attempts, around, accounts.current, oversight, givens, accounts.accounts);
         drafts = new Drafts(accounts.database.sql(), accounts.current);
     }
 

@@ -26,7 +26,7 @@ class PreparationTest {
     @Test
     void itStandsWhereItWasToldToAndGoesOnFromThere() {
         try (TestBench bench = TestBench.inMemory()) {
-            AttemptId id = Preparation.of(bench.person("Ann"), HALF, bench.around);
+            AttemptId id = new Sandboxes(bench.attempts, bench.around).open(bench.person("Ann"), HALF);
             bench.restart();
             BenchView view = view(bench, id);
             assertThat(view.now()).isEqualTo(HALF.until());

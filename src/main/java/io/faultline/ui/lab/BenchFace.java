@@ -5,6 +5,9 @@ import com.vaadin.flow.component.html.Div;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.lab.Step;
+import io.faultline.ui.lab.tries.RetryDialogs;
+import io.faultline.ui.lab.tries.RetryStepButton;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     private final List<Pane> panes = new ArrayList<>();
     private @Nullable Glance last;
     private @Nullable Typing typing;
+    private Optional<RetryStepButton> retryStep = Optional.empty();
 
     BenchFace(Attempt attempt) {
         this.attempt = attempt;
@@ -53,6 +57,16 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     /// Before it is shown for the first time.
     void resume(Typing typed) {
         typing = typed;
+    }
+
+    /// Offers to retry each step. Call this before it is shown for the first time.
+    void offerRetries(RetryDialogs dialogs) {
+        retryStep = attempt.lab().map(lab -> slot(new RetryStepButton(lab, dialogs)));
+    }
+
+    @Override
+    public Optional<Component> stepAction(Step step) {
+        return retryStep.map(button -> button.forStep(step));
     }
 
     void show(BenchView view) {
@@ -108,6 +122,9 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     public Optional<String> locked() {
         if (attempt.isReadOnly()) {
             return Optional.of("Read-only view. Only the owner of this attempt can make changes.");
+        }
+        if (last().filter(glance -> glance.view().isReplaced()).isPresent()) {
+            return Optional.of("A later try has replaced this one. Open the current try to make changes.");
         }
         boolean handedIn = last().flatMap(glance -> glance.view().sheet())
                 .map(sheet -> sheet.handedIn())

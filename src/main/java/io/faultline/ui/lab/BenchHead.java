@@ -14,6 +14,7 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.Notice;
+import io.faultline.workbench.model.Purpose;
 import java.util.Optional;
 
 /// What this attempt is, how it stands, whether it is kept, and the way to its end. Both parts stand in the bar.
@@ -26,6 +27,7 @@ final class BenchHead extends Div implements Pane {
     private final Span saved = new Span();
     private final Anchor result;
     private String shownSaved = "";
+    private boolean replaced;
 
     BenchHead(Attempt attempt) {
         this.attempt = attempt;
@@ -45,6 +47,9 @@ final class BenchHead extends Div implements Pane {
         result.addClassNames("btn", "primary");
         result.setVisible(false);
         add(title, tag(mode()));
+        if (lab.isPresent()) {
+            add(tag(attempt.purpose() == Purpose.PRACTICE ? "Practice" : "Counts for assignment"));
+        }
         attempt.otherOwner().ifPresent(name -> add(tag(name), tag("Read-only")));
         add(gap, points, saved);
         act.add(result);
@@ -72,6 +77,7 @@ final class BenchHead extends Div implements Pane {
         Optional<Sheet> sheet = glance.view().sheet();
         boolean handedIn = sheet.filter(Sheet::handedIn).isPresent();
         boolean late = glance.view().notices().stream().anyMatch(n -> n.kind() == Notice.Kind.JOURNAL_LATE);
+        replaced = glance.view().isReplaced();
         save(handedIn ? "submitted" : late ? "not saved yet" : "saved");
         lab.ifPresent(of -> sheet.ifPresent(now -> show(of, now)));
     }
@@ -85,7 +91,7 @@ final class BenchHead extends Div implements Pane {
         }
         result.setVisible(sheet.handedIn());
         handIn.ifPresent(button -> {
-            button.setVisible(!sheet.handedIn());
+            button.setVisible(!sheet.handedIn() && !replaced);
             button.show(sheet);
         });
     }

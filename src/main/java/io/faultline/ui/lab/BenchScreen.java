@@ -4,6 +4,7 @@ import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.DetachEvent;
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.page.PageVisibility;
 import com.vaadin.flow.router.BeforeEnterEvent;
@@ -12,6 +13,8 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.signals.Signal;
 import io.faultline.kernel.SimTime;
+import io.faultline.ui.lab.sandbox.SandboxTools;
+import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.ui.shell.HasHead;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.shell.MainLayout;
@@ -113,8 +116,14 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         if (!bench.attempt().isReadOnly()) {
             bench.resume(new Typing(drafts, bench.attempt().id()));
         }
+        Attempt attempt = bench.attempt();
+        Optional<RetryDialogs> retries = RetryDialogs.of(workbench, attempt);
+        retries.ifPresent(bench::offerRetries);
+        if (attempt.lab().isEmpty()) {
+            bench.layout().text(bench.slot(new SandboxTools(workbench, attempt, bench, retries)));
+        }
         open = bench;
-        show(bench);
+        show(bench, workbench.tries(attempt.id()).size());
         if (isAttached()) {
             listen(ui, bench);
         }
@@ -122,19 +131,26 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
 
     private void lookBack(UI ui, Attempt attempt, SimTime time) {
         long visit = visits;
+        Optional<RetryDialogs> retries = RetryDialogs.of(workbench, attempt);
+        int tries = workbench.tries(attempt.id()).size();
         Later.show(ui, attempt.viewAt(time).thenCombine(attempt.look(), Looked::new), looked -> {
             if (visit == visits) {
-                show(new PastBench(attempt, looked.past(), looked.now()));
+                show(new PastBench(attempt, looked.past(), looked.now(), retries), tries);
             }
         });
     }
 
     private record Looked(BenchView past, BenchView now) {}
 
-    private void show(BenchFace bench) {
+    private void show(BenchFace bench, int tries) {
         head.removeAll();
         act.removeAll();
         head.add(bench.head());
+        if (tries > 1) {
+            var compare = new Anchor("/tries/" + bench.attempt().id(), "Compare tries");
+            compare.addClassName("btn");
+            act.add(compare);
+        }
         if (bench instanceof BenchPage withFabric) {
             act.add(new ReviewButton(withFabric, advisors, errands));
         }

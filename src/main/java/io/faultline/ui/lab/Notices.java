@@ -1,5 +1,6 @@
 package io.faultline.ui.lab;
 
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
@@ -74,7 +75,7 @@ final class Notices extends Div implements Pane {
 
     /// Of no more interest where the clock has stopped for good.
     private static boolean isAboutTime(Notice notice) {
-        return notice.kind() == Notice.Kind.PAUSED_UNWATCHED || notice.kind() == Notice.Kind.NOTHING_DUE;
+        return notice.kind() == Notice.Kind.PAUSED_UNWATCHED || notice.kind() == Notice.Kind.NOTHING_DUE || notice.kind() == Notice.Kind.DEADLINE;
     }
 
     private Div handedIn() {
@@ -99,12 +100,17 @@ final class Notices extends Div implements Pane {
         line.addClassNames("told", "ours");
         line.getElement().setAttribute("role", "status");
         switch (notice.kind()) {
-            case PAUSED_UNWATCHED -> {
+            case PAUSED_UNWATCHED, DEADLINE -> {
                 if (!attempt.isReadOnly()) {
                     line.add(button("Continue", attempt::start));
                 }
             }
-            case OUR_FAULT, NOTHING_DUE, UPGRADED, RELOADED ->
+            case REPLACED -> {
+                var all = new Anchor("/tries/" + attempt.id(), "Show all tries");
+                all.addClassNames("btn", "small");
+                line.add(all);
+            }
+            case OUR_FAULT, NOTHING_DUE, PREDICTION, UPGRADED, RELOADED ->
                 line.add(button("Close", () -> {
                     dismissed.add(notice);
                     line.removeFromParent();

@@ -9,6 +9,7 @@ import io.faultline.ui.lab.console.PastConsole;
 import io.faultline.ui.lab.pane.Decision;
 import io.faultline.ui.lab.text.PastText;
 import io.faultline.ui.lab.time.TimeBar;
+import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
 import java.util.List;
@@ -21,14 +22,14 @@ final class PastBench extends BenchPage {
 
     /// @param past what was then
     /// @param now  the attempt as it stands
-    PastBench(Attempt attempt, BenchView past, BenchView now) {
-        this(attempt, past, Decision.of(attempt, now.sheet()));
+    PastBench(Attempt attempt, BenchView past, BenchView now, Optional<RetryDialogs> retries) {
+        this(attempt, past, Decision.of(attempt, now.sheet()), retries);
     }
 
-    private PastBench(Attempt attempt, BenchView past, List<Decision> decisions) {
+    private PastBench(Attempt attempt, BenchView past, List<Decision> decisions, Optional<RetryDialogs> retries) {
         super(
                 attempt,
-                new PastBand(attempt, past.now()),
+                new PastBand(attempt, past.now(), retries),
                 glance -> decisions.stream()
                         .filter(one -> !one.at().isAfter(past.now()))
                         .toList());

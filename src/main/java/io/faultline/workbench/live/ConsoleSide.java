@@ -80,7 +80,7 @@ record ConsoleSide(
         if (!given.isRunning()
                 || given.isAwaited(run)
                 || given.isAsking()
-                || run.isHandedIn()
+                || run.isReadOnly()
                 || given.isStopPending()) {
             return false;
         }

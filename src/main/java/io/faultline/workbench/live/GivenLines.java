@@ -37,6 +37,7 @@ public final class GivenLines {
     private final Variables variables;
     private final Variables prompt;
     private final LateAnswers answers = new LateAnswers();
+    private final PredictionGuard predictions = new PredictionGuard();
     private TypedLine line = TypedLine.none();
 
     public GivenLines(AttemptId attempt, List<JournalLine> before, Notices notices, ScriptHost host) {
@@ -166,6 +167,12 @@ public final class GivenLines {
 
     /// Gives the commands of a step, unless one of them could not be stored.
     private TypedLine.Given give(TypedLine typed, ScriptStep step, Run run, String by, List<Write> writes) {
+        Optional<String> forfeit = by.isEmpty() ? predictions.check(run, step.commands()) : Optional.empty();
+        if (forfeit.isPresent()) {
+            typed.end();
+            notices.add(Notice.Kind.PREDICTION, run.now(), forfeit.get());
+            return new TypedLine.Given(new Outcome.Told(forfeit.get()), step.commands());
+        }
         List<String> canonical = new ArrayList<>();
         long characters = 0;
         for (Command command : step.commands()) {
@@ -215,6 +222,16 @@ public final class GivenLines {
     /// Whether a line has not come back yet.
     boolean isAwaited(Run run) {
         return !line.awaited().isOver(run);
+    }
+
+    /// Returns the latest time until which the current line waits.
+    SimTime awaitedUntil() {
+        return line.awaited().until();
+    }
+
+    /// Ends the current line without running its `finally` blocks.
+    void abandon() {
+        line.end();
     }
 
     /// When it wakes up, if it sleeps.

@@ -39,6 +39,9 @@ final class LabSide {
 
     /// Why a line is not even tried, if it is not.
     Optional<String> refusal(Run run, String typed) {
+        if (run.isReplaced()) {
+            return Optional.of(Notices.REPLACED);
+        }
         if (run.isHandedIn()) {
             return Optional.of("This attempt has been submitted. Start a new attempt to run more commands.");
         }
@@ -48,7 +51,7 @@ final class LabSide {
 
     /// An answer, or a hint that was read; nothing once it was handed in.
     List<Write> say(Run run, JournalLine.Kind kind, String text) {
-        return run.isHandedIn() ? List.of() : List.of(given.say(run, kind, text));
+        return run.isReadOnly() ? List.of() : List.of(given.say(run, kind, text));
     }
 
     HandedIn handIn(Run run) {

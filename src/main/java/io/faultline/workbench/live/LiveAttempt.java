@@ -14,8 +14,10 @@ import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Receipt;
 import io.faultline.workbench.model.StorableText;
+import io.faultline.workbench.model.RetryRefusedException;
 import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Subscription;
+import io.faultline.workbench.replay.Branch;
 import io.faultline.workbench.replay.PastView;
 import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.store.Journal;
@@ -123,17 +125,17 @@ public final class LiveAttempt {
 
     /// @return completed once what the line did is in the journal; at once when it did nothing
     public CompletableFuture<Outcome> submit(String typed) {
-        return outcomeOf(result -> turns.submit(typed, result));
+        return outcomeOf(result -> turns.input().submit(turns.run(), typed, result));
     }
 
     /// Runs a line at the prompt. If it has to be queued, the result is completed at once.
     public CompletableFuture<Outcome> enter(String typed) {
-        return outcomeOf(result -> turns.enter(typed, result));
+        return outcomeOf(result -> turns.input().enter(turns.run(), typed, result));
     }
 
     /// Answers the confirmation at the prompt.
     public CompletableFuture<Outcome> reply(String answer) {
-        return outcomeOf(result -> turns.reply(answer, result));
+        return outcomeOf(result -> turns.input().reply(turns.run(), answer, result));
     }
 
     private CompletableFuture<Outcome> outcomeOf(Consumer<CompletableFuture<Outcome>> request) {
@@ -165,7 +167,32 @@ public final class LiveAttempt {
     }
 
     public CompletableFuture<Receipt> handIn() {
-        return stopping(() -> asked(result -> turns.handIn(result::complete)));
+        return stopping(() -> asked(result -> {
+            if (turns.run().isReplaced() && !turns.run().isHandedIn()) {
+                result.completeExceptionally(new IllegalStateException(Notices.REPLACED));
+            } else {
+                turns.handIn(result::complete);
+            }
+        }));
+    }
+
+    /// Makes it read-only, so that a retry can take its place. Of two retries at once, the second is refused.
+    ///
+    /// @return completed once its journal is stored
+    public CompletableFuture<Branch.Knowledge> replace() {
+        return stopping(() -> asked(result -> {
+            if (turns.run().isReplaced()) {
+                result.completeExceptionally(new RetryRefusedException("Another try has just been started."));
+            } else {
+                Branch.Knowledge knowledge = Branch.Knowledge.of(opening.id(), turns.run());
+                turns.replace(() -> result.complete(knowledge));
+            }
+        }));
+    }
+
+    /// Undoes [#replace] after the retry has failed.
+    public void reinstate() {
+        post(() -> turns.setReplaced(false));
     }
 
     public CompletableFuture<Void> change(UnaryOperator<Pace> pace) {

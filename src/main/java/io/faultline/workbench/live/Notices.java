@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /// What an attempt has to say about itself, newest last; of each kind only the newest, but for our own faults.
 public final class Notices {
+    static final String REPLACED = "A later try has replaced this one, which is now read-only.";
+
     private static final int MOST = 8;
 
     private final List<Notice> open = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 
 /// Types the lines of scheduled tasks as a person would: the journal has each of them, with the name of its task. What
 /// a restart has cut off stays so.
@@ -27,33 +28,34 @@ final class TaskTyping {
 
     private final AttemptId attempt;
     private final GivenLines given;
-    private final LabSide lab;
+    private final BiFunction<Run, String, Optional<String>> refusals;
     private final ConsoleLog console;
     private final TreeMap<Integer, Variables> variables = new TreeMap<>();
     private final BiConsumer<List<Write>, ConsoleEntry> typed;
 
+    /// @param refusals says why a command is not allowed, if so
     /// @param typed takes what must be in the journal before the entry may be shown
     TaskTyping(
             AttemptId attempt,
             GivenLines given,
-            LabSide lab,
+            BiFunction<Run, String, Optional<String>> refusals,
             ConsoleLog console,
             BiConsumer<List<Write>, ConsoleEntry> typed) {
         this.attempt = attempt;
         this.given = given;
-        this.lab = lab;
+        this.refusals = refusals;
         this.console = console;
         this.typed = typed;
     }
 
     /// All that are due now.
     void type(Run run) {
-        for (Optional<TaskRun> due = run.task(); due.isPresent() && !run.isHandedIn(); due = run.task()) {
+        for (Optional<TaskRun> due = run.task(); due.isPresent() && !run.isReadOnly(); due = run.task()) {
             TaskRun task = due.get();
             String by = CommandLine.BY_TASK
                     + StorableText.clean(task.task(), LONGEST_NAME).replaceAll("\\R", " ");
             List<Write> writes = new ArrayList<>();
-            Optional<String> refusal = lab.refusal(run, task.text());
+            Optional<String> refusal = refusals.apply(run, task.text());
             Outcome outcome = refusal.<Outcome>map(Outcome.Told::new)
                     .orElseGet(() -> given.whole(run, task.text(), by, known(task), writes));
             boolean refused = refusal.isPresent() || outcome.all().stream().anyMatch(TaskTyping::isRefused);
@@ -88,7 +90,7 @@ final class TaskTyping {
 
     /// Lets time pass up to `target`, and types all that is due on the way.
     void typeUntil(SimTime target, Run run) {
-        while (!run.isHandedIn() && run.advanceToTask(target)) {
+        while (!run.isReadOnly() && run.advanceToTask(target)) {
             type(run);
         }
         run.advanceTo(target);
@@ -100,7 +102,7 @@ final class TaskTyping {
 
     void interrupt(Run run) {
         for (TaskRun task : run.state().maintenance().tasks().runs()) {
-            if (task.isRunning() && !run.isHandedIn()) {
+            if (task.isRunning() && !run.isReadOnly()) {
                 List<Write> writes = new ArrayList<>();
                 StopTask stop = new StopTask(task.task(), true);
                 tell(run, Shell.print(stop), given.control(run, stop, "", writes), writes);

@@ -12,10 +12,9 @@ import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Notice.Kind;
 import io.faultline.workbench.model.Opening;
-import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Receipt;
-import io.faultline.workbench.model.StorableText;
+import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.model.Written;
@@ -23,8 +22,6 @@ import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.store.Journal;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -34,7 +31,6 @@ import org.slf4j.LoggerFactory;
 /// then what was asked for, then whoever must be told.
 public final class Turns {
     private static final long UNWATCHED = 60 * Slots.SECOND;
-    private static final long A_DAY = 24 * 3_600 * 1_000_000L;
     private static final Logger LOG = LoggerFactory.getLogger(Turns.class);
 
     private final Opening opening;
@@ -45,7 +41,8 @@ public final class Turns {
     private final Showing showing;
     private final Presence presence;
     private final Notices notices = new Notices();
-    private final PromptState prompt;
+    private final CommandInput input;
+    private final ClockStops stops = new ClockStops(notices);
     private final ClockMarks marks;
     private final ConsoleSide console;
     private final Written written;
@@ -79,11 +76,11 @@ public final class Turns {
         this.written = loaded.written();
         ConsoleOptions options = beginning.play().map(Play::consoleOptions).orElse(ConsoleOptions.INTERACTIVE);
         this.given = new GivenLines(opening.id(), written.lines(), notices, host, options);
-        this.prompt = new PromptState(given, notices);
         ConsoleLog log = new ConsoleLog(loaded.typed());
         this.console = new ConsoleSide(opening.id(), given, log, showing, this::write, post);
         this.lab = new LabSide(opening, beginning, given, around.wall());
-        this.tasks = new TaskTyping(opening.id(), given, lab, log, console::typed);
+        this.tasks = new TaskTyping(opening.id(), given, lab::refusal, log, console::typed);
+        this.input = new CommandInput(given, console, lab, notices);
         this.marks =
                 new ClockMarks(opening.id(), written.lastMark(), around.wall().nanos());
         this.pacer = new Pacer(written.pace(beginning), true, around.wall().nanos());
@@ -91,6 +88,7 @@ public final class Turns {
                 .filter(stretch -> written.lines().size() == stretch.leftLine())
                 .ifPresent(notices::upgraded);
         console.begin(run, loaded.typed());
+        setReplaced(opening.replaced());
         if (written.why() == Mark.Why.UNWATCHED) {
             notices.unwatched(run.now());
         }
@@ -118,49 +116,10 @@ public final class Turns {
         return dueAt;
     }
 
-    void submit(String typed, CompletableFuture<Outcome> result) {
+    /// Returns the console's input, for something that the learner does now.
+    CommandInput input() {
         act();
-        if (isAllowed(typed, result)) {
-            console.carryOut(run, typed, false, result);
-        }
-    }
-
-    /// Runs a line at the prompt, or queues it while the prompt is taken.
-    void enter(String typed, CompletableFuture<Outcome> result) {
-        act();
-        if (!isAllowed(typed, result)) {
-            return;
-        }
-        if (prompt.isFree(run)) {
-            console.carryOut(run, typed, true, result);
-        } else if (prompt.queue().offer(typed)) {
-            result.complete(new Outcome.Told(""));
-        } else {
-            console.tell(run, typed, CommandQueue.FULL, result);
-        }
-    }
-
-    /// Answers the open confirmation. If it has been answered already, the text is the next command.
-    void reply(String answer, CompletableFuture<Outcome> result) {
-        if (!given.isAsking() && !answer.isBlank()) {
-            enter(answer, result);
-            return;
-        }
-        act();
-        if (given.isAsking() && !run.isHandedIn()) {
-            console.reply(run, StorableText.clean(answer, CommandHistoryLimit.LONGEST_COMMAND));
-        }
-        result.complete(new Outcome.Told(""));
-    }
-
-    /// Returns whether a line may be run, and otherwise shows why not.
-    private boolean isAllowed(String typed, CompletableFuture<Outcome> result) {
-        Optional<String> refusal = StorableText.problem(typed, CommandHistoryLimit.LONGEST_COMMAND)
-                .map(problem -> "The command was not run. It " + problem + ".")
-                .or(() -> lab.refusal(run, typed));
-        refusal.ifPresent(text ->
-                console.tell(run, StorableText.clean(typed, CommandHistoryLimit.LONGEST_COMMAND), text, result));
-        return refusal.isEmpty();
+        return input;
     }
 
     void say(JournalLine.Kind kind, String text, Runnable committed) {
@@ -170,7 +129,7 @@ public final class Turns {
 
     void handIn(Consumer<Receipt> committed) {
         act();
-        prompt.queue().clear();
+        input.clearQueue();
         LabSide.HandedIn handedIn = lab.handIn(run);
         write(handedIn.writes(), () -> committed.accept(handedIn.receipt()));
         if (pacer.pace().running()) {
@@ -178,20 +137,30 @@ public final class Turns {
         }
     }
 
+    /// Stops its script and its clock, and makes it read-only.
+    void replace(Runnable committed) {
+        interrupt();
+        setReplaced(true);
+        setPace(pacer.pace().paused(), Mark.Why.PACE, committed);
+    }
+
+    void setReplaced(boolean replaced) {
+        run.setReplaced(replaced);
+        notices.set(Kind.REPLACED, Optional.of(new Notice(Kind.REPLACED, run.now(), Notices.REPLACED)).filter(_ -> replaced));
+        showing.changed();
+    }
+
     void change(UnaryOperator<Pace> pace, Runnable committed) {
         act();
         Pace wanted = pace.apply(pacer.pace());
-        setPace(run.isHandedIn() ? wanted.paused() : wanted, Mark.Why.PACE, committed);
+        setPace(run.isReadOnly() ? wanted.paused() : wanted, Mark.Why.PACE, committed);
     }
 
     /// Stops the clock and moves to the next event.
     void step(Runnable committed) {
         act();
-        SimTime limit = run.isHandedIn() ? run.now() : run.now().plusMicros(A_DAY);
-        boolean happened = guarded(() -> run.advanceToNextEvent(limit));
-        if (!happened) {
-            notices.add(
-                    Kind.NOTHING_DUE, run.now(), "No pending events. Nothing else happens until you take an action.");
+        if (!run.isReadOnly()) {
+            guarded(() -> stops.step(run));
         }
         setPace(pacer.pace().paused(), Mark.Why.STEP, committed);
     }
@@ -199,7 +168,7 @@ public final class Turns {
     /// Ends the line that has not come back yet; what it has told the fabric is done all the same.
     void interrupt() {
         act();
-        prompt.queue().clear();
+        input.clearQueue();
         console.interrupt(run);
     }
 
@@ -256,10 +225,7 @@ public final class Turns {
         SimTime target = pacer.target(run.now(), wall);
         if (target.isAfter(run.now())) {
             long before = run.events();
-            guarded(() -> {
-                passTo(target);
-                return true;
-            });
+            guarded(() -> advanceClock(target));
             if (run.events() != before) {
                 showing.changed();
             }
@@ -285,6 +251,14 @@ public final class Turns {
         dueAt = nextTurn(wall);
     }
 
+    private void advanceClock(SimTime target) {
+        if (pacer.pace().speed() == Speed.X1 || beginning.play().isEmpty()) {
+            passTo(target);
+        } else if (stops.fastForward(run, target, this::passTo)) {
+            setPace(Pace.START.paused(), Mark.Why.PACE, () -> {});
+        }
+    }
+
     /// A script that sleeps wakes up on time.
     private void passTo(SimTime target) {
         for (Optional<SimTime> wakes = given.wakesAt(run);
@@ -298,24 +272,21 @@ public final class Turns {
 
     /// Starts the oldest queued line if the prompt is free, and returns whether it did.
     private boolean startQueued() {
-        if (!prompt.isQueuedCommandDue(run)) {
+        if (!input.isQueuedCommandDue(run)) {
             return false;
         }
         console.answer(run);
         // As between two lines of a replay, the grader and the lab's faults catch up with the previous command.
-        guarded(() -> {
-            passTo(run.now());
-            return true;
-        });
-        console.carryOut(run, prompt.queue().remove(), true, new CompletableFuture<>());
+        guarded(() -> passTo(run.now()));
+        input.startQueued(run);
         return true;
     }
 
     private void showPrompt() {
-        if (prompt.startsClock(run) && !pacer.pace().running()) {
+        if (input.startsClock(run) && !pacer.pace().running()) {
             setPace(pacer.pace().started(), Mark.Why.PACE, () -> {});
         }
-        if (prompt.updateNotices(run)) {
+        if (input.updateNotices(run)) {
             showing.changed();
         }
     }
@@ -336,11 +307,13 @@ public final class Turns {
     private void act() {
         showing.acted();
         notices.drop(Kind.NOTHING_DUE);
+        notices.drop(Kind.PREDICTION);
     }
 
     private void setPace(Pace pace, Mark.Why why, Runnable committed) {
         if (pace.running()) {
             notices.drop(Kind.PAUSED_UNWATCHED);
+            notices.drop(Kind.DEADLINE);
         }
         pacer.set(pace, around.wall().nanos());
         showing.changed();
@@ -362,13 +335,12 @@ public final class Turns {
 
     /// Runs what moves time. When our own code breaks on the way, the run is done again without the line to
     /// blame, or as far as it goes.
-    private boolean guarded(BooleanSupplier move) {
+    private void guarded(Runnable move) {
         SimTime before = run.now();
         try {
-            return move.getAsBoolean();
+            move.run();
         } catch (RuntimeException fault) {
             recover(before, run.now(), fault);
-            return true;
         }
     }
 

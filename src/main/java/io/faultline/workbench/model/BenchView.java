@@ -38,4 +38,10 @@ public record BenchView(
         Optional<Sheet> sheet,
         List<Notice> notices,
         List<CommandLine> newCommands,
-        List<ConsoleEntry> newConsole) {}
+        List<ConsoleEntry> newConsole) {
+
+    /// Returns whether a later try has taken the place of this one.
+    public boolean isReplaced() {
+        return notices.stream().anyMatch(notice -> notice.kind() == Notice.Kind.REPLACED);
+    }
+}

@@ -17,6 +17,8 @@ public record JournalLine(long seq, SimTime at, Kind kind, String text, String s
         HINT,
         /// A check that an upgrade has made impossible was passed.
         PASS,
+        /// An answer from an earlier try, as a [CarriedLine].
+        CARRIED,
         /// The lab was handed in: nothing after it counts.
         HAND_IN
     }

@@ -25,7 +25,13 @@ public record Notice(Kind kind, SimTime at, String text) {
         /// A script has been computing for a while.
         RUNNING,
         /// The attempt was reloaded from the database, without its unsaved changes.
-        RELOADED;
+        RELOADED,
+        /// The clock was stopped before the deadline of an open task.
+        DEADLINE,
+        /// A command was not run, because it would have forfeited a prediction.
+        PREDICTION,
+        /// A later try has replaced this one.
+        REPLACED;
 
         /// Whether the console shows it, instead of the page.
         public boolean isAboutPrompt() {

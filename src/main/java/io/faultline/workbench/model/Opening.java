@@ -11,6 +11,7 @@ import java.util.Optional;
 /// @param blueprint text of a free bench; empty for a lab
 /// @param model     version of the model that it was last replayed with
 /// @param continues the attempt of an older model from which this one goes on
+/// @param replaced  whether a later try has taken its place
 public record Opening(
         AttemptId id,
         PersonId owner,
@@ -25,7 +26,8 @@ public record Opening(
         Optional<AttemptId> continues,
         Optional<Closure> closure,
         Mode mode,
-        Optional<Receipt> handedIn) {
+        Optional<Receipt> handedIn,
+        boolean replaced) {
 
     /// When and why nothing more can be done in it.
     public record Closure(Instant at, String why) {}

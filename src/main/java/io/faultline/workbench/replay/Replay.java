@@ -1,6 +1,7 @@
 package io.faultline.workbench.replay;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.rehearsal.Witness;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Mark;
@@ -30,6 +31,10 @@ public final class Replay {
 
     public Run fresh(Beginning beginning) {
         return new Run(verbs, beginning);
+    }
+
+    Run observed(Beginning beginning, Witness observer) {
+        return new Run(verbs, beginning, observer);
     }
 
     /// All lines, and then on to `until`.

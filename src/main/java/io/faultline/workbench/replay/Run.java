@@ -21,6 +21,7 @@ import io.faultline.rehearsal.Stage;
 import io.faultline.rehearsal.Witness;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
+import io.faultline.workbench.model.CarriedLine;
 import io.faultline.workbench.model.CommandLine;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Mark;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A simulation, what was given to it, and what its grader has seen: the whole content of an attempt, without
@@ -50,12 +52,20 @@ public final class Run {
     private SpeedHistory speeds;
     private long seen;
 
+    private boolean replaced;
+
     public Run(Verbs verbs, Beginning beginning) {
+        this(verbs, beginning, Witness.NOBODY);
+    }
+
+    /// @param observer also sees every event
+    Run(Verbs verbs, Beginning beginning, Witness observer) {
         this.speeds = SpeedHistory.begun(beginning.state());
         Witness log = new Witness() {
             @Override
             public void saw(Recorded<Event> event, FabricState state) {
                 take(event);
+                observer.saw(event, state);
                 speeds = speeds.after(state, event.at());
             }
 
@@ -80,9 +90,15 @@ public final class Run {
     ///
     /// @throws RuntimeException when our own code breaks; the run is then of no more use
     public void advanceTo(SimTime until) {
-        for (int instants = 0; stage.advanceToNext(until); instants++) {
+        advanceUntil(until, () -> false);
+    }
+
+    /// Like [#advanceTo], but stops at the first instant at which a condition holds, and returns whether it does.
+    boolean advanceUntil(SimTime until, BooleanSupplier reached) {
+        for (int instants = 0; !reached.getAsBoolean() && stage.advanceToNext(until); instants++) {
             bound(instants);
         }
+        return reached.getAsBoolean();
     }
 
     private void bound(int instants) {
@@ -144,6 +160,7 @@ public final class Run {
             case ANSWER -> stage.answer(before(text, '='), text.substring(text.indexOf('=') + 1));
             case HINT -> stage.hint(before(text, '#'), Integer.parseInt(text.substring(text.indexOf('#') + 1)));
             case HAND_IN -> stage.handIn();
+            case CARRIED -> stage.grader().ifPresent(grader -> grader.restore(CarriedLine.parse(text).answer()));
             case PASS -> stage.grader().ifPresent(grader -> grader.pass(text));
         }
     }
@@ -156,13 +173,27 @@ public final class Run {
         return stage.grader().filter(Grader::isHandedIn).isPresent();
     }
 
+    /// Whether a later try has taken its place.
+    public boolean isReplaced() {
+        return replaced;
+    }
+
+    public void setReplaced(boolean replaced) {
+        this.replaced = replaced;
+    }
+
+    /// Whether it accepts no more commands or answers, and its clock stands.
+    public boolean isReadOnly() {
+        return replaced || isHandedIn();
+    }
+
     /// Does again what the journal says was done.
     public void replay(JournalLine line) {
         advanceTo(line.at());
         if (!line.isSpoiled()) {
             switch (line.kind()) {
                 case COMMAND -> submit(command(line.text(), state(), now()), line.text());
-                case ANSWER, HINT, PASS, HAND_IN -> say(line);
+                case ANSWER, HINT, PASS, CARRIED, HAND_IN -> say(line);
             }
         }
     }

@@ -44,7 +44,11 @@ public final class Tasks {
 
     /// A free bench on a fabric of somebody's own.
     public static Beginning own(String title, String text, Blueprint blueprint) {
-        return of(Task.FreeBench.OWN, title, text, blueprint, blueprint.seed());
+        return own(title, text, blueprint, blueprint.seed());
+    }
+
+    public static Beginning own(String title, String text, Blueprint blueprint, long seed) {
+        return of(Task.FreeBench.OWN, title, text, blueprint, seed);
     }
 
     /// The revision of the lab, or the blueprint, as it was; the seed as it was drawn.

@@ -34,9 +34,12 @@ import org.springframework.jdbc.support.GeneratedKeyHolder;
 public final class AttemptTables {
     private static final String COLUMNS = """
             select id, owner_id, lab_id, blueprint_name, content_hash, title, blueprint, seed, model_version, opened_at,
-            last_seen_at, continues_id, closed_at, closed_why, mode, handed_in_at, handed_in_micros, receipt
-            from attempt
+            last_seen_at, continues_id, closed_at, closed_why, mode, handed_in_at, handed_in_micros, receipt,
+            replaced from attempt
             """;
+
+    /// A replaced try is listed only if it was submitted.
+    private static final String LISTED = "(not replaced or handed_in_at is not null)";
 
     public static final int LONGEST_ID = 100;
     public static final int LONGEST_TITLE = 200;
@@ -79,6 +82,10 @@ public final class AttemptTables {
         return id;
     }
 
+    public RetryTable retries() {
+        return new RetryTable(sql);
+    }
+
     public Optional<Opening> find(AttemptId id) {
         return sql.sql(COLUMNS + " where id = :id")
                 .param("id", id.value())
@@ -87,14 +94,14 @@ public final class AttemptTables {
     }
 
     public List<Opening> of(PersonId owner) {
-        return sql.sql(COLUMNS + " where owner_id = :owner order by last_seen_at desc, id desc")
+        return sql.sql(COLUMNS + " where owner_id = :owner and " + LISTED + " order by last_seen_at desc, id desc")
                 .param("owner", owner.value())
                 .query(AttemptTables::opening)
                 .list();
     }
 
     public List<Opening> seenSince(Instant time) {
-        return sql.sql(COLUMNS + " where last_seen_at >= :time order by last_seen_at desc, id desc")
+        return sql.sql(COLUMNS + " where last_seen_at >= :time and " + LISTED + " order by last_seen_at desc, id desc")
                 .param("time", utc(time))
                 .query(AttemptTables::opening)
                 .list();
@@ -122,9 +129,11 @@ public final class AttemptTables {
                 .update();
     }
 
-    /// How many attempts somebody has had at a lab.
+    /// How many attempts somebody has had at a lab, not counting retries.
     public int count(PersonId owner, String lab) {
-        return sql.sql("select count(*) from attempt where owner_id = :owner and lab_id = :lab")
+        return sql.sql("""
+                        select count(*) from attempt where owner_id = :owner and lab_id = :lab
+                        and id not in (select attempt_id from attempt_retry)""")
                 .param("owner", owner.value())
                 .param("lab", lab)
                 .query(Integer.class)
@@ -182,7 +191,8 @@ public final class AttemptTables {
                 before,
                 closure(closed, row.getString("closed_why")),
                 Mode.valueOf(row.getString("mode")),
-                receipt(row));
+                receipt(row),
+                row.getBoolean("replaced"));
     }
 
     private static Optional<Receipt> receipt(ResultSet row) throws SQLException {

@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,6 +108,11 @@ public final class Journal {
     /// @param onFailure called from any thread when the writer accepts no more entries
     public Writer writer(AttemptId attempt, Consumer<Failure> onFailure) {
         return new Writer(attempt, onFailure);
+    }
+
+    /// Runs writes that must be stored together, outside the queue.
+    public <T> T inTransaction(Supplier<T> writes) {
+        return Objects.requireNonNull(transactions.execute(_ -> writes.get()));
     }
 
     /// Commits what is open, then acknowledges it. During an outage most calls do nothing.

@@ -39,6 +39,7 @@ class OpenPageTest extends BrowserlessTest {
     @Test
     void aMigrationUnderWayIsDrawnWhereItIsSeen() {
         try (Seat seat = sit()) {
+            seat.attempt().answer("stand-still", "blink");
             seat.attempt().submit("Move-ClusterVirtualMachineRole SQL01 HV02");
             seat.pass(Duration.ofSeconds(5));
             sent.clear();

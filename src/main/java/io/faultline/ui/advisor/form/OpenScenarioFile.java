@@ -8,7 +8,7 @@ import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.SavedText;
-import io.faultline.ui.advisor.element.FileButton;
+import io.faultline.ui.field.FileButton;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.link.ScenarioLink;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.pane;
 
+import com.vaadin.flow.component.Component;
 import io.faultline.lab.Step;
 import io.faultline.ui.fabric.view.Thing;
 import java.util.Optional;
@@ -43,6 +44,11 @@ public interface Bench {
 
     /// Another step of the lab is read now.
     default void turned(Step step) {}
+
+    /// Returns the button to show below a step, if there is one.
+    default Optional<Component> stepAction(Step step) {
+        return Optional.empty();
+    }
 
     /// Whether time passes here, and it makes sense to say when something was.
     default boolean hasClock() {

@@ -20,7 +20,7 @@ final class FreeBench extends Article {
         add(new H2("Sandbox"));
         if (task.equals(Task.FreeBench.OWN)) {
             add(new Paragraph(
-                    "This environment was built from a scenario and shows the state after the commands in the console. The clock is paused."
+                    "This environment was built from your scenario or file. It opens paused, after the commands in the console."
                             + " Select Play to see what happens next, or run your own commands."));
         } else if (task.equals(WITHOUT_SAN)) {
             add(new Paragraph("Four hosts with Storage Spaces Direct. Nothing is graded. Select Storage above the map"

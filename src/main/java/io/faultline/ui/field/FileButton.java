@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.element;
+package io.faultline.ui.field;
 
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;

@@ -1,0 +1,119 @@
+package io.faultline.ui.lab.sandbox;
+
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.server.streams.DownloadHandler;
+import com.vaadin.flow.server.streams.DownloadResponse;
+import io.faultline.console.Shell;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import io.faultline.source.SavedText;
+import io.faultline.ui.field.FileButton;
+import io.faultline.ui.lab.pane.Bench;
+import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.pane.Pane;
+import io.faultline.ui.lab.tries.RetryDialogs;
+import io.faultline.ui.shell.Later;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.Workbench;
+import io.faultline.workbench.model.BenchView;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The buttons below the sandbox's instructions.
+public final class SandboxTools extends Div implements Pane {
+    private static final int MOST_MESSAGES = 10;
+
+    private final Workbench workbench;
+    private final Bench bench;
+    private final NativeButton repair = new NativeButton("Repair all", _ -> repairAll());
+    private final Div messages = new Div();
+    private @Nullable BenchView view;
+
+    public SandboxTools(Workbench workbench, Attempt attempt, Bench bench, Optional<RetryDialogs> retries) {
+        this.workbench = workbench;
+        this.bench = bench;
+        addClassName("sandbox-tools");
+        repair.addClassNames("btn", "small");
+        add(repair);
+        retries.ifPresent(dialogs -> {
+            var reset = new NativeButton("Reset", _ -> dialogs.reset());
+            reset.addClassNames("btn", "small");
+            add(reset);
+        });
+        messages.addClassName("file-messages");
+        messages.getElement().setAttribute("role", "status");
+        add(
+                new FileButton("Open blueprint", 1, this::open, reason -> tell("error", List.of(reason))),
+                saveLink(workbench.sandboxFile(attempt.id())),
+                messages);
+    }
+
+    private static Anchor saveLink(Supplier<String> content) {
+        var link = new Anchor(
+                DownloadHandler.fromInputStream(_ -> {
+                    byte[] file = content.get().getBytes(StandardCharsets.UTF_8);
+                    return new DownloadResponse(
+                            new ByteArrayInputStream(file), "sandbox.yaml", "application/yaml;charset=utf-8", file.length);
+                }),
+                "Save with script");
+        link.addClassNames("btn", "small");
+        return link;
+    }
+
+    @Override
+    public void show(Glance glance) {
+        view = glance.view();
+        repair.setVisible(!bench.isReadOnly());
+    }
+
+    private void repairAll() {
+        BenchView now = view;
+        if (now == null) {
+            return;
+        }
+        var repairs = FaultRepairs.of(now.state());
+        repairs.forEach(command -> bench.type(Shell.print(now.state(), now.now(), command)));
+        tell(
+                "ours",
+                List.of(
+                        repairs.isEmpty()
+                                ? "There are no injected faults to repair."
+                                : "The repair commands are in the console. Recovery takes simulated time."));
+    }
+
+    private void open(String name, byte[] content) {
+        UI ui = UI.getCurrent();
+        tell("ours", List.of("Opening " + name + "…"));
+        var result = workbench.openFile(name, SavedText.of(content).text()).<Runnable>handle((sandbox, failure) -> {
+            if (failure == null) {
+                return () -> ui.navigate("bench/" + sandbox);
+            }
+            if (failure.getCause() instanceof ProblemException invalid) {
+                return () -> tell(
+                        "error", invalid.problems().stream().map(Problem::toString).toList());
+            }
+            throw new CompletionException(failure);
+        });
+        Later.show(ui, result, Runnable::run);
+    }
+
+    private void tell(String style, List<String> lines) {
+        var box = new Div();
+        box.addClassNames("told", style);
+        lines.stream().limit(MOST_MESSAGES).forEach(line -> box.add(new Paragraph(line)));
+        if (lines.size() > MOST_MESSAGES) {
+            box.add(new Paragraph("More errors: " + (lines.size() - MOST_MESSAGES)));
+        }
+        messages.removeAll();
+        messages.add(box);
+    }
+}

@@ -1,0 +1,96 @@
+package io.faultline.workbench;
+
+import io.faultline.account.PersonId;
+import io.faultline.blueprint.Blueprint;
+import io.faultline.blueprint.Script;
+import io.faultline.blueprint.ScriptFile;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import io.faultline.workbench.live.ScriptPlayback;
+import io.faultline.workbench.live.Surroundings;
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.Beginning;
+import io.faultline.workbench.model.CommandLine;
+import io.faultline.workbench.model.JournalLine;
+import io.faultline.workbench.model.Opening;
+import io.faultline.workbench.model.Written;
+import io.faultline.workbench.replay.Tasks;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+
+/// Opens sandboxes that have a history already, and saves a sandbox as a file for `simulate`.
+final class Sandboxes {
+    private static final int LONGEST_FILE = 1_000_000;
+
+    private final OpenAttempts attempts;
+    private final Surroundings around;
+
+    /// Reading a file takes about 100 times its size in memory, and running it a whole core.
+    private final Semaphore importing = new Semaphore(1);
+
+    Sandboxes(OpenAttempts attempts, Surroundings around) {
+        this.attempts = attempts;
+        this.around = around;
+    }
+
+    /// @throws ProblemException when the blueprint cannot be read
+    AttemptId open(PersonId owner, Prepared prepared) {
+        Blueprint blueprint = Blueprint.read("own.yaml", prepared.blueprint());
+        Beginning beginning = Tasks.own(prepared.title(), prepared.blueprint(), blueprint);
+        var playback = new ScriptPlayback(around.replay().fresh(beginning), () -> {});
+        prepared.lines().forEach(line -> playback.submitAt(line.at(), line.text()));
+        playback.advanceTo(prepared.until());
+        return open(owner, beginning, playback);
+    }
+
+    /// Opens a blueprint, and runs its script if it has one.
+    ///
+    /// @throws ProblemException if the file is invalid or too large, or its script takes too long
+    AttemptId open(PersonId owner, String file, String text) {
+        if (text.length() > LONGEST_FILE) {
+            throw refuse(file, "The file has more than 1,000,000 characters.", "Run it with faultline simulate.");
+        }
+        if (!importing.tryAcquire()) {
+            throw refuse(file, "The server is opening another file.", "Try again in a few seconds.");
+        }
+        try {
+            Script script = Script.read(file, text);
+            Beginning beginning = Tasks.own(
+                    script.blueprint().title(), ScriptFile.blueprintOf(file, text), script.blueprint(), script.seed());
+            long deadline = around.wall().nanos() + ScriptPlayback.TIME_LIMIT.toNanos();
+            var playback = new ScriptPlayback(around.replay().fresh(beginning), () -> {
+                if (around.wall().nanos() > deadline) {
+                    throw refuse(
+                            file,
+                            "The script takes more than " + ScriptPlayback.TIME_LIMIT.toSeconds() + " seconds to run.",
+                            "Shorten it, or run it with faultline simulate.");
+                }
+            });
+            playback.play(script);
+            return open(owner, beginning, playback);
+        } finally {
+            importing.release();
+        }
+    }
+
+    private AttemptId open(PersonId owner, Beginning beginning, ScriptPlayback playback) {
+        return new SeededAttempt(beginning, playback.run(), playback.lines(), List.of(), playback.console())
+                .open(owner, around.wall().instant(), attempts, around, _ -> {});
+    }
+
+    private static ProblemException refuse(String file, String message, String suggestion) {
+        return ProblemException.of(Problem.at(file, 0, "", message).maybe(suggestion));
+    }
+
+    /// Returns the blueprint with the commands that changed the environment. Scheduled tasks run theirs again by
+    /// themselves.
+    String save(Opening sandbox) {
+        Written written = around.lines().written(sandbox.id());
+        List<ScriptFile.TimedCommand> commands = written.lines().stream()
+                .filter(line -> line.kind() == JournalLine.Kind.COMMAND && !line.isSpoiled())
+                .filter(line -> new CommandLine(0, line.at(), line.text(), false).task().isEmpty())
+                .map(line -> new ScriptFile.TimedCommand(line.at(), line.text()))
+                .toList();
+        return ScriptFile.write(sandbox.blueprint(), sandbox.seed(), commands, written.end());
+    }
+}

@@ -1,0 +1,25 @@
+package io.faultline.workbench.model;
+
+import io.faultline.fabric.event.Timer;
+import io.faultline.kernel.Snapshot;
+import java.util.List;
+import java.util.Optional;
+
+/// Selects the timer that the time bar announces as the next event, and that a step never passes.
+public final class NotableTimers {
+    private NotableTimers() {}
+
+    /// Returns the first timer that is neither random nor routine.
+    public static Optional<Snapshot.Pending> first(List<Snapshot.Pending> pending) {
+        return pending.stream().filter(timer -> isNotable((Timer) timer.what())).findFirst();
+    }
+
+    private static boolean isNotable(Timer timer) {
+        return switch (timer) {
+            case Timer.HeartbeatsLost _, Timer.BalancerLooks _, Timer.SiteLineHours _, Timer.ReplicationCycle _ ->
+                false;
+            case Timer.ShipmentArrives shipment -> !shipment.kind().isRoutine();
+            default -> true;
+        };
+    }
+}

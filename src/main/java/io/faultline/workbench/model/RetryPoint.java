@@ -1,0 +1,15 @@
+package io.faultline.workbench.model;
+
+import io.faultline.kernel.SimTime;
+
+/// Where a new try starts.
+public sealed interface RetryPoint {
+    /// The initial state, before any command.
+    record Start() implements RetryPoint {}
+
+    /// The moment at which a step opened, or before the command that failed one of its tasks ahead of that.
+    record StepStart(String step) implements RetryPoint {}
+
+    /// A past moment, including the commands that were run at it.
+    record At(SimTime time) implements RetryPoint {}
+}

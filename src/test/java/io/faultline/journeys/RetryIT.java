@@ -1,0 +1,54 @@
+package io.faultline.journeys;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RetryIT extends Journey {
+    private static final String OUTAGE = """
+            blueprint: four-nodes-san
+            script:
+              - at 60s Invoke-Fault -PowerLoss HV01
+              - +10m
+            """;
+
+    @Test
+    void aFileIsOpenedRetriedComparedRepairedAndSaved(@TempDir Path folder) throws Exception {
+        JoinIT.join(page, "Rita Retry");
+        JoinIT.button(page, "Open the sandbox").click();
+        Path file = Files.writeString(folder.resolve("outage.yaml"), OUTAGE, StandardCharsets.UTF_16);
+        page.waitForFileChooser(() -> JoinIT.button(page, "Open blueprint").click()).setFiles(file);
+        assertThat(page.locator("command-line")).containsText("Invoke-Fault -PowerLoss HV01");
+        String first = page.url();
+
+        JoinIT.button(page, "Repair all").click();
+        assertThat(page.locator("command-line")).containsText("Repair-Fault");
+        picture("sandbox-tools");
+        Path saved = page.waitForDownload(() -> link("Save with script").click()).path();
+        org.assertj.core.api.Assertions.assertThat(saved).content().contains("at 60s Invoke-Fault -PowerLoss HV01");
+
+        page.navigate(first + "?at=30");
+        JoinIT.button(page, "Try again from here").click();
+        picture("retry-dialog");
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Try again").setExact(true))
+                .click();
+        link("Compare tries").click();
+
+        assertThat(page.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText("SQL01")))
+                .containsText(Pattern.compile("Offline for 295 s, 1 move.*No downtime"));
+        picture("tries");
+        org.assertj.core.api.Assertions.assertThat(Axe.serious(page, "two tries")).isEmpty();
+    }
+
+    private Locator link(String name) {
+        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name));
+    }
+}
