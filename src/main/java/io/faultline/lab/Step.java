@@ -1,6 +1,7 @@
 package io.faultline.lab;
 
 import java.util.List;
+import java.util.Optional;
 
 /// A part of a lab.
 ///
@@ -9,10 +10,39 @@ import java.util.List;
 /// @param file  its text, relative to the lab's folder
 /// @param needs steps that must be done before it opens; its checks watch from then on
 /// @param scenario which of the drawn situations it is about, from 1; 0 for none
-public record Step(String id, String title, String file, List<TextBlock> text, List<String> needs, int scenario) {
+/// @param view the view of the environment that its text refers to, one of [#VIEWS]
+/// @param hidden whether it is only a placeholder, because an exam does not show the step yet
+public record Step(
+        String id,
+        String title,
+        String file,
+        List<TextBlock> text,
+        List<String> needs,
+        int scenario,
+        Optional<String> view,
+        boolean hidden) {
+    /// The values of the `::view` directive.
+    public static final List<String> VIEWS = List.of("logical", "list", "storage", "replica");
+
     public Step {
         text = List.copyOf(text);
         needs = List.copyOf(needs);
+    }
+
+    public Step(String id, String title, String file, List<TextBlock> text, List<String> needs, int scenario) {
+        this(id, title, file, text, needs, scenario, Optional.empty(), false);
+    }
+
+    /// Returns the step with only the commands that a mode shows, and their lead-in sentences.
+    public Step inMode(Mode mode) {
+        return new Step(id, title, file, CommandFilter.apply(text, mode), needs, scenario, view, hidden);
+    }
+
+    /// Returns a placeholder that has nothing of the step's text.
+    ///
+    /// @param number the position of the step in its lab, from 1
+    public Step placeholder(int number) {
+        return new Step(id, "Step " + number, "", List.of(), needs, 0, Optional.empty(), true);
     }
 
     Step filled(Variant variant) {
@@ -22,6 +52,8 @@ public record Step(String id, String title, String file, List<TextBlock> text, L
                 file,
                 text.stream().map(block -> block.filled(variant)).toList(),
                 needs,
-                scenario);
+                scenario,
+                view,
+                hidden);
     }
 }

@@ -2,12 +2,12 @@ package io.faultline.workbench;
 
 import io.faultline.account.PersonId;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.grading.Sheet;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Variant;
-import io.faultline.rehearsal.Play;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
@@ -32,6 +32,7 @@ import org.springframework.security.access.AccessDeniedException;
 
 /// A place in front of an attempt, given by [Workbench#enter] to its owner, or read-only to an instructor. It may be
 /// kept and used from any thread: whoever holds it was let in. The attempt behind it may leave memory and come back.
+/// Everything that it hands out is limited to what its [Disclosure] allows.
 public final class Attempt {
     private final OpenAttempts attempts;
     private final Opening opening;
@@ -39,7 +40,7 @@ public final class Attempt {
     private final Optional<Closed> closed;
     private final Optional<String> otherOwner;
     private final Purpose purpose;
-    private final Optional<Lab> lab;
+    private final Optional<DisclosedAttempt> disclosed;
 
     Attempt(
             OpenAttempts attempts,
@@ -54,7 +55,10 @@ public final class Attempt {
         this.beginning = beginning;
         this.closed = closed;
         this.otherOwner = otherOwner;
-        this.lab = beginning.flatMap(Beginning::play).map(play -> play.lab().filled(play.variant()));
+        this.disclosed = beginning
+                .flatMap(Beginning::play)
+                .map(play -> new DisclosedAttempt(
+                        play.lab().filled(play.variant()), opening.handedIn().isPresent(), this::disclosure));
     }
 
     public AttemptId id() {
@@ -87,14 +91,29 @@ public final class Attempt {
         return otherOwner;
     }
 
-    /// The lab as it is read in this attempt; none on a free bench, and none of a closed attempt.
-    public Optional<Lab> lab() {
-        return lab;
+    /// Returns what the caller may see before or after the attempt is submitted.
+    public Disclosure disclosure(boolean submitted) {
+        return new Disclosure(mode(), isReadOnly() || (submitted && purpose != Purpose.WITHHELD));
     }
 
-    /// What was drawn for it; nothing on a free bench.
+    /// Returns whether the causes of events may be shown: not while an exam has an open diagnosis question.
+    public boolean explains(Sheet sheet) {
+        return disclosed.map(of -> of.explains(sheet)).orElse(true);
+    }
+
+    /// The lab as it is read in this attempt; none on a free bench, and none of a closed attempt. An exam reveals its
+    /// steps as the views of [#subscribe] and [#look] show progress, so ask again after each view. The instance changes
+    /// only when its content does.
+    public Optional<Lab> lab() {
+        return disclosed.map(DisclosedAttempt::lab);
+    }
+
+    /// What was drawn for it; nothing on a free bench, and no values during an exam.
     public Variant variant() {
-        return beginning.flatMap(Beginning::play).map(Play::variant).orElse(Variant.NONE);
+        return beginning
+                .flatMap(Beginning::play)
+                .flatMap(play -> disclosed.map(of -> of.variant(play.variant())))
+                .orElse(Variant.NONE);
     }
 
     public Mode mode() {
@@ -146,8 +165,24 @@ public final class Attempt {
     }
 
     /// Reads a hint of the lab, which may cost points.
+    ///
+    /// @return fails with an [IllegalStateException] in an exam, and for a hint that is not offered yet
     public CompletableFuture<Void> hint(String step, int number) {
-        return mine().hint(step, number);
+        LiveAttempt live = mine();
+        return look().thenCompose(view -> {
+            if (view.sheet().filter(sheet -> offersHint(step, number, sheet)).isEmpty()) {
+                throw new IllegalStateException("Hint " + number + " of step '" + step + "' is not available.");
+            }
+            return live.hint(step, number);
+        });
+    }
+
+    private boolean offersHint(String step, int number, Sheet sheet) {
+        return sheet.hasHint(step, number)
+                || lab().stream()
+                        .flatMap(lab -> lab.hintsOf(step).stream())
+                        .filter(hint -> hint.number() == number)
+                        .anyMatch(hint -> Disclosure.offersHint(mode(), hint, sheet, timeAt(step)));
     }
 
     /// How long the learner has been at a step of the lab by their own clock: since it opened, or since the attempt
@@ -194,19 +229,24 @@ public final class Attempt {
     /// Views from now on, the first one in full and at once. They come one after the other on a thread of the
     /// workbench: the screen takes them without delay. A read-only watcher does not keep the clock going.
     public Subscription subscribe(Consumer<BenchView> screen) {
-        return live().subscribe(!isReadOnly(), screen);
+        return live().subscribe(!isReadOnly(), view -> screen.accept(disclose(view)));
     }
 
     /// The attempt as it stands now, in full. Looking is not watching: no clock goes on for it.
     public CompletableFuture<BenchView> look() {
         CompletableFuture<BenchView> seen = new CompletableFuture<>();
-        Subscription once = live().subscribe(false, seen::complete);
+        Subscription once = live().subscribe(false, view -> seen.complete(disclose(view)));
         return seen.whenComplete((view, fault) -> once.close());
     }
 
     /// The attempt as it was at a time that has passed, to be looked at.
     public CompletableFuture<BenchView> viewAt(SimTime time) {
-        return live().viewAt(time);
+        return live().viewAt(time)
+                .thenApply(view -> disclosed.map(of -> of.past(view)).orElse(view));
+    }
+
+    private BenchView disclose(BenchView view) {
+        return disclosed.map(of -> of.present(view)).orElse(view);
     }
 
     /// The whole simulation as it stands now, to be gone on with elsewhere.

@@ -1,6 +1,7 @@
 package io.faultline.lab.reader;
 
 import io.faultline.lab.Mode;
+import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.source.Problem;
 import io.faultline.source.Problems;
@@ -10,13 +11,14 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads one Markdown text into blocks. A directive has a line of its own, also as a list item: `1. ::task[Move
 /// SQL01]{checks=moved}`, `::run[Get-VM]{mode=guided}`, and `:::note[Title]{ledger=id}` up to `:::`. Lines
-/// inside a code fence are text. The first heading is the title of the step and no block.
+/// inside a code fence are text. The first heading is the title of the step and no block; nor is `::view[storage]`.
 final class LabText {
 
     private static final Pattern DIRECTIVE =
@@ -34,6 +36,10 @@ final class LabText {
     private final StringBuilder open = new StringBuilder();
     private int openedAt = 1;
     private boolean titled;
+    private Optional<String> view = Optional.empty();
+
+    /// The blocks of a text, and the view that it selects.
+    record Content(List<TextBlock> blocks, Optional<String> view) {}
 
     private LabText(String file, Collection<String> checks, Marking marking, Pictures pictures, Problems problems) {
         this.file = file;
@@ -43,15 +49,16 @@ final class LabText {
         this.problems = problems;
     }
 
-    static List<TextBlock> read(
+    static Content read(
             String file,
             String text,
             Collection<String> checks,
             Marking marking,
             Pictures pictures,
             Problems problems) {
-        return new LabText(file, checks, marking, pictures, problems)
-                .blocks(text.lines().toList());
+        LabText reader = new LabText(file, checks, marking, pictures, problems);
+        List<TextBlock> blocks = reader.blocks(text.lines().toList());
+        return new Content(blocks, reader.view);
     }
 
     /// The first heading, or nothing.
@@ -137,9 +144,22 @@ final class LabText {
                 marking.check(file, line, text);
                 blocks.add(new TextBlock.Run(text, attributes.modes()));
             }
+            case "view" -> view(text, found.group(4) != null, line);
             default ->
-                problems.add(
-                        Problem.unknown(file, line, "The directive", found.group(2), List.of("task", "run", "note")));
+                problems.add(Problem.unknown(
+                        file, line, "The directive", found.group(2), List.of("task", "run", "note", "view")));
+        }
+    }
+
+    private void view(String name, boolean hasAttributes, int line) {
+        if (!Step.VIEWS.contains(name)) {
+            problems.add(Problem.unknown(file, line, "The view", name, Step.VIEWS));
+        } else if (hasAttributes) {
+            problem(line, name, "The view directive has no attributes.", "Write ::view[" + name + "].");
+        } else if (view.isPresent()) {
+            problem(line, name, "The step already selects a view.", "Keep one ::view directive.");
+        } else {
+            view = Optional.of(name);
         }
     }
 

@@ -87,17 +87,19 @@ final class StepReader {
         Marking shown = marking(name);
         shown.check(named, 1, title);
         Pictures pictures = new Pictures(folder, hash);
-        List<TextBlock> blocks = LabText.read(named, text, checkIds, shown, pictures, texts);
+        LabText.Content content = LabText.read(named, text, checkIds, shown, pictures, texts);
         if (!situations.isEmpty()) {
-            blocks.forEach(block -> nothingRuns(named, text, block));
+            content.blocks().forEach(block -> nothingRuns(named, text, block));
         }
         return new Step(
                 name,
                 title,
                 file.text(),
-                blocks,
+                content.blocks(),
                 needs,
-                node.optional("scenario").map(this::scenario).orElse(0));
+                node.optional("scenario").map(this::scenario).orElse(0),
+                content.view(),
+                false);
     }
 
     private void nothingRuns(String file, String text, TextBlock block) {

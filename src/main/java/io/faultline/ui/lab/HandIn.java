@@ -39,7 +39,7 @@ final class HandIn extends NativeButton {
         if (sheet != null) {
             new SafeDialog(
                             "Submit this attempt?",
-                            told(OpenWork.of(lab, sheet)),
+                            told(OpenWork.of(attempt.lab().orElse(lab), sheet)),
                             "Submit lab",
                             "Keep working",
                             this::handIn)

@@ -5,6 +5,7 @@ import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.verdict.Asking;
+import io.faultline.ui.verdict.TaskWords;
 import java.util.List;
 
 /// What is left undone when somebody wants to hand in.
@@ -20,6 +21,7 @@ record OpenWork(List<String> steps, List<String> questions) {
                         .map(Step::title)
                         .toList(),
                 lab.checks().stream()
+                        .filter(check -> !TaskWords.isHidden(lab, check))
                         .filter(check -> sheet.answer(check.id())
                                 .filter(answered -> !isOver(answered))
                                 .isPresent())

@@ -26,10 +26,12 @@ public final class ModeWords {
         List<String> said = new ArrayList<>();
         said.add("The exam takes about " + lab.minutes()
                 + " minutes. There is no time limit; submit it when you are finished.");
-        if (lab.scoring().rules() == MarkingRules.SECOND) {
+        if (lab.scoring().rules() != MarkingRules.FIRST) {
             said.add("You can answer each question once. You can change written answers and predictions.");
         }
-        said.add("No commands or hints are shown, and your score is hidden until you submit.");
+        said.add("No commands or hints are shown, except for simulator-only commands.");
+        said.add("Your score is hidden until you submit.");
+        said.add("A step appears after you have answered the questions in the steps before it.");
         said.add("You can leave at any time and continue later.");
         return said;
     }

@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Html;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
+import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import java.util.Optional;
 import org.jsoup.Jsoup;
@@ -23,11 +24,19 @@ public final class TaskWords {
 
     /// One line of safe HTML.
     public static String html(Lab lab, Check check) {
+        if (isHidden(lab, check)) {
+            return "Not shown yet";
+        }
         return check.question()
                 .map(Question::ask)
                 .map(TaskWords::escaped)
                 .or(() -> task(lab, check))
                 .orElseGet(() -> escaped(check.id()));
+    }
+
+    /// Returns whether an exam does not show the step of a check yet.
+    public static boolean isHidden(Lab lab, Check check) {
+        return lab.step(check.step()).filter(Step::hidden).isPresent();
     }
 
     private static Optional<String> task(Lab lab, Check check) {

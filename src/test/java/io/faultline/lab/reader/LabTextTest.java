@@ -125,7 +125,23 @@ class LabTextTest {
         assertThat(problems.inOrder()).hasSize(2);
     }
 
+    @Test
+    void aStepSelectsOneKnownView() {
+        LabText.Content content = content("# Title\n\n::view[storage]\n\nText.");
+        assertThat(content.view()).contains("storage");
+        assertThat(content.blocks()).containsExactly(new Html("<p>Text.</p>"));
+        assertThat(content("Text.").view()).isEmpty();
+        assertThat(problems.isEmpty()).isTrue();
+
+        content("::view[disks]\n::view[list]\n::view[replica]");
+        assertThat(problems.inOrder()).extracting(problem -> problem.line()).containsExactly(1, 3);
+    }
+
     private List<TextBlock> read(String text) {
+        return content(text).blocks();
+    }
+
+    private LabText.Content content(String text) {
         Marking marking = new Marking(Set.of("host"), problems);
         Pictures pictures = new Pictures(LabFolder.held("lab", files), new ContentHash());
         return LabText.read("text.md", text, List.of("a", "b"), marking, pictures, problems);

@@ -5,6 +5,7 @@ import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
+import io.faultline.workbench.Disclosure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +32,7 @@ record HintOffer(Optional<Hint> ready, int cost, String note, Duration again) {
         }
         boolean isOpen = sheet.open().contains(step.id());
         Optional<Hint> ready = unread.stream()
-                .filter(hint -> sheet.hinting().contains(step.id() + "#" + hint.number())
-                        || (isOpen && spent.compareTo(hint.time()) >= 0))
+                .filter(hint -> Disclosure.offersHint(mode, hint, sheet, spent))
                 .findFirst();
         if (ready.isPresent()) {
             return new HintOffer(ready, mode.costOf(ready.get().cost()), "", Duration.ZERO);

@@ -1,17 +1,33 @@
 package io.faultline.ui.lab.text;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.NativeButton;
 
 /// Keeps what is to be done now at the edge of a text that scrolls, however long that text is: parts with the class
 /// `now` stick one below the other. Where there is no room for all, the task goes first; what is higher than most of
 /// the pane goes on when one scrolls. When another task has its turn, the text goes along to it, and no further than to
 /// the end of the task before: what came of that, and all that is to be read first, stays on the screen.
+///
+/// A task with a question does not stick, because its card would cover the text that the question refers to. While the
+/// card is out of sight, a button below the text scrolls to it.
 final class InSight {
     private static final String KEEP = """
             const text = this;
             if (text.keepsInSight) return;
             text.keepsInSight = true;
             let task = null;
+            const question = () => text.querySelector('.task.now:has(> .asked-card)');
+            const offer = () => {
+              const card = question()?.getBoundingClientRect();
+              const pane = text.getBoundingClientRect();
+              const seen = card && Math.min(card.bottom, pane.bottom) - Math.max(card.top, pane.top);
+              $0.toggleAttribute('data-offered', Boolean(card) && seen < Math.min(card.height, pane.height) - 1);
+            };
+            text.addEventListener('scroll', offer, {passive: true});
+            $0.addEventListener('click', () => {
+              question()?.scrollIntoView({block: 'nearest'});
+              question()?.querySelector('.asked-card').focus({preventScroll: true});
+            });
             const seen = new ResizeObserver(() => place());
             const goAlong = (now, parts) => {
               const held = parts.map(part => part.style.position);
@@ -28,7 +44,7 @@ final class InSight {
               const room = Math.round(text.clientHeight * 0.72);
               const high = parts => parts.reduce((sum, part) => sum + part.offsetHeight, 0);
               const all = [...text.querySelectorAll('.now')];
-              const parts = high(all) > room ? all.filter(part => part.matches('.task')) : all;
+              const parts = question() ? [] : high(all) > room ? all.filter(part => part.matches('.task')) : all;
               all.forEach(part => { part.style.position = parts.includes(part) ? '' : 'static'; });
               const heights = parts.map(part => part.offsetHeight);
               const whole = high(parts);
@@ -40,6 +56,7 @@ final class InSight {
                 part.style.bottom = whole + 2 * over - above + 'px';
               });
               text.style.scrollPaddingBottom = whole + over + 'px';
+              offer();
               return all;
             };
             const turn = () => {
@@ -58,8 +75,12 @@ final class InSight {
     private InSight() {}
 
     /// @param text what scrolls
-    static void keep(Component text) {
-        text.addAttachListener(attach -> text.getElement().executeJs(KEEP));
+    /// @return the button that scrolls to the open question, to be placed below the text
+    static Component keep(Component text) {
+        NativeButton toQuestion = new NativeButton("Go to the open question");
+        toQuestion.addClassName("to-question");
+        text.addAttachListener(attach -> text.getElement().executeJs(KEEP, toQuestion));
+        return toQuestion;
     }
 
     static void mark(Component part, boolean now) {

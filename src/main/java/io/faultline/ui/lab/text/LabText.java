@@ -45,7 +45,6 @@ public final class LabText extends Div implements Pane {
 
     private final Bench bench;
     private final Attempt attempt;
-    private final Optional<Lab> lab;
     private final Article article = new Article();
     private final NativeButton next = new NativeButton();
     private final Span end = new Span("All steps are complete. You can submit the lab.");
@@ -54,6 +53,7 @@ public final class LabText extends Div implements Pane {
     private final List<String> typed = new ArrayList<>();
     private final Map<Integer, StepText> texts = new TreeMap<>();
     private final Optional<HintBar> hint;
+    private Optional<Lab> lab;
     private @Nullable StepText text;
     private @Nullable Glance last;
     private int shown = -1;
@@ -83,7 +83,7 @@ public final class LabText extends Div implements Pane {
         Footer footer = new Footer(gap, end, next);
         hint.ifPresent(footer::addComponentAsFirst);
         add(tabs, article, footer);
-        InSight.keep(article);
+        addComponentAtIndex(indexOf(article) + 1, InSight.keep(article));
         addAttachListener(attach -> getElement().executeJs(ENTER));
     }
 
@@ -95,7 +95,27 @@ public final class LabText extends Div implements Pane {
     }
 
     private void showSheet(Glance glance) {
+        followDisclosure();
         lab.ifPresent(of -> glance.view().sheet().ifPresent(sheet -> show(of, sheet)));
+    }
+
+    /// An exam reveals its steps one by one, and its explanations at the end. Unchanged steps keep their drafts.
+    @SuppressWarnings("ReferenceEquality") // the attempt returns the same instance while nothing changes
+    private void followDisclosure() {
+        Lab before = lab.orElse(null);
+        Lab now = attempt.lab().orElse(null);
+        if (before == null || now == null || before == now) {
+            return;
+        }
+        lab = Optional.of(now);
+        texts.keySet().removeIf(index -> {
+            Step step = now.steps().get(index);
+            return !step.equals(before.steps().get(index))
+                    || !now.checksOf(step).equals(before.checksOf(step));
+        });
+        if (shown >= 0 && !texts.containsKey(shown)) {
+            turnTo(shown);
+        }
     }
 
     private void show(Lab of, Sheet sheet) {
@@ -103,7 +123,7 @@ public final class LabText extends Div implements Pane {
             turnTo(first(of, sheet));
         }
         Telling telling = Telling.of(attempt, sheet.handedIn());
-        tabs.show(sheet);
+        tabs.show(of, sheet);
         rules.show(sheet, telling);
         hint.ifPresent(bar -> bar.show(of.steps().get(shown), sheet));
         StepText now = text;

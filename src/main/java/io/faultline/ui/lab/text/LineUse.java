@@ -9,15 +9,11 @@ enum LineUse {
     RUN,
     /// A click copies it to the command line.
     COPY,
-    READ,
-    HIDDEN;
+    READ;
 
     static LineUse of(TextBlock.Run line, Mode mode) {
-        if (!mode.showsLines()) {
-            return HIDDEN;
-        }
         if (!line.modes().contains(mode)) {
-            return line.modes().containsAll(TextBlock.Run.USUAL) ? READ : HIDDEN;
+            return READ;
         }
         return mode.runsLines() ? RUN : mode.copiesLines() ? COPY : READ;
     }

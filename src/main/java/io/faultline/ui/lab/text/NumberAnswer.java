@@ -4,7 +4,9 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Key;
 import io.faultline.lab.Numbers;
 import io.faultline.lab.Question;
+import io.faultline.ui.field.DurationField;
 import io.faultline.ui.field.FigureField;
+import io.faultline.ui.field.TypedField;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -14,18 +16,24 @@ final class NumberAnswer implements AnswerField {
     private static final long MOST = 999_999_999_999L;
     private static final int DECIMALS = 6;
 
-    private final FigureField field = new FigureField("", -MOST, MOST).withDecimals(DECIMALS);
+    private final TypedField<BigDecimal> field;
     private String shown = "";
 
     NumberAnswer(Question question, String label, Runnable give, Consumer<String> draft) {
+        field = field(question.unit());
         field.addClassName("answer-number");
         field.setAriaLabelledBy(label);
         field.need("Enter a number.");
-        if (!question.unit().isEmpty()) {
-            field.in(question.unit());
-        }
         Unsent.keep(field, label, draft);
         field.addKeyPressListener(Key.ENTER, press -> give.run());
+    }
+
+    private static TypedField<BigDecimal> field(String unit) {
+        if (DurationField.isTimeUnit(unit)) {
+            return new DurationField(unit, MOST, DECIMALS);
+        }
+        FigureField number = new FigureField("", -MOST, MOST).withDecimals(DECIMALS);
+        return unit.isEmpty() ? number : number.in(unit);
     }
 
     @Override

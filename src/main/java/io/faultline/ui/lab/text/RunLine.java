@@ -17,6 +17,7 @@ final class RunLine extends NativeButton {
     private final Bench bench;
     private final Span key = new Span("Enter");
     private final Span held = new Span("Enter your prediction first.");
+    private final Span output = new Span("The output is on the Console tab.");
     private boolean run;
     private boolean waits;
 
@@ -29,9 +30,11 @@ final class RunLine extends NativeButton {
         key.setVisible(false);
         held.addClassName("run-held");
         held.setVisible(false);
+        output.addClassName("run-output");
+        output.setVisible(false);
         Span verb = new Span(runs ? "Run " : "Copy ");
         verb.addClassName("sr");
-        add(mark(runs ? PLAY : COPY), verb, new CommandCode(line), key, held);
+        add(mark(runs ? PLAY : COPY), verb, new CommandCode(line), key, held, output);
         addAttachListener(attach -> getElement().executeJs(LET_GO));
         getElement().setAttribute("title", runs ? "Run this command" : "Copy this command to the console");
         addClickListener(click -> {
@@ -67,6 +70,16 @@ final class RunLine extends NativeButton {
         } else {
             getElement().removeAttribute("aria-disabled");
         }
+    }
+
+    /// Says where the output is, which the style sheet shows only where the console is on another tab.
+    void showOutputNote(boolean latest) {
+        output.setVisible(latest);
+        setClassName("latest", latest);
+    }
+
+    boolean isHeld() {
+        return waits;
     }
 
     boolean isRun() {

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// to it, as far as the mode tells.
 public final class SituationPane extends Div implements Pane {
     private final Attempt attempt;
-    private final Lab lab;
     private final Div said = new Div();
     private Optional<Step> step = Optional.empty();
     private Optional<Situation> situation = Optional.empty();
@@ -35,7 +34,6 @@ public final class SituationPane extends Div implements Pane {
 
     public SituationPane(Attempt attempt) {
         this.attempt = attempt;
-        this.lab = attempt.lab().orElseThrow();
         addClassName("situation-pane");
         getElement().setAttribute("tabindex", "0");
         getElement().setAttribute("role", "group");
@@ -56,14 +54,18 @@ public final class SituationPane extends Div implements Pane {
             }
             add(card, said);
         });
-        if (situation.isEmpty()) {
+        if (situation.isEmpty() && !turnedTo.hidden()) {
             add(new Paragraph("This step has no scenario."));
         }
         getElement().executeJs("this.scrollTop = 0");
     }
 
+    private Lab lab() {
+        return attempt.lab().orElseThrow();
+    }
+
     private boolean isToBeDecided() {
-        return DecisionLab.is(lab.id());
+        return DecisionLab.is(lab().id());
     }
 
     private static Anchor advisor(Situation about) {
@@ -81,7 +83,7 @@ public final class SituationPane extends Div implements Pane {
     }
 
     private void say(Step of, Situation about, Sheet sheet) {
-        SituationChoice choice = SituationChoice.of(lab, of, sheet, Telling.of(attempt, sheet.handedIn()));
+        SituationChoice choice = SituationChoice.of(lab(), of, sheet, Telling.of(attempt, sheet.handedIn()));
         Shown now = new Shown(of.id(), choice);
         if (now.equals(shown)) {
             return;

@@ -4,6 +4,8 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Sheet;
+import io.faultline.grading.Verdict;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
@@ -12,7 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 
-/// The steps of a lab: done ones with a tick, the shown one with its name, the others by their numbers.
+/// The steps of a lab: done ones with a tick, or a cross if a task failed, the shown one with its name, the others by
+/// their numbers.
 final class StepTabs extends Div {
     private final List<Tab> tabs = new ArrayList<>();
 
@@ -41,33 +44,46 @@ final class StepTabs extends Div {
         }
     }
 
-    void show(Sheet sheet) {
-        tabs.forEach(tab -> tab.done(sheet.done().contains(tab.step.id())));
+    void show(Lab lab, Sheet sheet) {
+        for (int i = 0; i < tabs.size(); i++) {
+            Step step = lab.steps().get(i);
+            boolean done = sheet.done().contains(step.id());
+            tabs.get(i).show(step.title(), done, done && hasFailedTask(lab, step, sheet));
+        }
+    }
+
+    private static boolean hasFailedTask(Lab lab, Step step, Sheet sheet) {
+        return lab.checksOf(step).stream()
+                .flatMap(check -> sheet.verdict(check.id()).stream())
+                .anyMatch(verdict -> verdict.state() == Verdict.State.FAILED);
     }
 
     private static final class Tab extends NativeButton {
-        private final Step step;
         private final Span number;
         private final Glyph tick = new Glyph(Mark.DONE);
+        private final Glyph cross = new Glyph(Mark.DOWN);
+        private final Span name = new Span();
 
         Tab(int index, Step step) {
-            this.step = step;
             number = new Span(Integer.toString(index + 1));
             number.addClassName("num");
-            Span name = new Span(step.title());
             name.addClassName("step-name");
-            tick.setVisible(false);
             setId(id(index));
             getElement().setAttribute("role", "tab");
-            getElement().setAttribute("title", step.title());
-            add(tick, number, name);
-            done(false);
+            add(tick, cross, number, name);
+            show(step.title(), false, false);
         }
 
-        void done(boolean done) {
-            tick.setVisible(done);
+        void show(String title, boolean done, boolean failed) {
+            if (!title.equals(name.getText())) {
+                name.setText(title);
+                getElement().setAttribute("title", title);
+            }
+            setClassName("failed", failed);
+            tick.setVisible(done && !failed);
+            cross.setVisible(failed);
             number.setVisible(!done);
-            setAriaLabel(step.title() + (done ? ", complete" : ""));
+            setAriaLabel(title + (done ? ", complete" : "") + (failed ? ", with failed tasks" : ""));
         }
     }
 }

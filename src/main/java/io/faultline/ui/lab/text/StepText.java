@@ -5,6 +5,8 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.console.CommandTraits;
 import io.faultline.grading.Answered;
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
@@ -44,10 +46,18 @@ final class StepText extends Div {
     private int early;
 
     /// A line to run, how often the lab has asked for the same one with this, the task that it belongs to, whether it
-    /// stands above that, and the predictions that stand above it.
+    /// stands above that, whether it changes nothing, and the predictions that stand above it.
     private record Placed(
-            RunLine line, String text, int time, Div place, int task, boolean before, List<String> predictions) {}
+            RunLine line,
+            String text,
+            int time,
+            Div place,
+            int task,
+            boolean before,
+            boolean readOnly,
+            List<String> predictions) {}
 
+    /// @param step as the attempt discloses it: every command in it is shown
     StepText(Step step, Lab lab, Mode mode, Bench bench, LocalTime startsAt) {
         this.step = step;
         this.lab = lab;
@@ -59,6 +69,10 @@ final class StepText extends Div {
         waits.addClassNames("told", "ours");
         waits.setVisible(false);
         add(new H2(step.title()), waits);
+        if (step.hidden()) {
+            add(new Paragraph("In an exam, this step appears when the questions in the earlier steps have been answered"
+                    + " and the events that you predicted have happened."));
+        }
         OrderedList list = null;
         for (TextBlock block : step.text()) {
             boolean task = block instanceof TextBlock.Task;
@@ -80,24 +94,31 @@ final class StepText extends Div {
 
     private Component part(TextBlock block) {
         return switch (block) {
-            case TextBlock.Html html -> new Prose(html.html(), terms);
+            case TextBlock.Html html -> new Prose(InlineCode.unbroken(html.html()), terms);
             case TextBlock.Task task -> {
                 TaskLine line = new TaskLine(task, lab, bench, startsAt);
                 tasks.add(line);
                 yield line;
             }
             case TextBlock.Run run -> line(run);
-            case TextBlock.Note note -> new NoteBlock(note, terms);
+            case TextBlock.Note note ->
+                new NoteBlock(new TextBlock.Note(note.title(), note.ledger(), InlineCode.unbroken(note.html())), terms);
         };
     }
 
     private Component line(TextBlock.Run run) {
         LineUse use = LineUse.of(run, mode);
-        return switch (use) {
+        Div place = new Div();
+        place.addClassName("line");
+        if (CommandTraits.simulatorCmdlet(run.line()).isPresent()) {
+            Span mark = new Span("Simulator only");
+            mark.addClassName("run-simulator");
+            place.add(mark);
+        }
+        switch (use) {
             case RUN, COPY -> {
                 RunLine line = new RunLine(run.line(), use, bench);
-                Div place = new Div(line);
-                place.addClassName("line");
+                place.add(line);
                 runs.add(new Placed(
                         line,
                         run.line(),
@@ -105,18 +126,14 @@ final class StepText extends Div {
                         place,
                         Math.max(0, tasks.size() - 1),
                         tasks.isEmpty(),
+                        CommandTraits.isReadOnly(run.line()),
                         tasks.stream()
                                 .flatMap(task -> task.predictions().stream())
                                 .toList()));
-                yield place;
             }
-            case READ -> new ReadLine(run.line());
-            case HIDDEN -> {
-                Div nothing = new Div();
-                nothing.setVisible(false);
-                yield nothing;
-            }
-        };
+            case READ -> place.add(new ReadLine(run.line()));
+        }
+        return place;
     }
 
     /// 1 for a line that stands nowhere above.
@@ -127,8 +144,7 @@ final class StepText extends Div {
                 .toList();
         long above = Stream.concat(read.stream(), step.text().stream().takeWhile(block -> block != run))
                 .filter(block -> block instanceof TextBlock.Run other
-                        && other.line().equals(run.line())
-                        && LineUse.of(other, mode) != LineUse.HIDDEN)
+                        && other.line().equals(run.line()))
                 .count();
         return (int) above + 1;
     }
@@ -146,7 +162,7 @@ final class StepText extends Div {
                 .map(id -> lab.step(id).map(Step::title).orElse(id))
                 .map(title -> "“" + title + "”")
                 .collect(Collectors.joining(" and "));
-        if (!needed.equals(waitsFor)) {
+        if (!step.hidden() && !needed.equals(waitsFor)) {
             waitsFor = needed;
             waits.setVisible(!needed.isEmpty());
             waits.setText("You can read ahead. These tasks are marked complete only after you finish " + needed + ".");
@@ -164,6 +180,7 @@ final class StepText extends Div {
         Placed next = next(now, isDone(sheet));
         Placed inSight = next != null ? next : lastOf(now);
         for (Placed run : runs) {
+            run.line().showOutputNote(run.line().isRun() && typed.getLast().equals(run.text()));
             run.line().next(run == next);
             InSight.mark(run.place(), run == inSight && now.isPresent());
         }
@@ -180,6 +197,7 @@ final class StepText extends Div {
                 .max()
                 .orElse(-1);
         return IntStream.range(0, runs.size())
+                .takeWhile(i -> !runs.get(i).line().isHeld())
                 .filter(i -> runs.get(i).line().isDue())
                 .filter(i -> {
                     Placed run = runs.get(i);
@@ -194,7 +212,8 @@ final class StepText extends Div {
 
     /// What a task asks to be done may have been done otherwise. No answer does what a line below a question does.
     private boolean isStillNeeded(Placed run, boolean done) {
-        return run.text().startsWith("Get-") || !done && tasks.get(run.task()).onlyAsks();
+        return run.readOnly()
+                || (!done && !tasks.isEmpty() && tasks.get(run.task()).onlyAsks());
     }
 
     /// It was given and the task is still open: it may have to be given again.
@@ -225,9 +244,10 @@ final class StepText extends Div {
                 && its.stream().allMatch(run -> run.line().isRun());
     }
 
-    /// Nobody shall see what comes before having said what they expect.
+    /// Nobody shall see what comes before having said what they expect. A read-only command causes no event.
     private static boolean isHeld(Placed run, Sheet sheet) {
         return !sheet.handedIn()
+                && !run.readOnly()
                 && run.predictions().stream()
                         .anyMatch(check ->
                                 sheet.answer(check).filter(StepText::isSettled).isEmpty());

@@ -55,7 +55,7 @@ final class TaskLine extends ListItem {
         said.addClassName("sr");
         time.addClassNames("task-time", "num");
         seen.addClassName("task-seen");
-        Div words = new Div(new Html("<span>" + task.html() + "</span>"), said, time);
+        Div words = new Div(new Html("<span>" + InlineCode.unbroken(task.html()) + "</span>"), said, time);
         words.addClassName("task-words");
         Div head = new Div(tick, words);
         head.addClassName("task-head");

@@ -32,6 +32,12 @@ class HintOfferTest {
     }
 
     @Test
+    void aGuidedLabOffersEveryHintAtOnce() {
+        PlayedLab played = PlayedLab.in(Mode.GUIDED).hint("pause", 1);
+        assertThat(offer(played, Mode.GUIDED).ready()).map(Hint::number).contains(2);
+    }
+
+    @Test
     void whoeverFailsIsHelpedSooner() {
         PlayedLab played = PlayedLab.in(Mode.ASSISTED).hint("pause", 1);
         played.type("Get-ClusterNode").type("Resume-ClusterNode -Name HV04");

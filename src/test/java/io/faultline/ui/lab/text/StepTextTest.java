@@ -158,17 +158,46 @@ class StepTextTest {
     }
 
     @Test
-    void aLineThatGivesTheAnswerStandsInGuidedModeAlone() {
-        TextBlock.Run guidedOnly = new TextBlock.Run("Get-VM", List.of(Mode.GUIDED));
-        assertThat(LineUse.of(guidedOnly, Mode.GUIDED)).isEqualTo(LineUse.RUN);
-        assertThat(LineUse.of(guidedOnly, Mode.ASSISTED)).isEqualTo(LineUse.HIDDEN);
-        assertThat(LineUse.of(guidedOnly, Mode.EXAM)).isEqualTo(LineUse.HIDDEN);
+    void aPredictionHoldsNoReadOnlyCommandAndSimulatorCommandsAreMarked() {
+        PlayedLab played = PlayedLab.in(Mode.GUIDED).throughThePause();
+        StepText text =
+                belowPrediction(played, "Measure-VMReplication", "Get-VM | Stop-VM", "Invoke-Fault -PowerLoss HV01");
+
+        text.show(played.sheet(), List.of("Measure-VMReplication"), Telling.ALL);
+
+        List<RunLine> runs = Screens.all(text, RunLine.class);
+        assertThat(runs).extracting(run -> run.hasClassName("latest")).containsExactly(true, false, false);
+        assertThat(Screens.text(text)).containsOnlyOnce("Simulator only");
+        show(text, played, Mode.GUIDED);
+        assertThat(runs).extracting(RunLine::isHeld).containsExactly(false, true, true);
+    }
+
+    @Test
+    void theTabOfAStepWithAFailedTaskDiffersFromAPassedOne() {
+        PlayedLab late = PlayedLab.in(Mode.GUIDED)
+                .type("Suspend-ClusterNode -Name HV04")
+                .type("+6m Resume-ClusterNode -Name HV04");
+        assertThat(firstTabLabel(late)).endsWith(", complete, with failed tasks");
+        assertThat(firstTabLabel(PlayedLab.in(Mode.GUIDED).throughThePause())).endsWith(", complete");
+    }
+
+    private static String firstTabLabel(PlayedLab played) {
+        StepTabs tabs = new StepTabs(played.lab().steps(), _ -> {});
+        tabs.show(played.lab(), played.sheet());
+        return tabs.getComponentAt(0).getElement().getAttribute("aria-label");
+    }
+
+    @Test
+    void inlineCommandsWrapOnlyAtSpaces() {
+        assertThat(InlineCode.unbroken("<p>A two-way <code>Get-VM $a -Name x</code></p>"))
+                .isEqualTo("<p>A two-way <code><span class=\"unbroken\">Get-VM</span> $a"
+                        + " <span class=\"unbroken\">-Name</span> x</code></p>");
     }
 
     @Test
     void aLineBelowAPredictionIsHeldUntilThatIsMade() {
         PlayedLab played = PlayedLab.in(Mode.GUIDED).throughThePause();
-        StepText text = text(played, "outage", Mode.GUIDED);
+        StepText text = belowPrediction(played, "Stop-VM APP01");
         RunLine line = Screens.all(text, RunLine.class).getFirst();
 
         show(text, played, Mode.GUIDED);
@@ -235,7 +264,7 @@ class StepTextTest {
     @Test
     void aPredictionThatWasMissedHoldsNothingAnyMore() {
         PlayedLab played = PlayedLab.in(Mode.GUIDED).throughThePause().settle();
-        StepText text = text(played, "outage", Mode.GUIDED);
+        StepText text = belowPrediction(played, "Stop-VM APP01");
         show(text, played, Mode.GUIDED);
         assertThat(Screens.all(text, RunLine.class).getFirst().hasClassName("held"))
                 .isFalse();
@@ -272,7 +301,16 @@ class StepTextTest {
     }
 
     private StepText text(PlayedLab played, String step, Mode mode) {
-        return new StepText(played.step(step), played.lab(), mode, bench, LocalTime.of(10, 0));
+        return new StepText(played.step(step).inMode(mode), played.lab(), mode, bench, LocalTime.of(10, 0));
+    }
+
+    private StepText belowPrediction(PlayedLab played, String... commands) {
+        List<TextBlock> blocks = new ArrayList<>(List.of(new TextBlock.Task(1, "Predict", List.of("guess"))));
+        for (String command : commands) {
+            blocks.add(new TextBlock.Run(command, TextBlock.Run.USUAL));
+        }
+        Step step = new Step("outage", "Outage", "", blocks, List.of(), 0);
+        return new StepText(step, played.lab(), Mode.GUIDED, bench, LocalTime.NOON);
     }
 
     private RunLine run(Mode mode) {

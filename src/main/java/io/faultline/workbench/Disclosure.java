@@ -1,0 +1,152 @@
+package io.faultline.workbench;
+
+import io.faultline.grading.Answered;
+import io.faultline.grading.Sheet;
+import io.faultline.lab.Check;
+import io.faultline.lab.Fault;
+import io.faultline.lab.Guard;
+import io.faultline.lab.Hint;
+import io.faultline.lab.Lab;
+import io.faultline.lab.LabSource;
+import io.faultline.lab.Mode;
+import io.faultline.lab.Question;
+import io.faultline.lab.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Decides what an attempt may reveal. [Attempt] applies the decision to everything that it hands out, so a view cannot
+/// show more than this allows.
+///
+/// @param resultsVisible the viewer is not the learner, or the attempt is submitted and its grade is not withheld
+public record Disclosure(Mode mode, boolean resultsVisible) {
+
+    /// Returns whether points and the state of each check are shown.
+    public boolean showsPoints() {
+        return resultsVisible || mode.ticksAtOnce();
+    }
+
+    /// Returns whether the feedback of each check is shown.
+    public boolean showsFeedback() {
+        return resultsVisible || mode.tellsWhatWasSeen();
+    }
+
+    /// Returns whether a hint may be read now. A guided lab offers its hints at once, because they are free.
+    ///
+    /// @param spent the learner's own time in the hint's step
+    public static boolean offersHint(Mode mode, Hint hint, Sheet sheet, Duration spent) {
+        boolean due = mode == Mode.GUIDED || spent.compareTo(hint.time()) >= 0;
+        return mode.givesHints()
+                && !sheet.handedIn()
+                && (sheet.hinting().contains(hint.step() + "#" + hint.number())
+                        || (due && sheet.open().contains(hint.step())));
+    }
+
+    /// Returns whether the causes of events may be shown: not while an exam asks for a diagnosis.
+    boolean explains(Lab lab, Sheet sheet) {
+        return showsPoints()
+                || lab.checks().stream()
+                        .filter(check -> isGradedQuestion(check) && !check.isPrediction())
+                        .filter(check -> sheet.open().contains(check.step()))
+                        .allMatch(check -> unlocked(check, sheet).isEmpty());
+    }
+
+    /// Returns the IDs of the steps that could give away the answer to a question of an earlier step.
+    ///
+    /// @param sheet empty if the progress is not known, in which case every question counts as open
+    List<String> hiddenSteps(Lab lab, Optional<Sheet> sheet) {
+        if (showsPoints()) {
+            return List.of();
+        }
+        List<String> hidden = new ArrayList<>();
+        List<Check> earlier = new ArrayList<>();
+        for (Step step : lab.steps()) {
+            if (earlier.stream()
+                    .anyMatch(question ->
+                            sheet.map(now -> hides(question, step, now)).orElse(true))) {
+                hidden.add(step.id());
+            }
+            lab.checksOf(step).stream().filter(Disclosure::isGradedQuestion).forEach(earlier::add);
+        }
+        return hidden;
+    }
+
+    /// A step that has started is hidden only while the learner can reveal it by answering. Otherwise a task that the
+    /// learner cannot solve would cost the points of an independent step too.
+    private static boolean hides(Check question, Step later, Sheet sheet) {
+        return unlocked(question, sheet)
+                .filter(answer -> !hasStarted(later.id(), sheet)
+                        || (hasStarted(question.step(), sheet) && !(question.isPrediction() && answer.isGiven())))
+                .isPresent();
+    }
+
+    private static boolean hasStarted(String step, Sheet sheet) {
+        return sheet.open().contains(step) || sheet.done().contains(step);
+    }
+
+    private static Optional<Answered> unlocked(Check question, Sheet sheet) {
+        return sheet.answer(question.id()).filter(answer -> !answer.isLocked());
+    }
+
+    /// A written answer can be changed until the end, so it hides nothing.
+    private static boolean isGradedQuestion(Check check) {
+        return check.question()
+                .filter(question -> question.kind() != Question.Kind.TEXT)
+                .isPresent();
+    }
+
+    /// Returns the lab as it may be read in this mode.
+    ///
+    /// @param hiddenSteps the result of [#hiddenSteps]
+    Lab apply(Lab lab, List<String> hiddenSteps) {
+        List<Step> steps = new ArrayList<>();
+        for (Step step : lab.steps()) {
+            steps.add(hiddenSteps.contains(step.id()) ? step.placeholder(steps.size() + 1) : step.inMode(mode));
+        }
+        return showsPoints()
+                ? copy(lab, lab.faults(), steps, lab.checks(), lab.guards(), lab.hints(), lab.source())
+                : copy(
+                        lab,
+                        List.of(),
+                        steps,
+                        lab.checks().stream()
+                                .map(check -> ExamRedaction.check(check, hiddenSteps.contains(check.step())))
+                                .toList(),
+                        lab.guards().stream().map(ExamRedaction::guard).toList(),
+                        List.of(),
+                        new LabSource(new TreeMap<>(), lab.hash()));
+    }
+
+    private static Lab copy(
+            Lab lab,
+            List<Fault> faults,
+            List<Step> steps,
+            List<Check> checks,
+            List<Guard> guards,
+            List<Hint> hints,
+            LabSource source) {
+        return new Lab(
+                lab.id(),
+                lab.revision(),
+                lab.title(),
+                lab.about(),
+                lab.language(),
+                lab.minutes(),
+                lab.level(),
+                lab.concepts(),
+                lab.windows(),
+                lab.modes(),
+                lab.variants(),
+                faults,
+                steps,
+                checks,
+                guards,
+                hints,
+                lab.allow(),
+                lab.interactiveConsole(),
+                lab.scoring(),
+                source);
+    }
+}

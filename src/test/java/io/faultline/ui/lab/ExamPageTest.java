@@ -1,0 +1,38 @@
+package io.faultline.ui.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.vaadin.browserless.BrowserlessTest;
+import com.vaadin.browserless.ViewPackages;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.NativeButton;
+import io.faultline.lab.Mode;
+import io.faultline.testing.Screens;
+import io.faultline.ui.lab.text.LabText;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.ModeSeat;
+import io.faultline.workbench.model.Purpose;
+import org.junit.jupiter.api.Test;
+
+@ViewPackages(classes = ExamPageTest.class)
+class ExamPageTest extends BrowserlessTest {
+    @Test
+    void aHiddenStepAppearsOnTheOpenPageWhenTheQuestionsAreAnswered() {
+        try (ModeSeat seat = new ModeSeat("replica-is-red", Mode.EXAM)) {
+            Attempt attempt = seat.learner(Purpose.PRACTICE);
+            OpenBench bench = new OpenBench(attempt);
+            UI.getCurrent().add(bench);
+            bench.show(attempt.look().join());
+            LabText text = Screens.all(bench, LabText.class).getFirst();
+            Screens.click(Screens.all(text, NativeButton.class).get(1));
+            assertThat(Screens.text(text)).contains("this step appears when").doesNotContain("Fix the causes");
+
+            ModeSeat.answerFirstStep(attempt);
+            bench.show(attempt.look().join());
+
+            assertThat(Screens.text(text))
+                    .contains("Fix the causes", "Simulator only", "Repair-Fault")
+                    .doesNotContain("this step appears when");
+        }
+    }
+}
