@@ -83,7 +83,7 @@ final class StepTabs extends Div {
             tick.setVisible(done && !failed);
             cross.setVisible(failed);
             number.setVisible(!done);
-            setAriaLabel(title + (done ? ", complete" : "") + (failed ? ", with failed tasks" : ""));
+            setAriaLabel(number.getText() + " " + title + (done ? ", complete" : "") + (failed ? ", with failed tasks" : ""));
         }
     }
 }
