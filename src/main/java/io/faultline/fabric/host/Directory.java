@@ -10,8 +10,13 @@ import java.util.List;
 /// @param accounts those that are not as usual, in order of their hosts
 /// @param outsiders the hosts that are not in [#DOMAIN]
 /// @param joining the hosts that change their domain at their next start, with the new one
+/// @param witnessShares the UNC paths that can be a file share witness; empty if the blueprint does not list them
 public record Directory(
-        Session session, List<ComputerAccount> accounts, List<Outsider> outsiders, List<Outsider> joining) {
+        Session session,
+        List<ComputerAccount> accounts,
+        List<Outsider> outsiders,
+        List<Outsider> joining,
+        List<String> witnessShares) {
     public static final Directory NONE = new Directory(Session.AWAY, List.of());
     /// The default domain; chosen, as Microsoft's examples have it.
     public static final String DOMAIN = "contoso.com";
@@ -25,10 +30,15 @@ public record Directory(
         accounts = List.copyOf(accounts);
         outsiders = List.copyOf(outsiders);
         joining = List.copyOf(joining);
+        witnessShares = List.copyOf(witnessShares);
     }
 
     public Directory(Session session, List<ComputerAccount> accounts) {
-        this(session, accounts, List.of(), List.of());
+        this(session, accounts, List.of(), List.of(), List.of());
+    }
+
+    public Directory withWitnessShares(List<String> paths) {
+        return new Directory(session, accounts, outsiders, joining, paths);
     }
 
     /// Returns the name of a host's domain, or "workgroup".
@@ -48,7 +58,7 @@ public record Directory(
     }
 
     public Directory withOutsiders(List<Outsider> next) {
-        return new Directory(session, accounts, next, joining);
+        return new Directory(session, accounts, next, joining, witnessShares);
     }
 
     /// Returns the domain that a host will be in after its next start.
@@ -63,7 +73,7 @@ public record Directory(
     public Directory withJoining(HostId host, String domain) {
         List<Outsider> next = without(joining, host);
         next.add(new Outsider(host, domain));
-        return new Directory(session, accounts, outsiders, next);
+        return new Directory(session, accounts, outsiders, next, witnessShares);
     }
 
     /// Completes the pending domain change of a host.
@@ -73,7 +83,7 @@ public record Directory(
         if (!domain.equalsIgnoreCase(DOMAIN)) {
             next.add(new Outsider(host, domain));
         }
-        return new Directory(session, accounts, next, without(joining, host));
+        return new Directory(session, accounts, next, without(joining, host), witnessShares);
     }
 
     private static List<Outsider> without(List<Outsider> all, HostId host) {
@@ -108,10 +118,10 @@ public record Directory(
         all.removeIf(other -> other.host().equals(next.host()));
         all.add(next);
         all.sort(Comparator.comparingInt(account -> account.host().index()));
-        return new Directory(session, all, outsiders, joining);
+        return new Directory(session, all, outsiders, joining, witnessShares);
     }
 
     public Directory with(Session next) {
-        return new Directory(next, accounts, outsiders, joining);
+        return new Directory(next, accounts, outsiders, joining, witnessShares);
     }
 }

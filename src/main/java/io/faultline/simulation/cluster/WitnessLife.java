@@ -7,6 +7,7 @@ import static io.faultline.simulation.support.Refusals.wouldLoseQuorum;
 import io.faultline.connectivity.Connectivity;
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
@@ -22,6 +23,7 @@ import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Turn;
 import io.faultline.precondition.DiskPreconditions;
+import io.faultline.precondition.WitnessSharePreconditions;
 import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.simulation.Evolution;
 import java.util.ArrayList;
@@ -37,8 +39,14 @@ public final class WitnessLife {
         WitnessSet event = new WitnessSet(c.cluster(), witness, c.diskOnly());
         FabricState after = Evolution.evolve(turn.state(), event, turn.now());
         boolean nodesDecide = witness == null || cluster.quorum().diskOnly();
+        List<Refusal> unknownShare = witness != null && witness.kind() == Witness.Kind.FILE_SHARE
+                ? WitnessSharePreconditions.check(turn.state(), witness.name()).stream()
+                        .toList()
+                : List.of();
         if (!cluster.up()) {
             clusterDown(turn, c.cluster());
+        } else if (!unknownShare.isEmpty()) {
+            refuse(turn, c.cluster(), unknownShare);
         } else if (witness != null
                 && witness.kind() == Witness.Kind.CLOUD
                 && !cluster.version().isAtLeast(WindowsVersion.WS2016)) {

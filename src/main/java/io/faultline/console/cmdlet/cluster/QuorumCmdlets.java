@@ -12,6 +12,8 @@ import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.host.SharePath;
+import io.faultline.fabric.storage.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -78,8 +80,29 @@ public final class QuorumCmdlets {
         if (named.size() + (none ? 1 : 0) != 1) {
             throw call.oneSet();
         }
+        named.stream()
+                .filter(witness -> witness.kind() == Witness.Kind.FILE_SHARE)
+                .forEach(witness -> warnIfDoubtful(call, witness.name()));
         ClusterId cluster = Clusters.cluster(call).id();
         return List.of(new OperatorCommand.SetQuorum(cluster, none ? null : only(named), call.has("DiskOnly")));
+    }
+
+    /// Without a list of witness shares, the simulator accepts any path, as earlier releases did.
+    private static void warnIfDoubtful(Call call, String path) {
+        if (!call.state().directory().witnessShares().isEmpty()) {
+            return;
+        }
+        SharePath share = SharePath.parse(path).orElse(null);
+        List<String> servers = call.state().volumes().stream()
+                .filter(Volume::share)
+                .map(Volume::storage)
+                .toList();
+        if (share == null) {
+            call.warn("'" + path + "' is not a path such as \\\\FS1\\Witness. On Windows, this command fails.");
+        } else if (!servers.isEmpty() && servers.stream().noneMatch(share.server()::equalsIgnoreCase)) {
+            call.warn("The server of '" + path + "' is not part of this environment. On Windows, this command"
+                    + " fails if the share does not exist.");
+        }
     }
 
     private static @Nullable Witness only(List<Witness> named) {
