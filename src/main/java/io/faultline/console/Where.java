@@ -19,9 +19,26 @@ public record Where(String line, int from, int to, String cmdlet) {
         if (line.isEmpty() && !canonical.isEmpty()) { // a later step of a script has no typed text
             return of(canonical, canonical);
         }
-        String cmdlet = canonical.strip().split("\\s+", 2)[0];
+        String cmdlet = lastCommand(canonical).strip().split("\\s+", 2)[0];
         int from = line.toLowerCase(Locale.ROOT).indexOf(cmdlet.toLowerCase(Locale.ROOT));
         return new Where(line, Math.max(0, from), line.length(), cmdlet);
+    }
+
+    /// Returns the last command of a canonical pipeline. It acts; those before it only select its objects.
+    private static String lastCommand(String canonical) {
+        int start = 0;
+        int depth = 0;
+        boolean quoted = false;
+        for (int i = 0; i < canonical.length(); i++) {
+            char next = canonical.charAt(i);
+            if (next == '\'') {
+                quoted = !quoted;
+            } else if (!quoted) {
+                depth += next == '(' || next == '{' ? 1 : next == ')' || next == '}' ? -1 : 0;
+                start = next == '|' && depth == 0 ? i + 1 : start;
+            }
+        }
+        return canonical.substring(start);
     }
 
     public String part() {
