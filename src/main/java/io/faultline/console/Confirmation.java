@@ -10,17 +10,19 @@ public record Confirmation(String caption, String message) {
 
     /// The possible answers, in the order in which PowerShell offers them. The first is the default.
     public enum Choice {
-        YES("Y", "Yes"),
-        YES_TO_ALL("A", "Yes to All"),
-        NO("N", "No"),
-        NO_TO_ALL("L", "No to All");
+        YES("Y", "Yes", "Continue with only the next step of the operation."),
+        YES_TO_ALL("A", "Yes to All", "Continue with all the steps of the operation."),
+        NO("N", "No", "Skip this operation and proceed with the next operation."),
+        NO_TO_ALL("L", "No to All", "Skip this operation and all subsequent operations.");
 
         private final String key;
         private final String label;
+        private final String help;
 
-        Choice(String key, String label) {
+        Choice(String key, String label, String help) {
             this.key = key;
             this.label = label;
+            this.help = help;
         }
 
         public String key() {
@@ -45,10 +47,18 @@ public record Confirmation(String caption, String message) {
         return List.of(Choice.values());
     }
 
+    /// Returns the same question, followed by an explanation of each choice.
+    public Confirmation withHelp() {
+        String help = choices().stream()
+                .map(choice -> "\n" + choice.key + " - " + choice.help)
+                .collect(Collectors.joining());
+        return message.endsWith(help) ? this : new Confirmation(caption, message + help);
+    }
+
     /// Returns the line after which the user types the answer.
     public String prompt() {
         return choices().stream()
                 .map(choice -> "[" + choice.key() + "] " + choice.label())
-                .collect(Collectors.joining("  ", "", " (default is \"Y\"):"));
+                .collect(Collectors.joining("  ", "", "  [?] Help (default is \"Y\"):"));
     }
 }

@@ -94,9 +94,11 @@ public final class ScriptRun {
 
     /// Answers the question of the last step. Without a valid answer, the next step asks again.
     ///
-    /// @param typed Y, A, N, L or the label of a choice; empty for the default
+    /// @param typed Y, A, N, L or the label of a choice; ? for help; empty for the default
     public void answer(String typed) {
-        if (evaluator != null) {
+        if (evaluator != null && typed.strip().equals("?")) {
+            evaluator.told().explainChoices();
+        } else if (evaluator != null) {
             Confirmation.Choice.parse(typed).ifPresent(evaluator.told()::choose);
         }
     }

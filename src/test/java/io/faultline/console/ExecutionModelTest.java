@@ -114,6 +114,19 @@ class ExecutionModelTest {
     }
 
     @Test
+    void aQuestionMarkExplainsTheChoicesAndAsksAgain() {
+        ScriptRun run = start("Stop-VM SQL01 -Confirm", INTERACTIVE);
+        run.next(MOMENT);
+        run.answer("?");
+        run.next(MOMENT);
+        run.answer("?");
+
+        assertThat(run.next(MOMENT).question().orElseThrow().message()).containsOnlyOnce("N - Skip this operation");
+        run.answer("Y");
+        assertThat(run.next(MOMENT).commands()).hasSize(1);
+    }
+
+    @Test
     void eachTargetIsConfirmed() {
         ScriptRun run = start("Stop-VM SQL01, SQL02, WEB01, FILE01 -Confirm", INTERACTIVE);
 

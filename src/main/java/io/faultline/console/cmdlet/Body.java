@@ -30,7 +30,7 @@ public sealed interface Body {
         }
 
         /// What it returns when its commands have been executed, if no query can show that.
-        default Result result() {
+        default Result result(Call call) {
             return Result.NONE;
         }
 
@@ -59,7 +59,7 @@ public sealed interface Body {
             }
 
             @Override
-            public Result result() {
+            public Result result(Call call) {
                 return result;
             }
         };

@@ -95,8 +95,8 @@ public final class RemoteParameters {
         }
 
         @Override
-        public Body.Result result() {
-            return local.result();
+        public Body.Result result(Call call) {
+            return local.result(call);
         }
 
         @Override

@@ -147,8 +147,8 @@ final class ActionProcessor {
             } else {
                 results.add(() -> started);
             }
-        } else if (!action.result().equals(Body.Result.NONE)) {
-            results.add(() -> action.result().of(call, call.at(told.moment()), commands));
+        } else if (!action.result(call).equals(Body.Result.NONE)) {
+            results.add(() -> action.result(call).of(call, call.at(told.moment()), commands));
         } else if (action.shows() || CommonParameters.passes(call) || (!commands.isEmpty() && piped)) {
             Answering.asked(call).ifPresent(this::writeLater);
         } else if (!commands.isEmpty() && (output.isConsole() || returnsEarly)) {

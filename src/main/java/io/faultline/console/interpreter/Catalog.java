@@ -34,6 +34,7 @@ import io.faultline.console.cmdlet.host.TestNetConnection;
 import io.faultline.console.cmdlet.host.VmHostCmdlets;
 import io.faultline.console.cmdlet.log.ClassicEvents;
 import io.faultline.console.cmdlet.log.ClusterLogs;
+import io.faultline.console.cmdlet.log.ErrorLookupCmdlets;
 import io.faultline.console.cmdlet.log.WinEvents;
 import io.faultline.console.cmdlet.migration.MoveStorageCmdlet;
 import io.faultline.console.cmdlet.migration.MoveVmCmdlets;
@@ -164,6 +165,7 @@ public final class Catalog {
                     WinEvents.all(),
                     ClassicEvents.all(),
                     ClusterLogs.all(),
+                    ErrorLookupCmdlets.all(),
                     FaultCmdlets.all(),
                     PipeCmdlets.all(),
                     ScriptCmdlets.all(),

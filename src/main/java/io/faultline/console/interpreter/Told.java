@@ -249,6 +249,11 @@ public final class Told implements ValueHolder {
         return skippedFinally;
     }
 
+    /// Adds the help text to the pending question, which is then asked again.
+    public void explainChoices() {
+        question = question == null ? null : question.withHelp();
+    }
+
     public void choose(Confirmation.Choice chosen) {
         choice = chosen;
     }

@@ -10,15 +10,21 @@ import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Waiting;
 import io.faultline.console.rows.Kind;
+import io.faultline.console.rows.Listing;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.OperatorCommand;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// Hosts as machines.
 public final class HostCmdlets {
+    private static final String TIMEOUT = "Timeout";
+
     private HostCmdlets() {}
 
     public static List<Cmdlet> all() {
@@ -28,7 +34,7 @@ public final class HostCmdlets {
                         Module.MANAGEMENT,
                         "Restarts a host.",
                         "Restart-Computer -ComputerName HV01",
-                        (Body.Action) HostCmdlets::restart,
+                        new Restart(),
                         computer(),
                         Waiting.flag(),
                         Parameter.choice(
@@ -41,6 +47,11 @@ public final class HostCmdlets {
                                 1,
                                 Short.MAX_VALUE,
                                 "Specifies the seconds between queries. This simulator notices the restart at once."),
+                        Parameter.whole(
+                                TIMEOUT,
+                                -1,
+                                Integer.MAX_VALUE,
+                                "Specifies how long to wait for the restart, in seconds. The default, -1, sets no limit."),
                         force()),
                 Cmdlet.of(
                         "Stop-Computer",
@@ -83,13 +94,57 @@ public final class HostCmdlets {
                                 .required()));
     }
 
+    /// `Restart-Computer`, which reports each host that is not running again when its timeout ends.
+    private static final class Restart implements Body.Action {
+        @Override
+        public List<Command> commands(Call call) {
+            return restart(call);
+        }
+
+        @Override
+        public Duration patience(Call call) {
+            Duration longest = Waiting.of(call);
+            return timeout(call).filter(limit -> limit.compareTo(longest) < 0).orElse(longest);
+        }
+
+        @Override
+        public Body.Result result(Call call) {
+            return timeout(call).isEmpty() ? Body.Result.NONE : Restart::timedOut;
+        }
+
+        private static Optional<Duration> timeout(Call call) {
+            return call.number(TIMEOUT)
+                    .map(Number::longValue)
+                    .filter(seconds -> seconds >= 0)
+                    .map(Duration::ofSeconds);
+        }
+
+        private static Listing timedOut(Call call, Call after, List<Command> commands) {
+            List<ShellError> errors = new ArrayList<>();
+            for (Command command : commands) {
+                if (command instanceof OperatorCommand.RestartHost(HostId host)
+                        && !after.state().host(host).isRunning()) {
+                    errors.add(new ShellError(
+                            ShellError.Kind.STATE,
+                            "RestartComputerTimeout",
+                            "RestartComputerTimeout",
+                            "Failed to restart the computer " + host + " with the following error message: The computer"
+                                    + " did not finish restarting within the specified time-out period.",
+                            "",
+                            call.where()));
+                }
+            }
+            return Listing.of(List.of(), errors);
+        }
+    }
+
     private static List<Command> restart(Call call) {
-        if (!call.has("Wait") && (call.has("For") || call.has("Delay"))) {
+        if (!call.has("Wait") && (call.has("For") || call.has("Delay") || call.has(TIMEOUT))) {
             throw call.fails(
                     ShellError.Kind.PARAMETER,
                     "InvalidParameter",
                     "WaitRequired",
-                    "The For and Delay parameters are valid only when the Wait parameter is specified.",
+                    "The Timeout, For, and Delay parameters are valid only when the Wait parameter is specified.",
                     "Add -Wait.");
         }
         return each(call, "ComputerName", OperatorCommand.RestartHost::new);

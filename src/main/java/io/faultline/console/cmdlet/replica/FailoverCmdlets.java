@@ -10,14 +10,18 @@ import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.cmdlet.VmPoint;
+import io.faultline.console.cmdlet.vm.VmRows;
 import io.faultline.console.rows.Kind;
+import io.faultline.console.rows.Listing;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.replica.ReplicationState;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import java.util.List;
+import java.util.Optional;
 
 /// A person fails over to a replica: planned, unplanned or as a test. The prompt comes back when it is done, as in the
 /// real product.
@@ -33,7 +37,7 @@ public final class FailoverCmdlets {
                         Module.HYPER_V,
                         "Starts a failover on the Replica server. Run Start-VM afterward to start the virtual machine. On the primary server, -Prepare replicates the final changes for a planned failover.",
                         "Start-VMFailover -VMName SQL01 -ComputerName HV02",
-                        (Body.Work) FailoverCmdlets::start,
+                        new StartFailover(),
                         ReplicatedVms.name(),
                         VmNames.computer(),
                         Parameter.flag(
@@ -64,6 +68,37 @@ public final class FailoverCmdlets {
 
     private static Cmdlet cmdlet(String name, String synopsis, String example, Body.Work body, Parameter... more) {
         return ReplicationCmdlets.cmdlet(name, synopsis, example, body, more);
+    }
+
+    /// `Start-VMFailover`. With `-Passthru`, it returns the virtual machine, or the test virtual machine of `-AsTest`.
+    private static final class StartFailover implements Body.Work {
+        @Override
+        public List<Command> commands(Call call) {
+            return start(call);
+        }
+
+        @Override
+        public Body.Result result(Call call) {
+            return call.has("PassThru") ? StartFailover::virtualMachines : Body.Result.NONE;
+        }
+
+        private static Listing virtualMachines(Call call, Call after, List<Command> commands) {
+            FabricState state = after.state();
+            return Listing.of(commands.stream()
+                    .flatMap(command -> affected(state, command).stream())
+                    .map(vm -> VmRows.vm(state, state.vm(vm), after.now()))
+                    .toList());
+        }
+
+        private static Optional<VmId> affected(FabricState state, Command command) {
+            return switch (command) {
+                case ReplicationCommand.TestFailover(VmId vm, var _) ->
+                    state.replicas().of(vm).map(Replication::test);
+                case ReplicationCommand.StartFailover(VmId vm, var _) -> Optional.of(vm);
+                case ReplicationCommand.PrepareFailover(VmId vm) -> Optional.of(vm);
+                default -> Optional.empty();
+            };
+        }
     }
 
     private static List<Command> start(Call call) {

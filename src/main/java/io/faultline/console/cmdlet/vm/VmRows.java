@@ -33,13 +33,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A host and its virtual machines as it knows them.
-final class VmRows {
+public final class VmRows {
     private static final double BYTES_A_PERCENT = 10e6;
 
     private VmRows() {}
 
     /// Returns a live object, as Hyper-V does. It stops changing when its VM has left the host or the host is down.
-    static Row vm(FabricState state, Vm vm, SimTime now) {
+    public static Row vm(FabricState state, Vm vm, SimTime now) {
         VmId id = vm.id();
         HostId host = vm.owner();
         return snapshot(state, vm, now).live(moment -> update(moment, id, host));
