@@ -20,10 +20,11 @@ storage:
       - { name: CSV1, size: 4TB, bandwidth: 2GB/s, coordinator: HV01 }
       - { name: CSV2, size: 4TB, bandwidth: 2GB/s, coordinator: HV03, fileSystem: ReFS }
 
-# HV02 is to be emptied. HV01 and HV03 have room for all that it runs, unless the LOAD VMs are on.
+# HV02 runs only SQL01, so that its drain fails at time zero.
+# HV01 and HV03 have room for all that it runs, unless the LOAD VMs are on.
 vms:
   - { name: SQL01, on: HV02, memory: 32GB, workingSet: 4GB, dirtyRate: 120MB/s, priority: High, disk: 200GB, io: 40MB/s, antiAffinityClassNames: [Databases] }
-  - { name: WEB01, on: HV02, memory: 8GB, disk: 60GB }
+  - { name: WEB01, on: HV01, memory: 8GB, disk: 60GB }
   - { name: SQL02, on: HV01, memory: 16GB, priority: High, disk: 200GB, antiAffinityClassNames: [Databases] }
   - { name: DC01, on: HV01, memory: 4GB, priority: High }
   - { name: SQL03, on: HV03, memory: 16GB, priority: High, disk: 200GB, antiAffinityClassNames: [Databases] }

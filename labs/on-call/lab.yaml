@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: on-call
-revision: 2
+revision: 3
 title: Troubleshoot a failover cluster from event logs
 about: "You are on call. Diagnose a failed node drain or a slow VM in a failover cluster by using only PowerShell and the event logs. There are ten possible causes."
 language: en
@@ -12,75 +12,108 @@ windows: 2022
 modes: [challenge, exam]
 interactiveConsole: true
 
-# What is wrong, the line that brings it about, and the one that mends it. drain is 1 where HV02 will not drain, and 0 where
-# SQL01 is slow.
+# The result page lists these values. trigger causes the incident, and repair removes the cause.
 params:
-  night:
+  incident:
     pick:
       - id: owners
-        drain: 1
         symptom: HV02 will not drain
+        task: Leave HV02 paused and without roles, so that the technician can start work.
         volume: CSV1
-        brings: "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV02"
-        mends: "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV01, HV02, HV03"
+        trigger: "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV02"
+        repair: "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV01, HV02, HV03"
+        evidence: "Event 1137 on HV02 has the code 0x80071398, and Get-ClusterOwnerNode lists only HV02 for the resource Virtual Machine SQL01."
+        fix: "Add the other nodes as possible owners with Set-ClusterOwnerNode, and drain HV02 again."
+        prevention: "Use preferred owners to influence placement. Possible owners also restrict failover."
       - id: paused
-        drain: 1
         symptom: HV02 will not drain
+        task: Leave HV02 paused and without roles, so that the technician can start work.
         volume: CSV1
-        brings: "Suspend-ClusterNode HV01, HV03"
-        mends: "Resume-ClusterNode HV01, HV03"
+        trigger: "Suspend-ClusterNode HV01, HV03"
+        repair: "Resume-ClusterNode HV01, HV03"
+        evidence: "Event 1137 on HV02 has the code 0x800713AC, and Get-ClusterNode shows HV01 and HV03 as Paused."
+        fix: "Resume HV01 and HV03 with Resume-ClusterNode, and drain HV02 again."
+        prevention: "Resume each node after its maintenance, and check all node states before a drain."
       - id: image
-        drain: 1
         symptom: HV02 will not drain
+        task: Leave HV02 paused and without roles, so that the technician can start work.
         volume: CSV1
-        brings: "Set-VMDvdDrive -VMName SQL01 -Path 'C:\\ISO\\setup.iso'"
-        mends: "Set-VMDvdDrive -VMName SQL01 -Path $null"
+        trigger: "Set-VMDvdDrive -VMName SQL01 -Path 'C:\\ISO\\setup.iso'"
+        repair: "Set-VMDvdDrive -VMName SQL01 -Path $null"
+        evidence: "Event 21502 names the ISO file, event 1137 has the code 0xC03A0014, and Get-VMDvdDrive shows a local path."
+        fix: "Eject the ISO file with Set-VMDvdDrive -Path $null, and drain HV02 again."
+        prevention: "Store ISO files on a CSV or a file share, and eject them after use."
       - id: networks
-        drain: 1
         symptom: HV02 will not drain
+        task: Leave HV02 paused and without roles, so that the technician can start work.
         volume: CSV1
-        brings: "Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks 'Management;Migration'"
-        mends: "Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks ''"
+        trigger: "Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks 'Management;Migration'"
+        repair: "Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks ''"
+        evidence: "Events 21502 and 1137 have the code 0x800713AB, but no network has failed. MigrationExcludeNetworks lists every network."
+        fix: "Remove the Migration network from MigrationExcludeNetworks with Set-ClusterParameter, and drain HV02 again."
+        prevention: "Test a live migration after each change to the live migration settings."
       - id: adapter
-        drain: 1
         symptom: HV02 will not drain
+        task: Leave HV02 paused and without roles, so that the technician can start work.
         volume: CSV1
-        brings: "Disable-NetAdapter -Name Migration -CimSession HV02"
-        mends: "Enable-NetAdapter -Name Migration -CimSession HV02"
+        trigger: "Disable-NetAdapter -Name Migration -CimSession HV02"
+        repair: "Enable-NetAdapter -Name Migration -CimSession HV02"
+        evidence: "Events 1127 and 1129 precede the code 0x800713AB, and Get-NetAdapter shows the Migration adapter of HV02 as Disabled."
+        fix: "Enable the adapter with Enable-NetAdapter, and drain HV02 again."
+        prevention: "Alert on event 1127, and allow live migration on a second network."
       - id: affinity
-        drain: 1
         symptom: HV02 will not drain
+        task: Leave HV02 paused and without roles, so that the technician can start work.
         volume: CSV1
-        brings: "(Get-Cluster).ClusterEnforcedAntiAffinity = 1"
-        mends: "(Get-Cluster).ClusterEnforcedAntiAffinity = 0"
+        trigger: "(Get-Cluster).ClusterEnforcedAntiAffinity = 1"
+        repair: "(Get-Cluster).ClusterEnforcedAntiAffinity = 0"
+        evidence: "Event 1137 on HV02 has the code 0x80071753, an affinity conflict. ClusterEnforcedAntiAffinity is 1, and every node hosts a VM of the class Databases."
+        fix: "Set ClusterEnforcedAntiAffinity to 0 for the maintenance, and drain HV02 again."
+        prevention: "Enforce anti-affinity only if the cluster has more nodes than the class has VMs."
       - id: memory
-        drain: 1
         symptom: HV02 will not drain
+        task: Leave HV02 paused and without roles, so that the technician can start work.
         volume: CSV1
-        brings: "Start-VM LOAD01, LOAD02"
-        mends: "Stop-VM LOAD01, LOAD02 -TurnOff"
-      - id: by-hand
-        drain: 0
+        trigger: "Start-VM LOAD01, LOAD02"
+        repair: "Stop-VM LOAD01, LOAD02 -TurnOff"
+        evidence: "Events 21502 and 1137 have the code 0x800705AA, and Get-VM shows LOAD01 and LOAD02 running with 56 GB each."
+        fix: "Stop LOAD01 or LOAD02, and drain HV02 again."
+        prevention: "Keep enough free memory for the VMs of one node, and stop test VMs after use."
+      - id: redirected
         symptom: SQL01 is slow
+        task: Restore direct I/O between SQL01 and its storage.
         volume: CSV1
-        brings: "Suspend-ClusterResource -Name CSV1 -RedirectedAccess"
-        mends: "Resume-ClusterResource -Name CSV1"
+        trigger: "Suspend-ClusterResource -Name CSV1 -RedirectedAccess"
+        repair: "Resume-ClusterResource -Name CSV1"
+        evidence: "Event 5136 reports that redirected access was turned on, and Get-ClusterSharedVolumeState gives the reason UserRequest."
+        fix: "Turn off redirected access with Resume-ClusterResource."
+        prevention: "Turn off redirected access after storage maintenance, and alert on event 5136."
       - id: path
-        drain: 0
         symptom: SQL01 is slow
+        task: Restore direct I/O between SQL01 and its storage.
         volume: CSV1
-        brings: "Invoke-Fault -StoragePath HV02 -Volume CSV1"
-        mends: "Move-ClusterVirtualMachineRole -Name SQL01 -Node HV03 -MigrationType Live"
+        trigger: "Invoke-Fault -StoragePath HV02 -Volume CSV1"
+        repair: "Move-ClusterVirtualMachineRole -Name SQL01 -MigrationType Live"
+        evidence: "Events 157 and 5121 appear only on HV02, and Get-ClusterSharedVolumeState shows BlockRedirected for that node."
+        fix: "Live migrate SQL01 to a node with direct access, and have the storage path repaired."
+        prevention: "Use Multipath I/O (MPIO) with redundant paths, and alert on event 5121."
       - id: refs
-        drain: 0
         symptom: SQL01 is slow
+        task: Restore direct I/O between SQL01 and its storage.
         volume: CSV2
-        brings: "Set-VMDvdDrive -VMName WEB01 -Path $null"
-        mends: "Move-VMStorage -VMName SQL01 -DestinationStoragePath 'C:\\ClusterStorage\\CSV1'"
+        trigger: "Move-ClusterSharedVolume -Name CSV2 -Node HV01"
+        repair: "Move-VMStorage -VMName SQL01 -DestinationStoragePath 'C:\\ClusterStorage\\CSV1'"
+        evidence: "No error is logged. Get-ClusterSharedVolumeState shows FileSystemRedirected for CSV2, with the reason FileSystemReFs."
+        fix: "Move the storage of SQL01 to the NTFS volume with Move-VMStorage."
+        prevention: "Format CSVs on a SAN with NTFS, because ReFS does not use direct I/O there."
 set:
-  "vms.SQL01.volume": "{{night.volume}}"
+  "vms.SQL01.volume": "{{incident.volume}}"
 faults:
-  - { id: trouble, at: "5s after start", run: "{{night.brings}}" }
+  - { id: trouble, at: "0s after start", run: "{{incident.trigger}}" }
+  # The colleague's failed drain. A fault must run a command, so the other incidents run one that changes nothing.
+  - id: failed-drain
+    at: "0s after start"
+    run: "{{incident.symptom == 'HV02 will not drain' ? 'Suspend-ClusterNode HV02 -Drain' : 'Set-VMDvdDrive -VMName WEB01 -Path $null'}}"
 
 allow:
   map: no
@@ -94,7 +127,7 @@ steps:
 checks:
   - id: cause
     step: report
-    points: 40
+    points: 45
     answer:
       kind: choice
       ask: "What is the root cause?"
@@ -106,34 +139,29 @@ checks:
         - { id: adapter, text: "A network adapter on HV02 is disabled" }
         - { id: affinity, text: "The cluster enforces anti-affinity" }
         - { id: memory, text: "The other nodes have too little free memory" }
-        - { id: by-hand, text: "Redirected access was turned on manually" }
+        - { id: redirected, text: "Redirected access was turned on manually" }
         - { id: path, text: "HV02 lost its storage path" }
         - { id: refs, text: "SQL01 is stored on an ReFS volume" }
-    truth: night.id
-    pass: "You identified the root cause."
-    fail: "You answered “{{answer}}”."
+    truth: incident.id
+    pass: "You identified the root cause. Evidence: {{incident.evidence}} Fix: {{incident.fix}} Prevention: {{incident.prevention}}"
+    fail: "You answered “{{answer}}”, but the cause is “{{value}}”. Evidence: {{incident.evidence}} Fix: {{incident.fix}} Prevention: {{incident.prevention}}"
     why: "If you fix only the symptom, the problem is likely to recur."
     read: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/failover-clustering-system-log-events
     ledger: [log.entries]
 
   - id: cured
     step: call
-    points: 25
-    now: "now > 30.0 && (night.drain == 1 ? nodes['HV02'].drain == 'Completed' : csvs[vms['SQL01'].volume].access[vms['SQL01'].owner] == 'Direct')"
+    points: 35
+    # I/O is also direct before the incident, so the second condition waits for its event.
+    now: >-
+      vms['SQL01'].heartbeat && (incident.symptom == 'HV02 will not drain'
+        ? nodes['HV02'].paused && nodes['HV02'].roles == 0 && hosts['HV02'].vms == 0
+        : (incident.id == 'refs' || happened('RedirectedAccessSet') || happened('StoragePathLost'))
+          && csvs[vms['SQL01'].volume].access[vms['SQL01'].owner] == 'Direct')
     pass: "The symptom is resolved."
-    fail: "The drain status of HV02 is {{nodes['HV02'].drain}}. SQL01 is on {{vms['SQL01'].owner}}, and its CSV I/O mode on that node is {{csvs[vms['SQL01'].volume].access[vms['SQL01'].owner]}}."
+    fail: "SQL01 is {{vms['SQL01'].state}} on {{vms['SQL01'].owner}}. {{incident.symptom == 'HV02 will not drain' ? 'HV02 is ' + nodes['HV02'].state + '. VMs on HV02: ' + string(hosts['HV02'].vms) : 'Its storage access is ' + (csvs[vms['SQL01'].volume].access[vms['SQL01'].owner] == 'Direct' ? 'direct' : 'not direct')}}."
     why: "The first priority in an incident is to restore service."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/suspend-clusternode
-
-  - id: soon
-    step: call
-    points: 15
-    metric: "double(int(now))"
-    score: { full: 900s, zero: 2700s }
-    pass: "It took {{value}} s."
-    fail: "It took {{value}} s."
-    why: "The maintenance window is short, and users are waiting."
-    read: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/failover-clustering-system-log-events
 
   - id: no-harm
     step: call
@@ -153,7 +181,7 @@ guards:
 
 hints:
   call:
-    - { after: { minutes: 4 }, cost: 3, text: "`Get-WinEvent -ComputerName HV02 -FilterHashtable @{ LogName = 'System', 'Microsoft-Windows-*'; Level = 1, 2, 3 }` shows the errors and warnings on HV02." }
-    - { after: { minutes: 8 }, cost: 4, text: "The error code in an event identifies why the operation failed. `Get-ClusterSharedVolumeState` shows how each node accesses a volume." }
+    - { after: { minutes: 4 }, cost: 3, text: "`Get-WinEvent -ComputerName HV02 -FilterHashtable @{ LogName = 'System', 'Microsoft-Windows-*'; Level = 1, 2, 3 }` shows the errors and warnings on HV02. If there are none, check the state of the storage." }
+    - { after: { minutes: 8 }, cost: 4, text: "`certutil -error` explains the error code in an event. `Get-ClusterSharedVolumeState` shows how each node accesses a volume." }
 
 scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }

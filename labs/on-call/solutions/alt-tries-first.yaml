@@ -1,9 +1,9 @@
-# Tries the drain first, reads what the logs say about it, mends the cause and drains again.
+# Repeats the drain first, then removes the cause and drains again.
 - +1m
 - Suspend-ClusterNode HV02 -Drain
 - +2m
-- answer: { cause: "{{night.id}}" }
-- "{{night.mends}}"
+- answer: { cause: "{{incident.id}}" }
+- "{{incident.repair}}"
 - settle
 - Resume-ClusterNode HV02
 - Suspend-ClusterNode HV02 -Drain

@@ -1,4 +1,4 @@
 - +4m
-- "{{night.mends}}{{night.drain == 1 ? '; Suspend-ClusterNode HV02 -Drain' : ''}}"
+- "{{incident.repair}}{{incident.symptom == 'HV02 will not drain' ? '; Suspend-ClusterNode HV02 -Drain' : ''}}"
 - +10m
-- answer: { cause: "{{night.id}}" }
+- answer: { cause: "{{incident.id}}" }

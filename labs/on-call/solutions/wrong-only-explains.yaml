@@ -1,5 +1,5 @@
-# Knows the cause, writes it down and goes back to bed.
-mustFail: [cured, soon, no-harm]
+# Identifies the cause, but does not resolve the incident.
+mustFail: [cured, no-harm]
 script:
   - +3m
-  - answer: { cause: "{{night.id}}" }
+  - answer: { cause: "{{incident.id}}" }

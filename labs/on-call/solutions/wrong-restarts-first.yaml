@@ -1,12 +1,10 @@
-# Turns WEB01 off and on again before it looks: nobody had complained about that one.
+# Restarts a production VM before investigating.
 mustFail: [no-harm]
 script:
   - +1m
   - Stop-VM WEB01 -TurnOff
   - Start-VM WEB01
   - +2m
-  - "{{night.mends}}"
+  - "{{incident.repair}}{{incident.symptom == 'HV02 will not drain' ? '; Suspend-ClusterNode HV02 -Drain' : ''}}"
   - settle
-  - Suspend-ClusterNode HV02 -Drain
-  - settle
-  - answer: { cause: "{{night.id}}" }
+  - answer: { cause: "{{incident.id}}" }

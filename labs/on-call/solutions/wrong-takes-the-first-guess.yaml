@@ -1,9 +1,7 @@
-# Takes what it was the last time, and gets rid of the symptom all the same.
+# Guesses the cause, and resolves the incident anyway.
 mustFail: [cause]
 script:
-  - answer: { cause: "{{night.id == 'owners' ? 'memory' : 'owners'}}" }
+  - answer: { cause: "{{incident.id == 'owners' ? 'memory' : 'owners'}}" }
   - +4m
-  - "{{night.mends}}"
-  - settle
-  - Suspend-ClusterNode HV02 -Drain
+  - "{{incident.repair}}{{incident.symptom == 'HV02 will not drain' ? '; Suspend-ClusterNode HV02 -Drain' : ''}}"
   - settle

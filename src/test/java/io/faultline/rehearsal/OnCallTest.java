@@ -2,7 +2,8 @@ package io.faultline.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.blueprint.ScriptLine;
+import io.faultline.console.Reply;
+import io.faultline.console.Shell;
 import io.faultline.eventlog.EventLogs;
 import io.faultline.eventlog.Level;
 import io.faultline.eventlog.LogEntry;
@@ -11,23 +12,33 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /// The lab `on-call`: whoever reads the logs can tell its causes apart.
 class OnCallTest {
     private static final Lab LAB = LabLibrary.in(Path.of("labs")).lab("on-call");
     private static final int CAUSES = 10;
+    private static final Map<String, Play> PLAYS = onePlayPerCause();
+
+    private static Map<String, Play> onePlayPerCause() {
+        Map<String, Play> plays = new TreeMap<>();
+        for (long seed = 1; seed < 200 && plays.size() < CAUSES; seed++) {
+            Play play = Play.of(LAB, seed, Mode.EXAM);
+            plays.putIfAbsent(play.variant().text("{{incident.id}}"), play);
+        }
+        return plays;
+    }
 
     @Test
-    void eachOfTheTenCausesLeavesATraceOfItsOwn() {
-        TreeMap<String, List<String>> traces = new TreeMap<>();
-        for (long seed = 1; seed < 200 && traces.size() < CAUSES; seed++) {
-            Play play = Play.of(LAB, seed, Mode.EXAM);
-            traces.computeIfAbsent(String.valueOf(play.variant().values().get("night.id")), _ -> complaints(play));
-        }
+    void eachOfTheTenCausesLeavesATraceOfItsOwnAtTheStart() {
+        Map<String, List<String>> traces = new TreeMap<>();
+        PLAYS.forEach((cause, play) -> traces.put(cause, errorsAtTheStart(play)));
 
         assertThat(traces).hasSize(CAUSES);
         assertThat(traces.values()).doesNotHaveDuplicates();
@@ -35,14 +46,24 @@ class OnCallTest {
         assertThat(traces.get("adapter")).anyMatch(text -> text.contains("interface for node 'HV02'"));
     }
 
-    /// What a person reads who drains HV02 to see what happens.
-    private static List<String> complaints(Play play) {
-        Rehearsal night = Rehearsal.of(play);
-        night.advanceTo(SimTime.ofSeconds(10));
-        if (Objects.equals(play.variant().values().get("night.drain"), 1L)) {
-            night.play(ScriptLine.of("Suspend-ClusterNode HV02 -Drain"));
-            night.settle();
+    @Test
+    void everyCodeInADebriefIsLoggedAtTheStartAndCanBeLookedUp() {
+        List<String> codes = new ArrayList<>();
+        for (Play play : PLAYS.values()) {
+            Matcher found = Pattern.compile("0x\\p{XDigit}{8}").matcher(play.variant().text("{{incident.evidence}}"));
+            if (found.find()) {
+                codes.add(found.group());
+                assertThat(errorsAtTheStart(play)).anyMatch(text -> text.contains(found.group()));
+                assertThat(Shell.interpret(Rehearsal.of(play).state(), SimTime.ZERO, "certutil -error " + found.group()))
+                        .isNotInstanceOf(Reply.Failed.class);
+            }
         }
+        assertThat(codes).hasSize(7);
+    }
+
+    private static List<String> errorsAtTheStart(Play play) {
+        Rehearsal night = Rehearsal.of(play);
+        night.advanceTo(SimTime.ZERO);
         return EventLogs.of(night.state(), night.stage().past()).stream()
                 .filter(entry -> entry.message().level() != Level.INFORMATION)
                 .map(LogEntry::text)
