@@ -1,0 +1,14 @@
+# Runs both failures in one try.
+- answer: { turin-votes: 1 }
+- answer: { without-witness: stop }
+- Invoke-Fault -Site Lyon
+- +10m
+- answer: { detection: 20 }
+- Repair-Fault -PowerLoss HV01, HV02
+- settle
+- answer: { with-witness: "{{260 + bootSeconds}}" }
+- Set-ClusterQuorum -CloudWitness -AccountName clu1witness -AccessKey 'example-key'
+- Invoke-Fault -Site Lyon
+- settle
+- answer: { other-site: runs }
+- answer: { location: third }

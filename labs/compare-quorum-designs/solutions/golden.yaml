@@ -1,0 +1,9 @@
+- answer: { turin-votes: 1 }
+- answer: { without-witness: stop }
+- answer: { detection: 20 }
+- answer: { with-witness: "{{260 + bootSeconds}}" }
+- Set-ClusterQuorum -CloudWitness -AccountName clu1witness -AccessKey 'example-key'
+- Invoke-Fault -Site Lyon
+- settle
+- answer: { other-site: runs }
+- answer: { location: third }
