@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: access-denied-0x8009030e
-revision: 3
+revision: 4
 title: Fix live migration authentication (0x8009030E)
 about: "Troubleshoot a failed live migration between standalone hosts. Compare CredSSP with Kerberos constrained delegation, and run a shared-nothing live migration."
 language: en
@@ -291,4 +291,4 @@ hints:
   help:
     - { after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Name {{role.to}}` resumes the node." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

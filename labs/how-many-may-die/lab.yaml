@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-many-may-die
-revision: 4
+revision: 5
 title: "Storage Spaces Direct fault tolerance and pool quorum"
 about: "Predict which drive and server failures two-way and three-way mirror volumes tolerate in Storage Spaces Direct. Then test the fault domains and pool quorum."
 language: en
@@ -308,4 +308,4 @@ hints:
   copy:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Repair-Fault -PowerLoss {{plan.first}}`, then wait 4 minutes for the server to start." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

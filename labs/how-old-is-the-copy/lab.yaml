@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-old-is-the-copy
-revision: 2
+revision: 3
 title: Size the WAN link for Hyper-V Replica
 about: "Calculate the bandwidth that Hyper-V Replica needs for three VMs at normal and peak load, and choose a replication frequency that meets an RPO."
 language: en
@@ -189,4 +189,4 @@ hints:
   interval:
     - { after: { minutes: 3 }, cost: 2, text: "Two cycles of 5 min take 10 min. Two cycles of 15 min take 30 min." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: last-man-standing
-revision: 3
+revision: 4
 title: "Dynamic quorum and multiple node failures"
 about: "See how dynamic quorum keeps a cluster running down to its last node, and why simultaneous failures require a witness."
 language: en
@@ -274,4 +274,4 @@ hints:
   order:
     - { after: { minutes: 5 }, cost: 2, text: "Use `Repair-Fault` for the three hosts. When the cluster is up, use `(Get-Cluster).DynamicQuorum = 1`." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: leave-the-old-host
-revision: 3
+revision: 4
 title: Shared-nothing live migration into a cluster
 about: "Use shared-nothing live migration to move running VMs and their storage from a standalone host to a failover cluster, and make them highly available."
 language: en
@@ -291,4 +291,4 @@ hints:
   report:
     - { after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Name {{near.to}}` resumes the node." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

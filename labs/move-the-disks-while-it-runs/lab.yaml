@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: move-the-disks-while-it-runs
-revision: 4
+revision: 5
 title: "Move VM disks with storage migration"
 about: "Use storage migration to move the virtual hard disks of running VMs between Cluster Shared Volumes. Estimate the duration, the space required and the impact on other VMs."
 language: en
@@ -361,4 +361,4 @@ hints:
   noon:
     - { after: { minutes: 5 }, cost: 2, text: "Run `Move-VMStorage` for APP01 and for APP02, and wait until both are complete." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

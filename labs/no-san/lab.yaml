@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: no-san
-revision: 2
+revision: 3
 title: "Deploy Storage Spaces Direct"
 about: "Pool the local drives of four servers with Storage Spaces Direct, create a three-way mirror volume, and run a highly available VM without a SAN."
 language: en
@@ -176,4 +176,4 @@ hints:
   prove:
     - { after: { minutes: 6 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the server name. After the failover, run `Repair-Fault -PowerLoss` to restore power." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

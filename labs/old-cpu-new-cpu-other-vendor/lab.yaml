@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: old-cpu-new-cpu-other-vendor
-revision: 4
+revision: 5
 title: Live migration and processor compatibility mode
 about: "Move VMs between hosts with different processor generations and manufacturers. Learn when processor compatibility mode is required and what its limits are."
 language: en
@@ -375,4 +375,4 @@ hints:
   drain:
     - { after: { minutes: 4 }, cost: 2, text: "Shut down the VMs that cannot live migrate. Drain the node, and then start them again." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-a-host-without-downtime
-revision: 4
+revision: 5
 title: "Patch a host using live migration and drain"
 about: "Drain a cluster node with live migration, patch it and fail its roles back. Then compare the downtime with an unplanned failover."
 language: en
@@ -243,4 +243,4 @@ hints:
   back:
     - { after: { minutes: 4 }, cost: 2, text: "{{plan.patched}} takes 4 minutes to start and rejoin the cluster. Set the speed to ×60, then run `Get-ClusterNode`." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

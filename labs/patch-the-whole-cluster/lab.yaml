@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-the-whole-cluster
-revision: 3
+revision: 4
 title: "Patch a cluster with Cluster-Aware Updating"
 about: "Update all nodes with Cluster-Aware Updating (CAU). See how VM priority affects a drain, and how an updating run handles a failed update."
 language: en
@@ -265,4 +265,4 @@ hints:
   order:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Repair-Fault -UpdateFails {{plan.two}}`, then start another run." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-with-s2d
-revision: 4
+revision: 5
 title: "Patch a Storage Spaces Direct cluster"
 about: "Patch Storage Spaces Direct nodes with storage maintenance mode and Cluster-Aware Updating. See what happens to a volume if you do not wait for resynchronization."
 language: en
@@ -197,4 +197,4 @@ hints:
   rest:
     - { after: { minutes: 6 }, cost: 2, text: "`Invoke-CauRun -ClusterName CLU1 -Force` updates all nodes, one at a time." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

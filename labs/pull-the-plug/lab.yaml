@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: pull-the-plug
-revision: 5
+revision: 6
 title: "Unplanned failover and the resiliency period"
 about: "Measure VM downtime after a host loses power, then tune the cluster's resiliency period to meet an RTO of 2 minutes."
 language: en
@@ -305,4 +305,4 @@ hints:
   price:
     - { after: { minutes: 4 }, cost: 2, text: "Compare the duration of the network failure with the time until the cluster declares the node Down." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

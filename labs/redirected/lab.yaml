@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: redirected
-revision: 3
+revision: 4
 title: "CSV redirected access and storage failures"
 about: "See how a Cluster Shared Volume (CSV) redirects I/O when a node loses its storage path, and what happens to VMs when the whole volume fails."
 language: en
@@ -390,4 +390,4 @@ hints:
   order:
     - { after: { minutes: 5 }, cost: 2, text: "Run `Repair-Fault` to restore power to {{cut.node}} and to restore the storage path of {{lead.node}}." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: replica-is-red
-revision: 4
+revision: 5
 title: Troubleshoot Hyper-V Replica health
 about: "Four VMs report Critical replication health in Hyper-V Replica, each for a different reason. Diagnose each cause and resume replication."
 language: en
@@ -194,4 +194,4 @@ hints:
   repair:
     - { after: { minutes: 5 }, cost: 2, text: "Fix the cause first. Then run `Resume-VMReplication` on the host where the state is not Replicating." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

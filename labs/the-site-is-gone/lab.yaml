@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-site-is-gone
-revision: 2
+revision: 3
 title: Unplanned failover with Hyper-V Replica
 about: "Enable Hyper-V Replica, run an unplanned failover after a site failure, and fail back with a planned failover. Relate the data loss and downtime to RPO and RTO."
 language: en
@@ -166,4 +166,4 @@ hints:
   home:
     - { after: { minutes: 5 }, cost: 2, text: "Shut down the VM on HV11, and run `Start-VMFailover -Prepare` there. Perform the remaining steps on HV01." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

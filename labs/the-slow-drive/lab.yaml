@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-slow-drive
-revision: 4
+revision: 5
 title: "Retire a slow drive in Storage Spaces Direct"
 about: "One drive with abnormal latency slows down a whole Storage Spaces Direct pool. Find it, retire it and remove it without reducing resiliency."
 language: en
@@ -200,4 +200,4 @@ hints:
   haste:
     - { after: { minutes: 5 }, cost: 2, text: "`Invoke-Fault -Drive {{slow.next}} -Condition Pulled` simulates pulling the drive. Then set the speed to ×60 and wait 30 simulated minutes." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-split-that-was-not
-revision: 4
+revision: 5
 title: Quorum and split-brain in a stretch cluster
 about: "Test WAN link and site failures in a two-site stretch cluster. Set a preferred site, place the quorum witness, and recover with forced quorum."
 language: en
@@ -378,4 +378,4 @@ hints:
     - { after: { minutes: 6 }, cost: 2, text: "Use `Repair-Fault -Name {{town.a}},{{town.b}}` and wait until both are Joining. Then use `Start-ClusterNode` with `-PreventQuorum` for each. Repair the WAN link after that, and set NodeWeight to 1 on both nodes." }
     - { after: { minutes: 10 }, cost: 2, text: "If a node has already joined, stop it with `Stop-ClusterNode`. When it is Down, start it with `-PreventQuorum`." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-vm-that-would-not-settle
-revision: 3
+revision: 4
 title: Tune live migration for a busy VM
 about: "Live migrate a VM that modifies memory faster than the network can copy it. Compare compression, SMB with RDMA, network order and quick migration."
 language: en
@@ -313,4 +313,4 @@ hints:
   empty:
     - { after: { minutes: 4 }, cost: 2, text: "Stop the report again with `Set-VMLoad`, and then start the drain." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: three-failures-three-answers
-revision: 2
+revision: 3
 title: Compare live migration, failover and Hyper-V Replica
 about: "Take one VM through host maintenance, a host failure and a site failure. Compare the downtime and data loss with live migration, failover clustering and Hyper-V Replica."
 language: en
@@ -223,4 +223,4 @@ hints:
   burns:
     - { after: { minutes: 4 }, cost: 2, text: "`Start-VMFailover` and `Start-VM` need `-ComputerName HV11`. Fail over DC01 first." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-node-branch
-revision: 3
+revision: 4
 title: Nested resiliency on a two-node cluster
 about: "Add a quorum witness to a two-node Storage Spaces Direct cluster, and use nested resiliency to keep a VM online when a drive fails in each server."
 language: en
@@ -176,4 +176,4 @@ hints:
   server:
     - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -PowerLoss {{plan.home}}` simulates a power loss on the server." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-nodes-one-missing-vote
-revision: 5
+revision: 6
 title: "Configure a quorum witness for two nodes"
 about: "See how a two-node cluster without a witness can lose quorum when one node fails. Then add a disk, file share or cloud witness and test it."
 language: en
@@ -309,4 +309,4 @@ hints:
   either:
     - { after: { minutes: 5 }, cost: 2, text: "Cut power to one host and wait until its VMs are online on the other. Restore power and wait until the node is Up. Then repeat with the other host." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: who-pulls-the-trigger
-revision: 2
+revision: 3
 title: Automated failover risks with Hyper-V Replica
 about: "Script a Hyper-V Replica failover and test it against a WAN link failure. Recover from the result, and decide when an unplanned failover is justified."
 language: en
@@ -151,4 +151,4 @@ hints:
   fire:
     - { after: { minutes: 3 }, cost: 2, text: "`Start-VMFailover` and `Start-VM` need `-ComputerName HV11`." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

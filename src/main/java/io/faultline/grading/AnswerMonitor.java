@@ -80,8 +80,10 @@ final class AnswerMonitor implements Monitor {
         };
     }
 
+    /// @param earlier the moment that the question is about, if the learner may have changed the environment since;
+    ///     an answer that was right then is accepted too
     /// @return whether it could still be answered
-    boolean answer(String text, Moment moment, Past past) {
+    boolean answer(String text, Moment moment, @Nullable Moment earlier, Past past) {
         if (locked != null || text.isBlank() || !isReadable(text)) {
             return false;
         }
@@ -94,7 +96,7 @@ final class AnswerMonitor implements Monitor {
             ruling = new Ruling(Verdict.State.WAITING, "", at, 0);
         } else if (!question.isPrediction()) {
             tries++;
-            ruling = Ruling.guarded(check, moment.at(), () -> judged(moment, past));
+            ruling = Ruling.guarded(check, moment.at(), () -> judgedAtBest(moment, earlier, past));
             boolean over = !ruling.isOpen() && ruling.state() != Verdict.State.FAILED;
             wrong += over ? 0 : 1;
             if (over || tries >= most) {
@@ -150,13 +152,25 @@ final class AnswerMonitor implements Monitor {
     }
 
     @Override
-    public void opened(SimTime time, int line) {
+    public void began(int line) {
         before = line;
     }
 
     @Override
+    public boolean seeEarly(Moment moment, Past past) {
+        return !given.isEmpty() && awaits(moment);
+    }
+
+    @Override
+    public boolean awaits(Moment moment) {
+        return locked == null
+                && !missed
+                && question.lock().filter(lock -> moment.matches(lock.events())).isPresent();
+    }
+
+    @Override
     public void see(Moment moment, Past past) {
-        if (rules == MarkingRules.FIRST || moment.line() == 0 || moment.line() > before) {
+        if (rules == MarkingRules.FIRST || !moment.followsFromLineUpTo(before)) {
             question.lock().filter(lock -> moment.matches(lock.events())).ifPresent(_ -> lock(moment));
         }
     }
@@ -168,7 +182,7 @@ final class AnswerMonitor implements Monitor {
 
     private void lock(Moment moment) {
         if (locked == null) {
-            missed = revealed || (given.isEmpty() && rules == MarkingRules.SECOND && check.isPrediction());
+            missed = revealed || (given.isEmpty() && rules != MarkingRules.FIRST && check.isPrediction());
             if (!missed || !given.isEmpty()) {
                 close(moment);
             }
@@ -195,6 +209,20 @@ final class AnswerMonitor implements Monitor {
             locked = locked == null ? moment.at() : locked;
             ruling = Ruling.guarded(check, moment.at(), () -> judged(moment, past));
         }
+    }
+
+    private Ruling judgedAtBest(Moment moment, @Nullable Moment earlier, Past past) {
+        if (earlier == null) {
+            return judged(moment, past);
+        }
+        Ruling then = judged(earlier, past);
+        String truthThen = truth;
+        Ruling now = Ruling.guarded(check, moment.at(), () -> judged(moment, past));
+        if (now.points() > then.points() && !now.state().costsNothing()) {
+            return now;
+        }
+        truth = truthThen;
+        return new Ruling(then.state(), then.said(), moment.at(), then.points());
     }
 
     private Ruling judged(Moment moment, Past past) {

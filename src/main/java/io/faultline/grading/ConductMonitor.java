@@ -1,6 +1,7 @@
 package io.faultline.grading;
 
 import io.faultline.lab.Check;
+import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Past;
 import io.faultline.lab.Scene;
 import io.faultline.lab.Tense;
@@ -16,10 +17,18 @@ import io.faultline.lab.Tense;
 /// ```
 final class ConductMonitor implements Monitor {
     private final Check check;
+    private final MarkingRules rules;
     private Ruling ruling = Ruling.OPEN;
+    private int lastEarlierLine;
 
-    ConductMonitor(Check check) {
+    ConductMonitor(Check check, MarkingRules rules) {
         this.check = check;
+        this.rules = rules;
+    }
+
+    @Override
+    public void began(int line) {
+        lastEarlierLine = rules.creditsEarlyWork() ? line : 0;
     }
 
     @Override
@@ -39,7 +48,7 @@ final class ConductMonitor implements Monitor {
 
     @Override
     public void see(Moment moment, Past past) {
-        if (ruling.isOpen() && check.tense() instanceof Tense.Never never) {
+        if (ruling.isOpen() && !moment.followsFromLineUpTo(lastEarlierLine) && check.tense() instanceof Tense.Never never) {
             ruling = Ruling.guarded(
                     check,
                     moment.at(),

@@ -3,6 +3,7 @@ package io.faultline.grading;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.EventPattern;
+import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Past;
 import io.faultline.lab.Tense;
 import java.util.List;
@@ -20,14 +21,17 @@ import org.jspecify.annotations.Nullable;
 /// ```
 final class DeedMonitor implements Monitor {
     private final Check check;
+    private final MarkingRules rules;
     private final CachedEvaluation<String> failMessage;
     private @Nullable CachedEvaluation<Boolean> condition;
     private Ruling ruling = Ruling.OPEN;
     private boolean firstSeen;
     private boolean looked;
+    private int lastEarlierLine;
     private @Nullable SimTime clock;
 
-    DeedMonitor(Check check) {
+    DeedMonitor(Check check, MarkingRules rules) {
+        this.rules = rules;
         this.check = check;
         this.failMessage = new CachedEvaluation<>(check.fail()::about);
     }
@@ -48,7 +52,33 @@ final class DeedMonitor implements Monitor {
     }
 
     @Override
-    public void opened(SimTime at, int line) {
+    public void began(int line) {
+        lastEarlierLine = rules.creditsEarlyWork() ? line : 0;
+    }
+
+    @Override
+    public boolean seeEarly(Moment moment, Past past) {
+        if (!ruling.isOpen() || check.tense() instanceof Tense.Now) {
+            return false;
+        }
+        boolean hadFirst = firstSeen;
+        if (!(check.tense() instanceof Tense.Within within) || within.after().isEmpty()) {
+            Ruling found = Ruling.guarded(check, moment.at(), () -> look(moment, past));
+            ruling = found.state() == Verdict.State.PASSED ? found : ruling;
+        }
+        return !ruling.isOpen() || firstSeen != hadFirst;
+    }
+
+    @Override
+    public boolean awaits(Moment moment) {
+        return ruling.isOpen()
+                && (check.tense() instanceof Tense.Now now
+                        ? moment.isNamedIn(now.condition())
+                        : moment.matches(check.tense().patterns()));
+    }
+
+    @Override
+    public void opened(SimTime at) {
         if (check.tense() instanceof Tense.Within within && within.after().isEmpty()) {
             clock = at;
         }
@@ -90,7 +120,7 @@ final class DeedMonitor implements Monitor {
     }
 
     private Ruling before(Tense.Before before, Moment moment, Past past) {
-        if (moment.matches(before.second())) {
+        if (moment.matches(before.second()) && (firstSeen || !moment.followsFromLineUpTo(lastEarlierLine))) {
             return firstSeen
                     ? seen(moment, past, before.second())
                     : Ruling.failed(check.fail().about(moment.seen(past, before.second())), moment.at());
@@ -100,7 +130,7 @@ final class DeedMonitor implements Monitor {
     }
 
     private Ruling within(Tense.Within within, Moment moment, Past past) {
-        if (clock != null && moment.matches(within.any())) {
+        if ((clock != null || within.after().isEmpty()) && moment.matches(within.any())) {
             return seen(moment, past, within.any());
         }
         if (moment.matches(within.after())) {

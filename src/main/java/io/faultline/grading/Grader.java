@@ -5,19 +5,14 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
-import io.faultline.lab.Guard;
 import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
 import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
-import io.faultline.lab.Past;
 import io.faultline.lab.Question;
-import io.faultline.lab.Step;
 import io.faultline.lab.Variant;
-import io.faultline.lab.view.LabView;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,23 +34,19 @@ import org.jspecify.annotations.Nullable;
 /// answered or locked. From then on all its verdicts stand: a `now` that stops holding later does not take a finished
 /// step away, and a `never` or a `metric` is earned at that moment, so that an untouched fabric earns nothing. Guards
 /// watch from the beginning to the end. After handing in, nothing changes any more.
+///
+/// By the third rules, required actions do not wait for questions, and earlier work counts: see [StepWatch].
 public final class Grader {
 
     private final Lab lab;
-    private final Variant variant;
     private final Mode mode;
-    private final Map<String, StepWatch> steps = new LinkedHashMap<>();
-    private final Map<String, Verdict> broken = new TreeMap<>();
-    private final Map<String, LabView> moments = new TreeMap<>();
+    private final StepSequence steps;
+    private final GuardWatch guards;
     private final Set<Integer> faultLines = new TreeSet<>();
     private final List<HintBought> bought = new ArrayList<>();
     private final Set<String> stuck = new TreeSet<>();
     private final LabViewCache views;
-    /// The verdict of each guard while it is not broken.
-    private final List<Verdict> intactGuards;
-    private List<StepWatch> openSteps = List.of();
     private FabricState state;
-    private int lastLine;
     private SimTime now = SimTime.ZERO;
     private @Nullable SimTime handedIn;
     private @Nullable Moment last;
@@ -64,25 +55,11 @@ public final class Grader {
 
     private Grader(Lab lab, Variant variant, Mode mode) {
         this.lab = lab;
-        this.variant = variant;
         this.mode = mode;
         this.views = new LabViewCache(variant);
-        this.intactGuards = lab.guards().stream()
-                .map(guard -> new Verdict(guard.id(), Verdict.State.OPEN, "", null, 0, variant.text(guard.rule()), ""))
-                .toList();
+        this.guards = new GuardWatch(lab.guards(), variant);
         this.state = lab.fabric(variant);
-        Lab asked = lab.scoring().rules() == MarkingRules.FIRST ? lab : lab.filled(variant);
-        for (Step step : lab.steps()) {
-            steps.put(
-                    step.id(),
-                    new StepWatch(
-                            step,
-                            asked.checksOf(step),
-                            variant.of(step),
-                            lab.scoring().rules(),
-                            mode));
-        }
-        openWhatCan();
+        this.steps = new StepSequence(lab, variant, mode, state, Moment.quiet(now, state, views));
     }
 
     /// At the beginning of an attempt.
@@ -99,19 +76,12 @@ public final class Grader {
         passTo(entry.at());
         FabricState before = state;
         state = after;
-        lastLine = Math.max(lastLine, entry.line());
         boolean byLearner = entry.line() > 0 && !faultLines.contains(entry.line());
         Moment moment = Moment.of(entry, before, after, views, lab.startsAt(), byLearner)
                 .after(last);
         last = moment;
-        for (Guard guard : lab.guards()) {
-            if (!broken.containsKey(guard.id()) && moment.matches(guard.never().any())) {
-                broken.put(guard.id(), broken(guard, moment));
-            }
-        }
-        List<StepWatch> open = openSteps;
-        open.forEach(step -> step.see(entry, after, moment));
-        close(open, moment);
+        guards.see(moment);
+        steps.see(entry, before, after, moment);
     }
 
     /// Time has come so far: what had to happen before and did not is lost. Everything at `time` itself may still come.
@@ -124,13 +94,12 @@ public final class Grader {
             now = next.get();
             sheet = null;
             Moment moment = Moment.quiet(now, state, views);
-            List<StepWatch> open = openSteps;
-            open.forEach(step -> step.expire(moment));
-            close(open, moment);
+            steps.watched().forEach(step -> step.expire(moment));
+            steps.advance(state, moment);
             next = deadline();
         }
         now = time;
-        for (StepWatch step : openSteps) {
+        for (StepWatch step : steps.watched()) {
             step.passTo(time);
             if (step.movesWithTime()) {
                 sheet = null;
@@ -141,7 +110,7 @@ public final class Grader {
     /// The first instant after which something is lost by time alone.
     public Optional<SimTime> deadline() {
         SimTime first = null;
-        for (StepWatch step : openSteps) {
+        for (StepWatch step : steps.watched()) {
             first = step.earliestDeadline(first);
         }
         return Optional.ofNullable(first);
@@ -153,10 +122,10 @@ public final class Grader {
     public void fault(String id, Set<Integer> lines) {
         sheet = null;
         faultLines.addAll(lines);
-        moments.put(id, LabView.of(state, now));
+        steps.remember(id, state, now);
         Moment moment = Moment.quiet(now, state, views);
-        steps.values().stream()
-                .filter(step -> step.isOpen() || lab.scoring().rules() == MarkingRules.FIRST)
+        steps.all().stream()
+                .filter(step -> step.isWatched() || lab.scoring().rules() == MarkingRules.FIRST)
                 .flatMap(step -> step.monitors().stream())
                 .forEach(monitor -> monitor.fault(id, moment));
     }
@@ -167,26 +136,30 @@ public final class Grader {
     public boolean answer(String check, String text) {
         sheet = null;
         Moment moment = Moment.quiet(now, state, views);
-        for (StepWatch step : handedIn == null ? List.copyOf(steps.values()) : List.<StepWatch>of()) {
+        for (StepWatch step : handedIn == null ? steps.all() : List.<StepWatch>of()) {
             for (Monitor monitor : step.monitors()) {
                 if (monitor instanceof AnswerMonitor asked && asked.check().id().equals(check)) {
-                    return step.opened().isPresent() && answer(step, asked, text, moment);
+                    if (step.opened().isEmpty() && !lab.scoring().rules().acceptsEarlyAnswer(asked.check())) {
+                        return false;
+                    }
+                    boolean taken = step.answer(asked, text, moment);
+                    steps.advance(state, moment);
+                    return taken;
                 }
             }
         }
         return false;
     }
 
-    private boolean answer(StepWatch step, AnswerMonitor asked, String text, Moment moment) {
-        boolean taken = asked.answer(text, moment, step.past());
-        close(openSteps, moment);
-        return taken;
-    }
-
     /// The learner reads a hint now. Reading it again costs nothing.
     ///
-    /// @return false when there is no such hint, or it was read already
+    /// @return false when there is no such hint, it was read already, or this is an exam
     public boolean hint(String step, int number) {
+        return mode.givesHints() && replayHint(step, number);
+    }
+
+    /// Records a hint from a stored journal. Unlike [#hint], it accepts one in an exam, as earlier releases did.
+    public boolean replayHint(String step, int number) {
         Optional<Hint> hint =
                 lab.hintsOf(step).stream().filter(one -> one.number() == number).findFirst();
         boolean known = bought.stream().anyMatch(one -> one.step().equals(step) && one.number() == number);
@@ -200,21 +173,22 @@ public final class Grader {
 
     /// Returns the state of every question, for a retry.
     public List<CarriedAnswer> carriedAnswers() {
-        return questions(steps.values()).map(AnswerMonitor::toCarried).toList();
+        return questions(steps.all()).map(AnswerMonitor::toCarried).toList();
     }
 
     /// Takes over the state of a question from an earlier try.
     public void restore(CarriedAnswer earlier) {
         sheet = null;
-        questions(steps.values())
+        questions(steps.all())
                 .filter(question -> question.check().id().equals(earlier.check()))
                 .forEach(question -> question.restore(earlier, now));
-        close(openSteps, Moment.quiet(now, state, views));
+        steps.advance(state, Moment.quiet(now, state, views));
     }
 
-    /// Returns the unanswered predictions that would lose points if their event happened now.
+    /// Returns the unanswered predictions that would lose points if their event happened now. By the third
+    /// rules, these include predictions of steps that wait only for a question of an earlier step.
     public List<Check> predictionsAtRisk() {
-        return questions(handedIn == null ? openSteps : List.of())
+        return questions(handedIn == null ? steps.watched() : List.of())
                 .filter(AnswerMonitor::awaitsPrediction)
                 .map(AnswerMonitor::check)
                 .toList();
@@ -240,15 +214,15 @@ public final class Grader {
     /// What was earned under an older model stands from now on, and the steps that were done are.
     public void keep(Kept kept) {
         sheet = null;
-        kept.pardoned().forEach(broken::remove);
+        kept.pardoned().forEach(guards::pardon);
         stuck.addAll(kept.stuck());
-        steps.values().forEach(step -> step.keep(kept));
+        steps.all().forEach(step -> step.keep(kept));
         Moment moment = Moment.quiet(now, state, views);
-        for (int i = 0; i < steps.size(); i++) {
+        for (int i = 0; i < steps.all().size(); i++) {
             kept.answers().stream()
                     .filter(was -> !isAnswered(was.check()))
                     .forEach(was -> answer(was.check(), was.answer()));
-            close(openSteps, moment);
+            steps.advance(state, moment);
         }
     }
 
@@ -268,7 +242,7 @@ public final class Grader {
     List<String> passable() {
         return handedIn != null || stuck.isEmpty()
                 ? List.of()
-                : openSteps.stream()
+                : steps.watched().stream()
                         .flatMap(step -> step.monitors().stream())
                         .filter(monitor -> !monitor.isSettled())
                         .map(monitor -> monitor.check().id())
@@ -294,7 +268,7 @@ public final class Grader {
     public List<Verdict> verdicts() {
         Moment here = Moment.quiet(now, state, views);
         Map<String, Verdict> found = new TreeMap<>();
-        for (StepWatch step : steps.values()) {
+        for (StepWatch step : steps.all()) {
             step.monitors().forEach(one -> found.put(one.check().id(), one.verdict(here, step.past())));
         }
         return lab.checks().stream().map(check -> found.get(check.id())).toList();
@@ -302,17 +276,7 @@ public final class Grader {
 
     /// One for each house rule: open until it is broken. `points` is what it costs, below zero.
     public List<Verdict> guards() {
-        return broken.isEmpty()
-                ? intactGuards
-                : intactGuards.stream()
-                        .map(intact -> broken.getOrDefault(intact.checkId(), intact))
-                        .toList();
-    }
-
-    private Verdict broken(Guard guard, Moment moment) {
-        String said = guard.fail().about(moment.seen(Past.NOTHING, guard.never().any()));
-        return new Verdict(
-                guard.id(), Verdict.State.FAILED, said, moment.at(), -guard.penalty(), variant.text(guard.rule()), "");
+        return guards.verdicts();
     }
 
     public List<HintBought> hints() {
@@ -331,13 +295,14 @@ public final class Grader {
     }
 
     private boolean isOffered(Hint hint) {
-        StepWatch step = steps.get(hint.step());
-        return step != null && step.opened().isPresent() && step.failures() >= hint.tries();
+        return steps.find(hint.step())
+                .filter(step -> step.opened().isPresent() && step.failures() >= hint.tries())
+                .isPresent();
     }
 
     public List<Answered> answers() {
         List<Answered> answers = new ArrayList<>();
-        for (StepWatch step : steps.values()) {
+        for (StepWatch step : steps.all()) {
             for (Monitor monitor : step.monitors()) {
                 monitor.answered().ifPresent(answers::add);
             }
@@ -361,6 +326,17 @@ public final class Grader {
 
     public Optional<SimTime> doneAt(String step) {
         return of(step, StepWatch::done);
+    }
+
+    /// Returns when the required actions of a step got their final results. Only by the third rules, and only in a
+    /// step that has such actions, can that be before [#doneAt].
+    public Optional<SimTime> actionsFinishedAt(String step) {
+        return of(step, found -> found.actionsFinished().filter(_ -> found.hasActions()).or(found::done));
+    }
+
+    /// Returns whether the checks of a step see all events now, whether or not it is open.
+    public boolean isWatched(String step) {
+        return steps.find(step).filter(StepWatch::isWatched).isPresent();
     }
 
     public Sheet sheet() {
@@ -397,43 +373,12 @@ public final class Grader {
                 waiting += verdicts.get(i).state() == Verdict.State.WAITING ? check.points() : 0;
             }
         }
-        int penalty = bought.stream().mapToInt(HintBought::cost).sum();
-        boolean voided = false;
-        for (Guard guard : lab.guards()) {
-            if (broken.containsKey(guard.id())) {
-                penalty += guard.penalty();
-                voided |= guard.voids();
-            }
-        }
+        int penalty = bought.stream().mapToInt(HintBought::cost).sum() + guards.penalty();
+        boolean voided = guards.voidsAttempt();
         return new Score(voided ? 0 : Math.max(0, earned - penalty), possible, waiting, penalty, voided);
     }
 
-    private void close(List<StepWatch> open, Moment moment) {
-        boolean any = false;
-        for (StepWatch step : open) {
-            if (step.close(moment)) {
-                moments.put(step.step.id(), LabView.of(state, now));
-                any = true;
-            }
-        }
-        if (any) {
-            openWhatCan();
-            if (questions(openSteps).anyMatch(AnswerMonitor::isCarried)) {
-                close(openSteps, moment); // a step may open with all of its questions answered
-            }
-        }
-    }
-
-    private void openWhatCan() {
-        for (StepWatch step : steps.values()) {
-            if (step.opened().isEmpty() && step.step.needs().stream().allMatch(this::isDone)) {
-                step.open(state, now, lastLine, moments);
-            }
-        }
-        openSteps = steps.values().stream().filter(StepWatch::isOpen).toList();
-    }
-
     private <T> Optional<T> of(String step, Function<StepWatch, Optional<T>> what) {
-        return Optional.ofNullable(steps.get(step)).flatMap(what);
+        return steps.find(step).flatMap(what);
     }
 }

@@ -5,6 +5,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.EventPattern;
+import io.faultline.lab.Expression;
 import io.faultline.lab.Past;
 import io.faultline.lab.Scene;
 import io.faultline.lab.view.EventFields;
@@ -97,6 +98,22 @@ final class Moment {
     /// Number of the line at the root of the entry's chain of causes; 0 without one.
     int line() {
         return entry == null ? 0 : entry.line();
+    }
+
+    /// Returns whether the entry follows from the given line or an earlier one.
+    boolean followsFromLineUpTo(int last) {
+        return line() > 0 && line() <= last;
+    }
+
+    /// Returns whether an expression names the entry's event, as in `happened('NodeDown')`.
+    boolean isNamedIn(Expression expression) {
+        String text = expression.toString();
+        return facts.stream().anyMatch(fact -> text.contains("'" + fact.name + "'") || text.contains('"' + fact.name + '"'));
+    }
+
+    /// Returns the same instant with another state and without the entry.
+    Moment quietIn(FabricState other) {
+        return quiet(at, other, views);
     }
 
     List<GuestInterrupted> interrupted() {

@@ -20,8 +20,8 @@ sealed interface Monitor permits DeedMonitor, ConductMonitor, AnswerMonitor, Abs
             return new AbsentMonitor(check);
         }
         return switch (check.tense()) {
-            case Tense.Now _, Tense.Happened _, Tense.Before _, Tense.Within _ -> new DeedMonitor(check);
-            case Tense.Never _, Tense.Metric _ -> new ConductMonitor(check);
+            case Tense.Now _, Tense.Happened _, Tense.Before _, Tense.Within _ -> new DeedMonitor(check, rules);
+            case Tense.Never _, Tense.Metric _ -> new ConductMonitor(check, rules);
             case Tense.Answer answer -> new AnswerMonitor(check, answer, situation, rules, mode);
         };
     }
@@ -37,10 +37,25 @@ sealed interface Monitor permits DeedMonitor, ConductMonitor, AnswerMonitor, Abs
 
     Ruling ruling();
 
-    /// Its step is open at this moment.
+    /// Its step is watched from now on. By the third rules, that can be before the step opens.
     ///
     /// @param line number of the last line that was given before; what follows from it was before as well
-    default void opened(SimTime at, int line) {}
+    default void began(int line) {}
+
+    /// Its step is open at this moment.
+    default void opened(SimTime at) {}
+
+    /// Sees an event before its step is watched. Such an event can earn points but never lose any.
+    ///
+    /// @return whether the event shows that the learner is working on this step
+    default boolean seeEarly(Moment moment, Past past) {
+        return false;
+    }
+
+    /// Returns whether it is still waiting for an event of this kind, which then does not count for a later step.
+    default boolean awaits(Moment moment) {
+        return false;
+    }
 
     default void see(Moment moment, Past past) {}
 

@@ -5,6 +5,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
+import io.faultline.lab.Expression;
 import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Past;
@@ -20,7 +21,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// One step: its monitors, and what has come to pass since it opened.
+/// One step: its monitors, and what has happened since it began to be watched.
+///
+/// ```
+/// waiting → next → begun → actions finished → done
+///                    └────→ opened ───────────┘
+/// ```
+///
+/// By the first and second rules, a step begins when it opens, and its actions are finished when it is done. By the
+/// third rules, only `opened` and `done` wait for questions. While a step is *next*, the step before it is still being
+/// worked on, and events can earn its points but not lose them.
 final class StepWatch {
     final Step step;
     private final MarkingRules rules;
@@ -31,11 +41,19 @@ final class StepWatch {
     private @Nullable Chronicle chronicle;
     private @Nullable SimTime opened;
     private @Nullable SimTime done;
+    private @Nullable SimTime actionsFinished;
+    /// The moment that its questions are about, once later work may have changed the environment.
+    private @Nullable Moment outcome;
+    private final boolean hasActions;
+    private boolean begun;
+    private boolean workedAhead;
+    private int lastEarlierLine;
 
     /// @param situation what the step is about, if it is about one
     StepWatch(Step step, List<Check> checks, Optional<Situation> situation, MarkingRules rules, Mode mode) {
         this.step = step;
         this.rules = rules;
+        this.hasActions = checks.stream().anyMatch(check -> check.tense().isDeed());
         this.monitors = new ArrayList<>(checks.stream()
                 .map(check -> Monitor.of(check, situation, rules, mode))
                 .toList());
@@ -69,6 +87,31 @@ final class StepWatch {
         return opened != null && done == null;
     }
 
+    boolean hasActions() {
+        return hasActions;
+    }
+
+    Optional<SimTime> actionsFinished() {
+        return Optional.ofNullable(actionsFinished);
+    }
+
+    boolean hasBegun() {
+        return begun;
+    }
+
+    boolean isWatched() {
+        return begun && done == null;
+    }
+
+    boolean isNext() {
+        return !begun && chronicle != null;
+    }
+
+    /// Returns whether it is, or was, the learner's turn to work on it, or the learner did so anyway.
+    boolean isReached() {
+        return begun || workedAhead;
+    }
+
     /// Whether time alone changes what is said about its open checks.
     boolean movesWithTime() {
         return movesWithTime;
@@ -87,25 +130,95 @@ final class StepWatch {
         return chronicle == null ? Past.NOTHING : chronicle;
     }
 
-    /// @param line number of the last line that was given before
-    void open(FabricState state, SimTime at, int line, Map<String, LabView> moments) {
-        opened = at;
-        chronicle = new Chronicle(state, at, moments);
-        monitors.forEach(monitor -> monitor.opened(at, line));
+    /// Starts to look for work that is done ahead.
+    void becomeNext(FabricState state, SimTime at, Map<String, LabView> moments) {
+        if (chronicle == null) {
+            chronicle = new Chronicle(state, at, moments);
+        }
     }
 
-    void see(Recorded<Event> entry, FabricState after, Moment moment) {
-        if (moment.byLearner() && entry.event() instanceof Event.CommandRefused) {
-            refused.add(entry.line());
+    /// Starts to watch. What happened while the step was next is kept only if it includes work on this step.
+    ///
+    /// @param line number of the last line that was given before
+    void begin(FabricState state, Moment moment, int line, Map<String, LabView> moments) {
+        begun = true;
+        lastEarlierLine = line;
+        Chronicle fresh = new Chronicle(state, moment.at(), moments);
+        passTo(moment.at());
+        if (chronicle == null || !(workedAhead || holdsOnlyByEarlyWork(moment, fresh))) {
+            chronicle = fresh;
         }
+        monitors.forEach(monitor -> monitor.began(line));
+        if (rules.creditsEarlyWork()) {
+            monitors.forEach(monitor -> monitor.see(moment, past()));
+        }
+    }
+
+    private boolean holdsOnlyByEarlyWork(Moment moment, Past fresh) {
+        return monitors.stream()
+                .anyMatch(monitor -> monitor.check().tense() instanceof Tense.Now(Expression condition)
+                        && condition.asksThePast()
+                        && holds(condition, moment, past())
+                        && !holds(condition, moment, fresh));
+    }
+
+    private static boolean holds(Expression condition, Moment moment, Past past) {
+        try {
+            return condition.holds(moment.here(past));
+        } catch (Expression.NotGradable unknown) {
+            return false; // its monitor reports this
+        }
+    }
+
+    void open(SimTime at) {
+        opened = at;
+        monitors.forEach(monitor -> monitor.opened(at));
+    }
+
+    /// Returns whether its unfinished actions account for an event.
+    boolean claims(Moment moment) {
+        return actionsFinished == null && monitors.stream().anyMatch(monitor -> monitor.awaits(moment));
+    }
+
+    /// Sees an event while it is next.
+    void seeEarly(Recorded<Event> entry, FabricState after, Moment moment) {
         if (chronicle != null) {
             chronicle.see(entry, after, moment.interrupted());
         }
-        monitors.forEach(monitor -> monitor.see(moment, past()));
+        for (Monitor monitor : monitors) {
+            workedAhead |= monitor.seeEarly(moment, past());
+        }
+    }
+
+    void see(Recorded<Event> entry, FabricState before, FabricState after, Moment moment) {
+        if (opened != null && moment.byLearner() && entry.event() instanceof Event.CommandRefused) {
+            refused.add(entry.line());
+        }
+        if (actionsFinished != null && outcome == null && moment.byLearner() && entry.line() > lastEarlierLine) {
+            outcome = moment.quietIn(before); // a step of questions only is about the state before the next command
+        }
+        if (chronicle != null && !isFrozen()) {
+            chronicle.see(entry, after, moment.interrupted());
+        }
+        for (Monitor monitor : monitors) {
+            if (!isFrozen() || monitor instanceof AnswerMonitor) {
+                monitor.see(moment, past());
+            }
+        }
+    }
+
+    /// Returns whether its actions have their final results, so that later events belong to later steps.
+    private boolean isFrozen() {
+        return hasActions && actionsFinished != null;
+    }
+
+    /// @return whether the question could be answered
+    boolean answer(AnswerMonitor question, String text, Moment moment) {
+        return question.answer(text, moment, outcome, past());
     }
 
     void passTo(SimTime time) {
-        if (chronicle != null) {
+        if (chronicle != null && !isFrozen()) {
             chronicle.passTo(time);
         }
     }
@@ -131,6 +244,29 @@ final class StepWatch {
                 .forEach(monitor -> monitor.expire(moment, past()));
     }
 
+    /// Makes the results of its actions final if all of them are decided, without waiting for its questions.
+    ///
+    /// @return whether that is now
+    boolean finishActions(FabricState state, Moment moment) {
+        if (!begun || actionsFinished != null) {
+            return false;
+        }
+        for (Monitor monitor : monitors) {
+            if (monitor.check().tense().isDeed() && !monitor.isSettled()) {
+                return false;
+            }
+        }
+        actionsFinished = moment.at();
+        if (hasActions) {
+            outcome = moment.quietIn(state);
+            boolean deeds = isDone();
+            monitors.stream()
+                    .filter(monitor -> !(monitor instanceof AnswerMonitor))
+                    .forEach(monitor -> monitor.stepDone(moment, past(), deeds));
+        }
+        return true;
+    }
+
     /// Done as soon as nothing stands in the way any more.
     ///
     /// @return whether that is now
@@ -139,7 +275,8 @@ final class StepWatch {
             return false;
         }
         boolean deeds = isDone();
-        monitors.forEach(monitor -> monitor.stepDone(moment, past(), deeds));
+        Moment judged = hasActions && outcome != null ? outcome : moment;
+        monitors.forEach(monitor -> monitor.stepDone(judged, past(), deeds));
         done = moment.at();
         return true;
     }
@@ -160,7 +297,7 @@ final class StepWatch {
                 .map(Monitor::ruling)
                 .toList();
         return deeds.stream().allMatch(Ruling::holds)
-                || rules == MarkingRules.SECOND
+                || rules != MarkingRules.FIRST
                         && deeds.stream().anyMatch(deed -> deed.state() == Verdict.State.PASSED);
     }
 }

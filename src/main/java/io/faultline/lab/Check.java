@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 /// @param why    why it matters, one line; may be empty
 /// @param read   where to read more, an https link; may be empty
 /// @param ledger the modelled behaviour that it grades, ids of the fidelity ledger
+/// @param timing why its deadline or order is the lesson, one sentence; empty if any pace must pass it
 /// @param line   where it stands in lab.yaml
 public record Check(
         String id,
@@ -22,6 +23,7 @@ public record Check(
         String why,
         String read,
         List<String> ledger,
+        String timing,
         int line) {
     private static final Pattern VALUE = Pattern.compile("(?<![\\w.'\"])value\\b");
 
@@ -68,6 +70,6 @@ public record Check(
         Tense shown = tense instanceof Tense.Answer answer
                 ? new Tense.Answer(answer.question().filled(variant), answer.judge())
                 : tense;
-        return new Check(id, step, points, shown, pass, fail, variant.text(why), read, ledger, line);
+        return new Check(id, step, points, shown, pass, fail, variant.text(why), read, ledger, timing, line);
     }
 }

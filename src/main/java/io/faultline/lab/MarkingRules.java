@@ -8,7 +8,21 @@ public enum MarkingRules {
 
     /// A prediction counts from the moment its step is open, earns half by being made, and decides nothing about the
     /// pass. How a step was done counts as soon as any of it was.
-    SECOND;
+    SECOND,
+
+    /// As [#SECOND], but work counts whenever its step opened: a step is watched as soon as the required actions before
+    /// it are finished, even if questions are still open, and is credited with work that was done ahead of that.
+    THIRD;
+
+    /// Returns whether work on a step counts before the step is open.
+    public boolean creditsEarlyWork() {
+        return this == THIRD;
+    }
+
+    /// Returns whether a question can be answered before its step is open.
+    public boolean acceptsEarlyAnswer(Check check) {
+        return creditsEarlyWork() && check.isPrediction();
+    }
 
     /// Whether the points of a check count towards the pass.
     public boolean counts(Check check) {
@@ -18,7 +32,7 @@ public enum MarkingRules {
     /// How often a question that is judged at once may be answered. Another try would tell that the first was wrong,
     /// so an exam gives none.
     public int tries(Question question, Mode mode) {
-        return this == SECOND && mode == Mode.EXAM ? 1 : question.tries();
+        return this != FIRST && mode == Mode.EXAM ? 1 : question.tries();
     }
 
     public static MarkingRules of(long number) {

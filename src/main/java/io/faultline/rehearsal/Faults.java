@@ -45,7 +45,7 @@ final class Faults {
         return switch (fault.anchor()) {
             case BEGINNING -> Optional.of(SimTime.ZERO);
             case STEP_OPENED -> grader.openedAt(fault.step());
-            case STEP_DONE -> grader.doneAt(fault.step());
+            case STEP_DONE -> grader.actionsFinishedAt(fault.step());
         };
     }
 

@@ -57,9 +57,8 @@ final class LabLintRuns {
             LabLintPace.check(lab, golden, goldenRuns, findings);
             LabLintExam.check(lab, goldenRuns.stream().map(LabRun::sheet).toList(), findings);
             if (findings.isSound()) {
-                LabLintOrders.check(lab, solutions, golden, seeds.getFirst(), findings);
                 LabLintLines.check(lab, golden, seeds.getFirst(), findings);
-                LabLintTempo.check(lab, golden, seeds.getFirst(), findings);
+                LabLintLearners.check(lab, golden, seeds, findings);
                 seeds.forEach(seed -> everyMoveCounts(Play.of(lab, seed, Mode.ASSISTED), golden));
             }
         });
@@ -247,7 +246,7 @@ final class LabLintRuns {
     }
 
     /// `, on seed 3 (victim.host=HV02)`, where variants differ.
-    private static String on(Play play) {
+    static String on(Play play) {
         return play.lab().variants().areAlike()
                 ? ""
                 : ", with seed " + play.variant().seed() + " (" + play.variant() + ")";

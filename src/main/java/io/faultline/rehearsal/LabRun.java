@@ -9,6 +9,7 @@ import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Scene;
+import io.faultline.lab.Sentence;
 import io.faultline.lab.view.LabView;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -57,6 +58,24 @@ final class LabRun {
                 said.answers()
                         .forEach((check, text) -> rehearsal.stage().answer(check, text.about(about(check, scene))));
         }
+    }
+
+    /// Returns the move with the values of this moment in place of its expressions.
+    Move.Typed resolve(Move.Typed typed) {
+        String text = typed.sentence().about(LabView.scene(rehearsal.state(), rehearsal.now(), play.variant()));
+        return new Move.Typed(typed.file(), typed.line(), text, Sentence.of(text));
+    }
+
+    Stage stage() {
+        return rehearsal.stage();
+    }
+
+    Grader grader() {
+        return rehearsal.stage().grader().orElseThrow();
+    }
+
+    void advanceTo(SimTime time) {
+        rehearsal.advanceTo(time);
     }
 
     private Scene about(String check, Scene scene) {

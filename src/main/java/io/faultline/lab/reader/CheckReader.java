@@ -40,7 +40,8 @@ final class CheckReader {
             "fail",
             "why",
             "read",
-            "ledger");
+            "ledger",
+            "timing");
 
     private final Function<String, Wording> wordings;
     private final Wording wording;
@@ -160,6 +161,7 @@ final class CheckReader {
                 node.optional("why").map(YamlNode::text).orElse(""),
                 node.optional("read").map(CheckReader::link).orElse(""),
                 node.optional("ledger").map(CheckReader::words).orElse(List.of()),
+                node.optional("timing").map(CheckReader::reason).orElse(""),
                 node.line());
     }
 
@@ -192,6 +194,13 @@ final class CheckReader {
         }
         LabReader.tooLong(id);
         return id.text();
+    }
+
+    private static String reason(YamlNode node) {
+        if (!node.text().strip().contains(" ")) {
+            node.report("'timing' needs a reason.", "Say in one sentence why the deadline or order is the lesson.");
+        }
+        return node.text();
     }
 
     private static String link(YamlNode node) {

@@ -1,0 +1,152 @@
+package io.faultline.grading;
+
+import io.faultline.fabric.event.Event;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.kernel.Recorded;
+import io.faultline.kernel.SimTime;
+import io.faultline.lab.Lab;
+import io.faultline.lab.MarkingRules;
+import io.faultline.lab.Mode;
+import io.faultline.lab.Step;
+import io.faultline.lab.Variant;
+import io.faultline.lab.view.LabView;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// The steps of one attempt. It decides which steps see an event, and moves them through the phases of [StepWatch].
+final class StepSequence {
+    private final MarkingRules rules;
+    private final Map<String, StepWatch> steps = new LinkedHashMap<>();
+    private final Map<String, LabView> moments = new TreeMap<>();
+    /// Lines that caused an event which a watched step was waiting for. Nothing that they cause is work done ahead.
+    private final Set<Integer> claimedLines = new TreeSet<>();
+
+    private List<StepWatch> watched = List.of();
+    private List<StepWatch> next = List.of();
+    private int lastLine;
+
+    StepSequence(Lab lab, Variant variant, Mode mode, FabricState state, Moment start) {
+        this.rules = lab.scoring().rules();
+        Lab asked = rules == MarkingRules.FIRST ? lab : lab.filled(variant);
+        for (Step step : lab.steps()) {
+            steps.put(step.id(), new StepWatch(step, asked.checksOf(step), variant.of(step), rules, mode));
+        }
+        startWhatCan(state, start);
+        if (rules.creditsEarlyWork()) {
+            advance(state, start);
+        }
+    }
+
+    Collection<StepWatch> all() {
+        return steps.values();
+    }
+
+    /// Returns the steps that have begun and are not done.
+    List<StepWatch> watched() {
+        return watched;
+    }
+
+    Optional<StepWatch> find(String id) {
+        return Optional.ofNullable(steps.get(id));
+    }
+
+    /// Keeps the environment for `at(name)`.
+    void remember(String name, FabricState state, SimTime at) {
+        moments.put(name, LabView.of(state, at));
+    }
+
+    void see(Recorded<Event> entry, FabricState before, FabricState after, Moment moment) {
+        lastLine = Math.max(lastLine, entry.line());
+        boolean reached = false;
+        if (!next.isEmpty() && !isClaimed(moment)) {
+            for (StepWatch step : next) {
+                boolean claimed = step.claims(moment);
+                boolean wasReached = step.isReached();
+                step.seeEarly(entry, after, moment);
+                reached |= step.isReached() != wasReached;
+                if (claimed && step.isReached()) {
+                    break;
+                }
+            }
+        }
+        watched.forEach(step -> step.see(entry, before, after, moment));
+        if (reached) {
+            startWhatCan(after, moment);
+        }
+        advance(after, moment);
+    }
+
+    private boolean isClaimed(Moment moment) {
+        if (claimedLines.contains(moment.line())) {
+            return true;
+        }
+        boolean claimed = watched.stream().anyMatch(step -> step.claims(moment));
+        if (claimed && moment.line() > 0) {
+            claimedLines.add(moment.line());
+        }
+        return claimed;
+    }
+
+    /// Completes the steps that can be completed now, and starts those that follow.
+    void advance(FabricState state, Moment moment) {
+        boolean again = true;
+        while (again && completeWhatCan(state, moment)) {
+            startWhatCan(state, moment);
+            // A step can begin with its work done, or open with its questions answered in an earlier try.
+            again = rules.creditsEarlyWork()
+                    || watched.stream()
+                            .flatMap(step -> step.monitors().stream())
+                            .anyMatch(monitor -> monitor instanceof AnswerMonitor asked && asked.isCarried());
+        }
+    }
+
+    private boolean completeWhatCan(FabricState state, Moment moment) {
+        boolean any = false;
+        for (StepWatch step : watched) {
+            if (rules.creditsEarlyWork() && step.finishActions(state, moment)) {
+                remember(step.step.id(), state, moment.at());
+                any = true;
+            }
+            if (step.close(moment)) {
+                if (!rules.creditsEarlyWork() || !step.hasActions()) {
+                    remember(step.step.id(), state, moment.at());
+                }
+                any = true;
+            }
+        }
+        return any;
+    }
+
+    private void startWhatCan(FabricState state, Moment moment) {
+        for (StepWatch step : steps.values()) {
+            if (!step.hasBegun()) {
+                if (allNeeded(step, need -> need.actionsFinished().or(need::done).isPresent())) {
+                    step.begin(state, moment.quietIn(state), lastLine, moments);
+                } else if (rules.creditsEarlyWork() && allNeeded(step, this::isReachedOrSkippable)) {
+                    step.becomeNext(state, moment.at(), moments);
+                }
+            }
+            if (step.opened().isEmpty() && allNeeded(step, need -> need.done().isPresent())) {
+                step.open(moment.at());
+            }
+        }
+        watched = steps.values().stream().filter(StepWatch::isWatched).toList();
+        next = steps.values().stream().filter(StepWatch::isNext).toList();
+    }
+
+    /// A step of questions only puts no distance between the actions before it and those after it.
+    private boolean isReachedOrSkippable(StepWatch step) {
+        return step.isReached() || (step.isNext() && !step.hasActions());
+    }
+
+    private boolean allNeeded(StepWatch step, Predicate<StepWatch> condition) {
+        return step.step.needs().stream().allMatch(id -> find(id).filter(condition).isPresent());
+    }
+}
