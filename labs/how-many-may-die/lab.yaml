@@ -51,7 +51,7 @@ checks:
     truth: "double(pool.votes.needed)"
     tolerance: 0.5
     pass: "The pool has {{pool.votes.total}} votes, so a majority is {{value}}."
-    fail: "You answered {{answer}}. There are {{pool.votes.total}} votes: one for each drive and one for the pool resource owner."
+    fail: "You answered {{answer}}. Count the drives with Get-PhysicalDisk, and reread in this step what has a vote."
     why: "Without pool quorum, the pool is read-only and its volumes are offline."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
 
@@ -154,7 +154,7 @@ checks:
     truth: "ask.two == 'Data' ? 'yes-online' : 'no-offline'"
     pass: "{{ask.two}} is a {{virtualDisks[ask.two].resiliency}}."
     fail: "You answered “{{answer}}”. {{ask.two}} is a {{virtualDisks[ask.two].resiliency}}."
-    why: "A four-server pool keeps quorum when two servers fail, so the outcome depends only on the number of copies."
+    why: "With a witness, a four-server cluster and its pool keep quorum when two servers fail, so the outcome depends on the number of copies."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/fault-tolerance
 
   - id: two-failed
@@ -216,7 +216,7 @@ checks:
     truth: "double((3 * bays + 1) / 2 + 1)"
     tolerance: 0.5
     pass: "With {{3 * bays}} drives and the pool resource owner, a majority is {{value}} votes."
-    fail: "You answered {{answer}}. The pool now has {{3 * bays}} drives, and the pool resource owner has one additional vote."
+    fail: "You answered {{answer}}. Count the remaining drives with Get-PhysicalDisk, and reread in the first step what has a vote."
     why: "The drives of one of the three servers, plus the vote of the pool resource owner, are not enough for pool quorum."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
 

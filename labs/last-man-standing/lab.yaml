@@ -52,7 +52,7 @@ checks:
     truth: "double((large - 1 - large % 2) / 2 + 1)"
     tolerance: 0.5
     pass: "{{value}} votes: more than half of the votes that remain after the adjustment."
-    fail: "You answered {{answer}}. {{large - 1}} nodes remain, and dynamic quorum keeps the total number of votes odd. Quorum requires more than half of that total."
+    fail: "You answered {{answer}}. Reread how dynamic quorum adjusts the total number of votes after a node fails."
     why: "Dynamic quorum removes the vote of a failed node. The majority is calculated from the remaining votes."
     read: https://learn.microsoft.com/windows-server/failover-clustering/manage-cluster-quorum
     ledger: [quorum.dynamic, quorum.node-majority]
@@ -131,7 +131,7 @@ checks:
     truth: "3.0"
     tolerance: 0.5
     pass: "{{value}}: the pairs that include the node without a vote."
-    fail: "You answered {{answer}}. Quorum requires 2 of 3 votes, and one of the {{nodes.size()}} nodes has no vote. Count the pairs whose failure removes only one vote."
+    fail: "You answered {{answer}}. Look at the DynamicWeight column of Get-ClusterNode, and go through the pairs one by one."
     why: "When two nodes fail simultaneously, dynamic quorum cannot adjust the votes between the failures."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.voteless-node, quorum.node-majority]

@@ -163,6 +163,7 @@ checks:
     why: "A failed migration costs time, but the VM keeps running."
     read: https://learn.microsoft.com/windows-server/virtualization/hyper-v/manage/use-live-migration-without-failover-clustering-to-move-a-virtual-machine
     ledger: [migration.shared-nothing]
+    timing: "The network must fail while the migration is running."
 
   - id: again
     step: broken

@@ -157,6 +157,7 @@ checks:
     why: "By default, a host allows two simultaneous storage migrations."
     read: https://learn.microsoft.com/powershell/module/hyper-v/move-vmstorage
     ledger: [migration.storage]
+    timing: "The step measures two storage migrations that overlap, so the second must start before the first ends."
 
   - id: price
     step: neighbour
@@ -252,6 +253,7 @@ checks:
     why: "If a storage migration fails, the VM keeps running on its source disks."
     read: https://learn.microsoft.com/powershell/module/hyper-v/move-vmstorage
     ledger: [migration.storage]
+    timing: "The volume must fill up while the storage migration is running."
 
   - id: goes-on
     step: full

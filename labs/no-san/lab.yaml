@@ -67,7 +67,7 @@ checks:
     truth: "double(pool.reserve / gib(1024))"
     tolerance: 0.5
     pass: "{{value}} TB: one 4 TB drive for each of the four servers."
-    fail: "You answered {{answer}} TB. Reserve the equivalent of one capacity drive per server, up to four drives."
+    fail: "You answered {{answer}} TB. Look at the drive sizes in Get-PhysicalDisk, and reread the guideline for reserve capacity."
     why: "When a drive fails, Storage Spaces Direct rebuilds the lost copies in the free space on the other drives."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/plan-volumes
 
@@ -78,7 +78,7 @@ checks:
     truth: "double(pool.raw - pool.reserve) / 3.0 / double(gib(1024))"
     tolerance: 1
     pass: "{{(pool.raw - pool.reserve) / gib(1024)}} TB divided by three copies."
-    fail: "You answered {{answer}} TB. Subtract the reserve from the pool size, then divide by three."
+    fail: "You answered {{answer}} TB. Look at the pool size in Get-StoragePool, and consider how many copies a volume stores."
     why: "A three-way mirror stores three copies of all data, each on a different server."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/fault-tolerance
 
@@ -153,7 +153,7 @@ checks:
     points: 6
     now: "happened('NodeDown') && nodes.all(name, nodes[name].state == 'Up') && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     pass: "All nodes are Up, and all volumes are in sync."
-    fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
+    fail: "{{happened('NodeDown') ? 'Waiting for all nodes to be Up and all volumes to be in sync.' : 'Cut power to a node first, and wait until it is Down.'}} Nodes that are Up: {{nodes.filter(name, nodes[name].state == 'Up')}}. Healthy volumes: {{virtualDisks.filter(name, virtualDisks[name].status == 'OK')}}."
     why: "Until resynchronization completes, the volume can tolerate one fewer server failure."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/understand-storage-resync
 

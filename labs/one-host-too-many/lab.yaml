@@ -50,7 +50,7 @@ checks:
     truth: "double(hosts[plan.lost].memory - hosts[plan.lost].memoryFree - hosts[plan.apps].memoryFree - hosts[plan.webs].memoryFree) / double(gib(1))"
     tolerance: 0.5
     pass: "{{value}} GB: the VMs on {{plan.lost}} need that much more memory than the other two hosts have free."
-    fail: "You answered {{answer}} GB. {{plan.apps}} has {{hosts[plan.apps].memoryFree / gib(1)}} GB free, and {{plan.webs}} has {{hosts[plan.webs].memoryFree / gib(1)}} GB free."
+    fail: "You answered {{answer}} GB. Compare the memory of the VMs on {{plan.lost}} with the free memory of the other hosts."
     why: "N+1 means that the remaining hosts have enough free memory for the VMs of any one host."
     read: https://learn.microsoft.com/windows-server/failover-clustering/failover-clustering-overview
     ledger: [failover.placement]
@@ -178,7 +178,7 @@ checks:
       tries: 2
     truth: host
     pass: "A host with 64 GB free can run all the VMs from any other host."
-    fail: "You answered “{{answer}}”. SQL01 needs {{sql}} GB on one host, and its priority is already {{vms['SQL01'].priority}}."
+    fail: "You answered “{{answer}}”. Look at the reason that the cluster logged when it could not place SQL01."
     why: "N+1 capacity requires enough free memory in total, and enough on a single host for the largest VM."
     read: https://learn.microsoft.com/windows-server/failover-clustering/failover-clustering-overview
     ledger: [failover.placement]

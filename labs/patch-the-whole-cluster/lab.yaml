@@ -48,7 +48,7 @@ steps:
 
 # What nobody sees from outside: an update that will not install on that node.
 faults:
-  - { id: bad-update, at: "1s after strict.start", run: "Invoke-Fault -UpdateFails {{plan.two}}" }
+  - { id: bad-update, at: "1s after low.done", run: "Invoke-Fault -UpdateFails {{plan.two}}" }
 
 checks:
   - id: first-node

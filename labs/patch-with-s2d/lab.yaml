@@ -55,7 +55,7 @@ checks:
       tries: 2
     truth: "vol.weak == 'Volume1' ? 'volume1' : 'volume2'"
     pass: "The footprint of {{vol.weak}} is twice its size, so it is a two-way mirror."
-    fail: "You answered “{{answer}}”. Divide FootprintOnPool by Size in Get-VirtualDisk to get the number of copies of each volume."
+    fail: "You answered “{{answer}}”. Compare Size and FootprintOnPool of each volume in Get-VirtualDisk."
     why: "While a server restarts, its copies of the data are unavailable for 10 minutes."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/fault-tolerance
 
@@ -151,6 +151,7 @@ checks:
     fail: "{{vol.weak}} is {{virtualDisks[vol.weak].status}}. Updates installed on {{plan.two}}: {{hosts[plan.two].updates}}. {{plan.three}} is {{nodes[plan.three].state}}."
     why: "APP01 is paused until its storage is available again, which is an outage for its users."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/maintain-servers
+    timing: "The second server must restart before resynchronization completes, which is the mistake that the step demonstrates."
 
   - id: healed
     step: heal

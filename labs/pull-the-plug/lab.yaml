@@ -139,7 +139,7 @@ checks:
       tries: 2
     truth: alike
     pass: "Both a power loss and a network failure stop the heartbeats. After a network failure, the VMs might still be intact on the host."
-    fail: "You answered “{{answer}}”. The power state of {{victim.host}} is {{hosts[victim.host].power}}, so nothing was started, copied or checked."
+    fail: "You answered “{{answer}}”. Consider what the other nodes could observe while {{victim.host}} was Isolated."
     why: "After a transient network failure, the VMs can resume with their memory state intact. A failover would discard that state."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/get-cluster
     ledger: [resiliency.wait]
@@ -250,7 +250,7 @@ checks:
       tries: 2
     truth: "gap.length < 10 + gap.period ? 'paused' : 'restart'"
     pass: "The cluster marks the node as Down after {{10 + gap.period}} s. The fault lasts {{gap.length}} s."
-    fail: "You answered “{{answer}}”. The cluster marks the node as Down after {{10 + gap.period}} s. The fault lasts {{gap.length}} s."
+    fail: "You answered “{{answer}}”. Compare the length of the fault with the parts of the outage that you measured."
     why: "An isolated node loses access to its Cluster Shared Volumes, so its VMs are paused. They fail over only when the node is declared Down."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/get-cluster
     ledger: [resiliency.wait]

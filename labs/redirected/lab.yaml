@@ -55,7 +55,7 @@ checks:
     truth: "double(vms.filter(name, vms[name].volume == 'CSV1' && vms[name].owner != csvs['CSV1'].coordinator && csvs['CSV1'].access[vms[name].owner] == 'Direct').size())"
     tolerance: 0.5
     pass: "{{int(value + 0.5)}} VMs use direct I/O to CSV1 without going through the coordinator node, {{csvs['CSV1'].coordinator}}."
-    fail: "You answered {{answer}}. The coordinator node is {{csvs['CSV1'].coordinator}}. These nodes have direct access: {{csvs['CSV1'].access.filter(name, csvs['CSV1'].access[name] == 'Direct')}}."
+    fail: "You answered {{answer}}. Compare the output of Get-ClusterSharedVolumeState with the owner nodes of CSV1 and of its VMs."
     why: "With NTFS on a SAN, every node reads and writes the disk directly. Only metadata changes go through the coordinator node."
     read: https://learn.microsoft.com/windows-server/failover-clustering/failover-cluster-csvs
     ledger: [csv.direct]
@@ -112,7 +112,7 @@ checks:
       tries: 2
     truth: "csvs['CSV1'].coordinator"
     pass: "{{csvs['CSV1'].coordinator}} is the coordinator node of CSV1."
-    fail: "You answered “{{answer}}”. The coordinator node of CSV1 is {{csvs['CSV1'].coordinator}}."
+    fail: "You answered “{{answer}}”. Look at CSV1 in Get-ClusterSharedVolume and Get-ClusterSharedVolumeState."
     why: "Redirected I/O always goes through the coordinator node, which needs enough bandwidth for that traffic as well as its own."
     read: https://learn.microsoft.com/windows-server/failover-clustering/failover-cluster-csvs
     ledger: [csv.redirected]
@@ -237,6 +237,7 @@ checks:
     why: "Hyper-V resumes the VM with its memory state intact when the volume is available again."
     read: https://learn.microsoft.com/powershell/module/hyper-v/set-vm
     ledger: [storage.resiliency]
+    timing: "The storage must return before the critical error timeout, which is what the step demonstrates."
 
   - id: no-boot
     step: lost

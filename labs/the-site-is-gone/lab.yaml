@@ -97,9 +97,11 @@ checks:
   - id: completed
     step: decide
     points: 5
-    happened: { event: ReplicaFailoverCompleted, where: "vm == plan.vm" }
+    before:
+      - { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith(plan.vm) && !vm.endsWith(' - Test')" }
+      - { event: ReplicaFailoverCompleted, where: "vm == plan.vm" }
     pass: "The failover was completed at {{seen.at}}."
-    fail: "The failover of {{plan.vm}} has not been completed. The replica state is {{replications[plan.vm].replicaState}}."
+    fail: "At {{seen.at}} you completed the failover, before {{plan.vm}} was online on HV11."
     why: "Complete the failover only after you have verified the application, because completing it deletes the other recovery points."
     read: https://learn.microsoft.com/powershell/module/hyper-v/complete-vmfailover
 
@@ -152,7 +154,7 @@ checks:
 guards:
   - id: shut-down
     rule: Use Shut Down, not Turn Off, to stop {{plan.vm}} on HV11.
-    never: { event: VmTurnedOff, where: "byLearner && host == 'HV11' && reason == 'Operator' && !vm.endsWith(' - Test')" }
+    never: { event: VmTurnedOff, where: "byLearner && host == 'HV11' && reason == 'Operator' && vm.startsWith(plan.vm) && !vm.endsWith(' - Test')" }
     fail: "At {{seen.at}} you turned off {{seen.vm}} on {{seen.host}}."
     effect: -10
 

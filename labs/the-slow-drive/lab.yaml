@@ -56,7 +56,7 @@ checks:
       tries: 2
     truth: "slow.host == 'HV01' ? 'hv01' : slow.host == 'HV02' ? 'hv02' : slow.host == 'HV03' ? 'hv03' : 'hv04'"
     pass: "{{slow.drive}} has the status Abnormal Latency."
-    fail: "You answered “{{answer}}”. Run Get-PhysicalDisk and find the drive with the status Abnormal Latency."
+    fail: "You answered “{{answer}}”. Compare the status of the drives in Get-PhysicalDisk."
     why: "A slow drive has not failed, so the pool keeps using it and reports its health as Warning."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-states
 
@@ -73,7 +73,7 @@ checks:
       tries: 2
     truth: "'both'"
     pass: "Both volumes have data on every drive in the pool."
-    fail: "You answered “{{answer}}”. Consider how Storage Spaces Direct distributes a volume across the drives in the pool."
+    fail: "You answered “{{answer}}”. On the Storage tab, look at where each volume stores its data."
     why: "A write completes only when all copies are written, so the slowest drive determines the latency."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/fault-tolerance
 
@@ -139,19 +139,18 @@ checks:
     now: "pool.votes.total == 4 * fit.bays"
     pass: "{{slow.drive}} is no longer part of the pool."
     fail: "The pool still has {{pool.votes.total - 1}} drives."
-    why: "A retired drive keeps its vote in the pool until you remove it."
+    why: "A retired drive remains a member of the pool until you remove it."
     read: https://learn.microsoft.com/powershell/module/storage/remove-physicaldisk
 
   - id: votes
     step: out
     points: 6
-    answer: { kind: number, unit: votes, ask: "How many votes does the pool need now to stay online?", tries: 2 }
-    truth: "double(4 * fit.bays / 2 + 1)"
+    answer: { kind: number, unit: drives, ask: "How many drives does the pool have now?", tries: 2 }
+    truth: "double(4 * fit.bays - 1)"
     tolerance: 0.5
-    pass: "{{4 * fit.bays - 1}} drives and the pool resource owner have one vote each, so a majority is {{value}}."
-    fail: "You answered {{answer}}. {{4 * fit.bays - 1}} drives and the pool resource owner have one vote each."
-    why: "Without pool quorum, the pool is read-only and its volumes are offline."
-    read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
+    pass: "The pool has {{value}} drives. The removed drive no longer counts toward its capacity."
+    fail: "You answered {{answer}}. Count the drives of the pool with Get-PhysicalDisk."
+    why: "Until the drive is replaced, the pool has less free capacity for repairs."
 
   - id: wait
     step: haste

@@ -139,7 +139,7 @@ checks:
       tries: 2
     truth: "dark == town.main ? 'stops' : 'takes-over'"
     pass: "The nodes in {{town.main}} have two of three votes, and {{dark}} has no power."
-    fail: "You answered “{{answer}}”. With all four nodes Up, {{town.main}} has two of three votes. Count the votes that are left without {{dark}}."
+    fail: "You answered “{{answer}}”. Look at the DynamicWeight column of Get-ClusterNode while all nodes are Up."
     why: "A preferred site helps if the WAN link fails. It does not help if the preferred site itself fails."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.node-majority, quorum.preferred-site, quorum.lost]

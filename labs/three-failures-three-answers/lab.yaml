@@ -161,6 +161,7 @@ checks:
     fail: "At {{seen.at}} SHOP01 started in Turin before DC01 was online there."
     why: "Without a domain controller, users cannot sign in and the service accounts on SHOP01 cannot authenticate."
     read: https://learn.microsoft.com/azure/site-recovery/site-recovery-workload
+    timing: "The startup order is the lesson: the domain controller must be online before the application starts."
 
   - id: answers
     step: burns

@@ -59,7 +59,7 @@ checks:
     truth: "double(2 * fit.bays * 4 - 8) / 4.0"
     tolerance: 0.2
     pass: "{{2 * fit.bays}} drives of 4 TB, minus two drives of reserve capacity, divided by four data copies: {{value}} TB."
-    fail: "You answered {{answer}}. The pool has {{2 * fit.bays}} drives of 4 TB. Subtract two drives of reserve capacity, and allow for four data copies."
+    fail: "You answered {{answer}}. Look at the drives in Get-PhysicalDisk, and reread how much space the reserve and this resiliency type need."
     why: "A nested two-way mirror has a storage efficiency of 25%. Tolerating a second failure costs capacity."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/nested-resiliency
 

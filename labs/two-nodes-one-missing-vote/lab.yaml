@@ -56,7 +56,7 @@ checks:
     truth: "double(many) / 2.0"
     tolerance: 5
     pass: "About {{value}}: in half of the clusters, the failed host is the one with the vote."
-    fail: "You answered {{answer}}. One of {{nodes.size()}} nodes has the only vote. The cluster stops if that node fails."
+    fail: "You answered {{answer}}. Look at the DynamicWeight column of Get-ClusterNode, and consider each host in turn."
     why: "Without a witness, a two-node cluster survives only the failure of the node that has no vote."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.node-majority, quorum.voteless-node]

@@ -19,8 +19,8 @@ params:
     pick:
       - { text: "The fire department reports that the building in Lyon is on fire.", answer: over, because: "HV01 is lost, and no other host in Lyon can run SHOP01." }
       - { text: "Customers in Lyon are still placing orders in the online store.", answer: stay, because: "SHOP01 is still running. A failover would cause split-brain." }
-      - { text: "The provider reports that an excavator cut the WAN link.", answer: stay, because: "Only the WAN link is down. HV01 and SHOP01 are still running." }
-      - { text: "The power company reports that Lyon will have no power until noon.", answer: over, because: "HV01 and SHOP01 will be down for hours." }
+      - { text: "The provider reports that an excavator cut the WAN link, and staff in Lyon confirm that HV01 is running.", answer: stay, because: "Only the WAN link is down. HV01 and SHOP01 are still running." }
+      - { text: "The power company reports that Lyon will have no power until noon. The site has no generator, and its UPS is empty.", answer: over, because: "HV01 and SHOP01 will be down for hours." }
   day:
     pick:
       - { text: "Monitoring in Turin shows HV01 as unreachable. Lyon has not been contacted yet.", answer: ask, because: "From Turin, a WAN link failure and a host failure look the same." }
@@ -89,7 +89,7 @@ checks:
     points: 18
     now: "'SHOP01' in replications && replications['SHOP01'].state == 'Replicating' && replications['SHOP01'].replicaState == 'Replicating' && !replications['SHOP01'].failedOver && happened('ChangesReplicated')"
     pass: "SHOP01 is running only on {{replications['SHOP01'].from}} and is replicating to {{replications['SHOP01'].to}}."
-    fail: "The replication state of SHOP01 is {{replications['SHOP01'].state}} on the primary server and {{replications['SHOP01'].replicaState}} on the Replica server."
+    fail: "The replication state of SHOP01 is {{replications['SHOP01'].state}} on the primary server and {{replications['SHOP01'].replicaState}} on the Replica server.{{replications['SHOP01'].state == 'Error' ? ' When only one instance is running, resume replication with Resume-VMReplication.' : ''}}"
     why: "Whichever instance you keep, the orders placed on the other one are lost."
     read: https://learn.microsoft.com/powershell/module/hyper-v/stop-vmfailover
     ledger: [replica.failover]

@@ -6,7 +6,7 @@
 - settle
 - "$old = Get-PhysicalDisk -FriendlyName {{slow.drive}}"
 - "Remove-PhysicalDisk -PhysicalDisks $old -StoragePoolFriendlyName 'S2D on CLU1'"
-- answer: { votes: "{{4 * fit.bays / 2 + 1}}" }
+- answer: { votes: "{{4 * fit.bays - 1}}" }
 - +10s
 - answer: { wait: 15 }
 - "Invoke-Fault -Drive {{slow.next}} -Condition Pulled"

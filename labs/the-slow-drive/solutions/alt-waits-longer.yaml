@@ -8,7 +8,7 @@
 - settle
 - +30m
 - "Get-PhysicalDisk | Where-Object Usage -eq Retired | Remove-PhysicalDisk"
-- answer: { votes: "{{4 * fit.bays / 2 + 1}}" }
+- answer: { votes: "{{4 * fit.bays - 1}}" }
 - +10s
 - answer: { wait: 15 }
 - "Invoke-Fault -Drive {{slow.next}} -Condition Pulled"

@@ -10,7 +10,7 @@ script:
   - "Set-PhysicalDisk {{slow.drive}} -Usage Retired"
   - settle
   - "Remove-PhysicalDisk {{slow.drive}}"
-  - answer: { votes: "{{4 * fit.bays / 2 + 1}}" }
+  - answer: { votes: "{{4 * fit.bays - 1}}" }
   - +10s
   - answer: { wait: 15 }
   - "Invoke-Fault -Drive {{slow.next}} -Condition Pulled"

@@ -7,7 +7,7 @@ script:
   - answer: { copies: three }
   - "Remove-PhysicalDisk {{slow.drive}}"
   - settle
-  - answer: { votes: "{{4 * fit.bays / 2 + 1}}" }
+  - answer: { votes: "{{4 * fit.bays - 1}}" }
   - +10s
   - answer: { wait: 15 }
   - "Invoke-Fault -Drive {{slow.next}} -Condition Pulled"

@@ -5,8 +5,8 @@
 - "Invoke-Fault -SiteLine Lyon, Turin"
 - +5m
 - Unregister-ScheduledTask -TaskName Rescue
-- "Repair-Fault -SiteLine Lyon, Turin"
 - Stop-VMFailover -VMName SHOP01 -ComputerName HV11
+- "Repair-Fault -SiteLine Lyon, Turin"
 - +20m
 - Invoke-Fault -Site Lyon
 - Start-VMFailover -VMName SHOP01 -ComputerName HV11

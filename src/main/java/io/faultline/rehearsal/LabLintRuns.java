@@ -59,7 +59,7 @@ final class LabLintRuns {
             if (findings.isSound()) {
                 LabLintLines.check(lab, golden, seeds.getFirst(), findings);
                 LabLintLearners.check(lab, golden, seeds, findings);
-                seeds.forEach(seed -> everyMoveCounts(Play.of(lab, seed, Mode.ASSISTED), golden));
+                goldenRuns.forEach(reference -> everyMoveCounts(reference, golden));
             }
         });
     }
@@ -221,9 +221,10 @@ final class LabLintRuns {
         }
     }
 
-    private void everyMoveCounts(Play play, LabSolution golden) {
+    private void everyMoveCounts(LabRun reference, LabSolution golden) {
+        Play play = reference.play();
         for (Move move : golden.moves()) {
-            if (move.does() && isPerfect(play, golden.without(move))) {
+            if (move.does() && isAsGood(reference, golden.without(move))) {
                 findings.add(
                         "L023",
                         Problem.at(
@@ -237,9 +238,12 @@ final class LabLintRuns {
         }
     }
 
-    private static boolean isPerfect(Play play, LabSolution solution) {
+    /// By the third rules, a later step can make up for a missing command. The command still counts if its own step
+    /// is completed later without it.
+    private boolean isAsGood(LabRun reference, LabSolution solution) {
         try {
-            return LabRun.of(play, solution, stage -> {}).isPerfect();
+            LabRun run = LabRun.of(reference.play(), solution, stage -> {});
+            return run.isPerfect() && !(lab.scoring().rules().creditsEarlyWork() && run.completesAStepAfter(reference));
         } catch (ProblemException pointless) {
             return false; // what a later line names is not there without the one left out
         }

@@ -66,6 +66,17 @@ final class LabRun {
         return new Move.Typed(typed.file(), typed.line(), text, Sentence.of(text));
     }
 
+    /// Returns whether it completed any step later than another run did.
+    boolean completesAStepAfter(LabRun other) {
+        return play.lab().steps().stream().anyMatch(step -> grader().doneAt(step.id())
+                .flatMap(done -> other.grader().doneAt(step.id()).map(done::isAfter))
+                .orElse(false));
+    }
+
+    Play play() {
+        return play;
+    }
+
     Stage stage() {
         return rehearsal.stage();
     }

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 /// Plays a reference solution as a [DerivedLearner] would.
 final class LearnerRun {
     private static final Duration READING_TIME = Duration.ofMinutes(5);
+    /// How much longer than the reference solution the stepping learner waits for a task.
+    private static final Duration STEPPING_PATIENCE = Duration.ofDays(1);
     /// How long before a deadline stepping stops.
     private static final long DEADLINE_MARGIN_MICROS = 60_000_000;
 
@@ -55,7 +57,7 @@ final class LearnerRun {
         switch (played.move()) {
             case Move.Said said -> answer(said);
             case Move.Typed typed when played.keepsTiming() -> attempt(typed);
-            case Move.Typed typed when typed.does() -> command(typed);
+            case Move.Typed typed when typed.does() -> command(typed, played);
             case Move.Typed _ -> await(played);
         }
         while (!postponed.isEmpty() && isDue(postponed.getFirst(), played)) {
@@ -88,7 +90,7 @@ final class LearnerRun {
                                 && run.grader().openedAt(fault.step()).isEmpty());
     }
 
-    private void command(Move.Typed typed) {
+    private void command(Move.Typed typed, Played played) {
         if (learner == DerivedLearner.READING) {
             run.advanceTo(run.now().plus(READING_TIME));
         }
@@ -101,6 +103,9 @@ final class LearnerRun {
             attempt(SETTLE);
             skippedWait = false;
             attempt(command);
+        }
+        if (learner == DerivedLearner.BACK_TO_BACK) {
+            awaitTasks(played);
         }
     }
 
@@ -132,16 +137,19 @@ final class LearnerRun {
         return ReferenceTrace.passedActions(lab, run).containsAll(wait.completed());
     }
 
-    /// Steps until the time of the wait has passed. If no event is pending, the clock has to run instead.
+    /// Steps until the time of the wait has passed and its tasks are complete. If no event is pending, the clock
+    /// has to run instead.
     private void step(Played wait, boolean settles) {
         SimTime end = run.now().plus(wait.took());
-        while (end.isAfter(run.now())) {
+        SimTime giveUp = end.plus(STEPPING_PATIENCE);
+        while (end.isAfter(run.now()) || (giveUp.isAfter(run.now()) && !hasCompleted(wait))) {
             Optional<SimTime> event = Stream.concat(run.stage().nextDue().stream(), run.stage().nextFault().stream())
                     .min(Comparator.naturalOrder());
             if (event.isEmpty() && settles && hasCompleted(wait)) {
                 return;
             }
-            SimTime target = event.filter(due -> due.isAfter(run.now())).orElse(end);
+            SimTime idleUntil = end.isAfter(run.now()) ? end : giveUp;
+            SimTime target = event.filter(due -> due.isAfter(run.now())).orElse(idleUntil);
             Optional<SimTime> stop = run.grader()
                     .deadline()
                     .map(deadline -> deadline.plusMicros(-DEADLINE_MARGIN_MICROS))

@@ -2,7 +2,6 @@ package io.faultline.rehearsal;
 
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
-import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -19,8 +18,12 @@ record ReferenceTrace(List<Played> moves) {
     /// @param took        simulated time
     /// @param completed   IDs of the required actions that it completed
     /// @param stepsDone   IDs of all steps that were done after it
-    /// @param keepsTiming whether a check with `timing` was undecided in the current step
-    record Played(Move move, Duration took, Set<String> completed, List<String> stepsDone, boolean keepsTiming) {}
+    /// @param keepsTiming whether it leads up to a check with `timing`, since the last task that was completed before it
+    record Played(Move move, Duration took, Set<String> completed, List<String> stepsDone, boolean keepsTiming) {
+        Played keepingTiming() {
+            return new Played(move, took, completed, stepsDone, true);
+        }
+    }
 
     static ReferenceTrace of(Play play, LabSolution solution) {
         Lab lab = play.lab();
@@ -29,22 +32,34 @@ record ReferenceTrace(List<Played> moves) {
         Set<String> before = Set.of();
         for (Move move : solution.moves()) {
             SimTime start = run.now();
-            boolean keepsTiming = lab.checks().stream().anyMatch(check -> isTimedAndPending(check, run));
+            long undecided = countUndecidedTimedChecks(lab, run);
             run.make(move);
             Set<String> passed = passedActions(lab, run);
             Set<String> completed = new TreeSet<>(passed);
             completed.removeAll(before);
             Duration took = Duration.of(run.now().microsSince(start), ChronoUnit.MICROS);
-            moves.add(new Played(move, took, completed, run.sheet().done(), keepsTiming));
+            moves.add(new Played(move, took, completed, run.sheet().done(), false));
+            if (countUndecidedTimedChecks(lab, run) < undecided) {
+                keepTimingOfLastTask(moves);
+            }
             before = passed;
         }
         return new ReferenceTrace(List.copyOf(moves));
     }
 
-    private static boolean isTimedAndPending(Check check, LabRun run) {
-        return !check.timing().isEmpty()
-                && run.grader().isOpen(check.step())
-                && run.sheet().verdict(check.id()).orElseThrow().state() == Verdict.State.OPEN;
+    private static void keepTimingOfLastTask(List<Played> moves) {
+        int index = moves.size() - 1;
+        do {
+            moves.set(index, moves.get(index).keepingTiming());
+            index--;
+        } while (index >= 0 && moves.get(index).completed().isEmpty());
+    }
+
+    private static long countUndecidedTimedChecks(Lab lab, LabRun run) {
+        return lab.checks().stream()
+                .filter(check -> !check.timing().isEmpty())
+                .filter(check -> run.sheet().verdict(check.id()).orElseThrow().state() == Verdict.State.OPEN)
+                .count();
     }
 
     static Set<String> passedActions(Lab lab, LabRun run) {

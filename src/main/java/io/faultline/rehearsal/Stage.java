@@ -123,9 +123,14 @@ public final class Stage {
 
     /// The learner reads a hint now.
     ///
-    /// @return false when there is none, or it was read already
+    /// @return false when there is none, it was read already, or this is an exam
     public boolean hint(String step, int number) {
         return grader.filter(judge -> judge.hint(step, number)).isPresent();
+    }
+
+    /// Records a hint from a stored journal; see [Grader#replayHint].
+    public void replayHint(String step, int number) {
+        grader.ifPresent(judge -> judge.replayHint(step, number));
     }
 
     /// Nothing of what comes counts any more.
