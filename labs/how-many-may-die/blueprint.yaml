@@ -19,6 +19,7 @@ cluster:
       - { name: Data, size: 200GB, resiliency: three-way mirror }
       - { name: Test, size: 200GB, resiliency: two-way mirror }
 
+# The guests are idle, so that the outcome does not depend on how long the servers are down.
 vms:
-  - { name: SQL01, on: HV01, memory: 8GB, disk: 60GB, io: 5MB/s, volume: Data }
-  - { name: TEST01, on: HV01, memory: 4GB, disk: 40GB, io: 1MB/s, volume: Test }
+  - { name: SQL01, on: HV01, memory: 8GB, disk: 60GB, io: 0MB/s, volume: Data }
+  - { name: TEST01, on: HV01, memory: 4GB, disk: 40GB, io: 0MB/s, volume: Test }

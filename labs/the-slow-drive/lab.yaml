@@ -168,7 +168,7 @@ checks:
     points: 6
     happened: { event: DrivesLost, where: "slow.next in drives" }
     pass: "The pool lost communication with {{slow.next}} at {{seen.at}}."
-    fail: "{{slow.next}} is still in its server. The pool has {{pool.votes.held}} of {{pool.votes.total}} votes."
+    fail: "{{slow.next}} is still in its server. Drives in the pool: {{pool.votes.total - 1}}."
     why: "Until the repair completes, some data has only two copies instead of three."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-states
 

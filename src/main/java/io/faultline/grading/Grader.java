@@ -258,6 +258,7 @@ public final class Grader {
     public void handIn() {
         sheet = null;
         handedIn = now;
+        steps.watched().forEach(StepWatch::gradePredictions);
     }
 
     public boolean isHandedIn() {
@@ -332,11 +333,6 @@ public final class Grader {
     /// step that has such actions, can that be before [#doneAt].
     public Optional<SimTime> actionsFinishedAt(String step) {
         return of(step, found -> found.actionsFinished().filter(_ -> found.hasActions()).or(found::done));
-    }
-
-    /// Returns whether the checks of a step see all events now, whether or not it is open.
-    public boolean isWatched(String step) {
-        return steps.find(step).filter(StepWatch::isWatched).isPresent();
     }
 
     public Sheet sheet() {

@@ -11,7 +11,7 @@ import io.faultline.ledger.Entry.Status;
 import io.faultline.ledger.Ledger;
 import java.util.Optional;
 
-/// Watches for one check while its step is open, one event at a time, and never looks back over the history.
+/// Watches for one check while its step is watched, one event at a time, and never looks back over the history.
 sealed interface Monitor permits DeedMonitor, ConductMonitor, AnswerMonitor, AbsentMonitor, KeptMonitor {
 
     /// @param situation what its step is about, if it is about one

@@ -281,6 +281,15 @@ final class StepWatch {
         return true;
     }
 
+    /// Grades the predictions whose outcome is known, if the attempt is submitted while a question keeps the step open.
+    void gradePredictions() {
+        Moment judged = outcome;
+        if (isFrozen() && judged != null) {
+            boolean deeds = isDone();
+            monitors.forEach(monitor -> monitor.stepDone(judged, past(), deeds));
+        }
+    }
+
     private boolean isSettled() {
         for (Monitor monitor : monitors) {
             if (!monitor.isSettled()) {

@@ -85,15 +85,6 @@ class LabLintShownTest {
         assertThat(codes(asking("guards:", "modes: [guided]\nguards:"))).doesNotContain("W014");
     }
 
-    @Test
-    void aQuestionThatALineOfAnotherStepLosesIsW015AndNotByTheSecondRules() {
-        assertThat(found(asking("?", "?")))
-                .extracting(Finding::toString)
-                .anyMatch(said -> said.startsWith("W015 ")
-                        && said.contains("of step move fails the check 'guess' if it is run while step after is open"));
-        assertThat(codes(asking("guards:", "scoring: { rules: 2 }\nguards:"))).doesNotContain("W015");
-    }
-
     private DraftLab asking(String from, String to) {
         DraftLab draft = DraftLab.in(folder)
                 .with("lab.yaml", "  - id: empty\n", QUESTION)
