@@ -48,7 +48,9 @@ final class ConductMonitor implements Monitor {
 
     @Override
     public void see(Moment moment, Past past) {
-        if (ruling.isOpen() && !moment.followsFromLineUpTo(lastEarlierLine) && check.tense() instanceof Tense.Never never) {
+        if (ruling.isOpen()
+                && !moment.followsFromLineUpTo(lastEarlierLine)
+                && check.tense() instanceof Tense.Never never) {
             ruling = Ruling.guarded(
                     check,
                     moment.at(),

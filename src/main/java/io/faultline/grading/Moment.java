@@ -108,7 +108,8 @@ final class Moment {
     /// Returns whether an expression names the entry's event, as in `happened('NodeDown')`.
     boolean isNamedIn(Expression expression) {
         String text = expression.toString();
-        return facts.stream().anyMatch(fact -> text.contains("'" + fact.name + "'") || text.contains('"' + fact.name + '"'));
+        return facts.stream()
+                .anyMatch(fact -> text.contains("'" + fact.name + "'") || text.contains('"' + fact.name + '"'));
     }
 
     /// Returns the same instant with another state and without the entry.

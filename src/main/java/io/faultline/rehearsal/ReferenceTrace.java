@@ -18,7 +18,7 @@ record ReferenceTrace(List<Played> moves) {
     /// @param took        simulated time
     /// @param completed   IDs of the required actions that it completed
     /// @param stepsDone   IDs of all steps that were done after it
-    /// @param keepsTiming whether it leads up to a check with `timing`, since the last task that was completed before it
+    /// @param keepsTiming whether it leads up to a check with `timing`, after the previous completed task
     record Played(Move move, Duration took, Set<String> completed, List<String> stepsDone, boolean keepsTiming) {
         Played keepingTiming() {
             return new Played(move, took, completed, stepsDone, true);

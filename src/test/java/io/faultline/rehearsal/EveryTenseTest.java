@@ -31,7 +31,9 @@ class EveryTenseTest {
     @Test
     void thatLabIsSound() {
         assertThat(LabLint.check(LabLibrary.in(Path.of("src/test/resources/drafts")), "everything", 8))
-                .isEmpty();
+                .extracting(Finding::code)
+                .as("it keeps the first rules and has a deadline, so some derived learners lose points")
+                .containsOnly("W023");
     }
 
     @Test
