@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: last-man-standing
-revision: 3
+revision: 4
 title: "Dynamic quorum and multiple node failures"
 about: "See how dynamic quorum keeps a cluster running down to its last node, and why simultaneous failures require a witness."
 language: en
@@ -52,7 +52,7 @@ checks:
     truth: "double((large - 1 - large % 2) / 2 + 1)"
     tolerance: 0.5
     pass: "{{value}} votes: more than half of the votes that remain after the adjustment."
-    fail: "You answered {{answer}}. {{large - 1}} nodes remain, and dynamic quorum keeps the total number of votes odd. Quorum requires more than half of that total."
+    fail: "You answered {{answer}}. Reread how dynamic quorum adjusts the total number of votes after a node fails."
     why: "Dynamic quorum removes the vote of a failed node. The majority is calculated from the remaining votes."
     read: https://learn.microsoft.com/windows-server/failover-clustering/manage-cluster-quorum
     ledger: [quorum.dynamic, quorum.node-majority]
@@ -131,7 +131,7 @@ checks:
     truth: "3.0"
     tolerance: 0.5
     pass: "{{value}}: the pairs that include the node without a vote."
-    fail: "You answered {{answer}}. Quorum requires 2 of 3 votes, and one of the {{nodes.size()}} nodes has no vote. Count the pairs whose failure removes only one vote."
+    fail: "You answered {{answer}}. Look at the DynamicWeight column of Get-ClusterNode, and go through the pairs one by one."
     why: "When two nodes fail simultaneously, dynamic quorum cannot adjust the votes between the failures."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.voteless-node, quorum.node-majority]
@@ -274,4 +274,4 @@ hints:
   order:
     - { after: { minutes: 5 }, cost: 2, text: "Use `Repair-Fault` for the three hosts. When the cluster is up, use `(Get-Cluster).DynamicQuorum = 1`." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

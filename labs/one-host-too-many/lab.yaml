@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: one-host-too-many
-revision: 4
+revision: 5
 title: "Plan N+1 memory capacity for failover"
 about: "Calculate whether a cluster has enough memory to fail over every VM (N+1). Then use VM priorities to recover from a host failure when it does not."
 language: en
@@ -50,7 +50,7 @@ checks:
     truth: "double(hosts[plan.lost].memory - hosts[plan.lost].memoryFree - hosts[plan.apps].memoryFree - hosts[plan.webs].memoryFree) / double(gib(1))"
     tolerance: 0.5
     pass: "{{value}} GB: the VMs on {{plan.lost}} need that much more memory than the other two hosts have free."
-    fail: "You answered {{answer}} GB. {{plan.apps}} has {{hosts[plan.apps].memoryFree / gib(1)}} GB free, and {{plan.webs}} has {{hosts[plan.webs].memoryFree / gib(1)}} GB free."
+    fail: "You answered {{answer}} GB. Compare the memory of the VMs on {{plan.lost}} with the free memory of the other hosts."
     why: "N+1 means that the remaining hosts have enough free memory for the VMs of any one host."
     read: https://learn.microsoft.com/windows-server/failover-clustering/failover-clustering-overview
     ledger: [failover.placement]
@@ -178,7 +178,7 @@ checks:
       tries: 2
     truth: host
     pass: "A host with 64 GB free can run all the VMs from any other host."
-    fail: "You answered “{{answer}}”. SQL01 needs {{sql}} GB on one host, and its priority is already {{vms['SQL01'].priority}}."
+    fail: "You answered “{{answer}}”. Look at the reason that the cluster logged when it could not place SQL01."
     why: "N+1 capacity requires enough free memory in total, and enough on a single host for the largest VM."
     read: https://learn.microsoft.com/windows-server/failover-clustering/failover-clustering-overview
     ledger: [failover.placement]
@@ -207,4 +207,4 @@ hints:
     - { after: { minutes: 3 }, cost: 2, text: "`Move-ClusterVirtualMachineRole` also moves a VM that is off. `Start-VM` starts it." }
     - { after: { minutes: 6 }, cost: 2, text: "`Get-VM -ComputerName (Get-ClusterNode).Name | Where-Object State -eq Off` lists the VMs that are still off." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

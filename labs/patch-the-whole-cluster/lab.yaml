@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-the-whole-cluster
-revision: 3
+revision: 4
 title: "Patch a cluster with Cluster-Aware Updating"
 about: "Update all nodes with Cluster-Aware Updating (CAU). See how VM priority affects a drain, and how an updating run handles a failed update."
 language: en
@@ -48,7 +48,7 @@ steps:
 
 # What nobody sees from outside: an update that will not install on that node.
 faults:
-  - { id: bad-update, at: "1s after strict.start", run: "Invoke-Fault -UpdateFails {{plan.two}}" }
+  - { id: bad-update, at: "1s after low.done", run: "Invoke-Fault -UpdateFails {{plan.two}}" }
 
 checks:
   - id: first-node
@@ -265,4 +265,4 @@ hints:
   order:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Repair-Fault -UpdateFails {{plan.two}}`, then start another run." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }

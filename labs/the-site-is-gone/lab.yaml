@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-site-is-gone
-revision: 2
+revision: 3
 title: Unplanned failover with Hyper-V Replica
 about: "Enable Hyper-V Replica, run an unplanned failover after a site failure, and fail back with a planned failover. Relate the data loss and downtime to RPO and RTO."
 language: en
@@ -97,9 +97,11 @@ checks:
   - id: completed
     step: decide
     points: 5
-    happened: { event: ReplicaFailoverCompleted, where: "vm == plan.vm" }
+    before:
+      - { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith(plan.vm) && !vm.endsWith(' - Test')" }
+      - { event: ReplicaFailoverCompleted, where: "vm == plan.vm" }
     pass: "The failover was completed at {{seen.at}}."
-    fail: "The failover of {{plan.vm}} has not been completed. The replica state is {{replications[plan.vm].replicaState}}."
+    fail: "At {{seen.at}} you completed the failover, before {{plan.vm}} was online on HV11."
     why: "Complete the failover only after you have verified the application, because completing it deletes the other recovery points."
     read: https://learn.microsoft.com/powershell/module/hyper-v/complete-vmfailover
 
@@ -152,7 +154,7 @@ checks:
 guards:
   - id: shut-down
     rule: Use Shut Down, not Turn Off, to stop {{plan.vm}} on HV11.
-    never: { event: VmTurnedOff, where: "byLearner && host == 'HV11' && reason == 'Operator' && !vm.endsWith(' - Test')" }
+    never: { event: VmTurnedOff, where: "byLearner && host == 'HV11' && reason == 'Operator' && vm.startsWith(plan.vm) && !vm.endsWith(' - Test')" }
     fail: "At {{seen.at}} you turned off {{seen.vm}} on {{seen.host}}."
     effect: -10
 
@@ -166,4 +168,4 @@ hints:
   home:
     - { after: { minutes: 5 }, cost: 2, text: "Shut down the VM on HV11, and run `Start-VMFailover -Prepare` there. Perform the remaining steps on HV01." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: three-failures-three-answers
-revision: 2
+revision: 3
 title: Compare live migration, failover and Hyper-V Replica
 about: "Take one VM through host maintenance, a host failure and a site failure. Compare the downtime and data loss with live migration, failover clustering and Hyper-V Replica."
 language: en
@@ -161,6 +161,7 @@ checks:
     fail: "At {{seen.at}} SHOP01 started in Turin before DC01 was online there."
     why: "Without a domain controller, users cannot sign in and the service accounts on SHOP01 cannot authenticate."
     read: https://learn.microsoft.com/azure/site-recovery/site-recovery-workload
+    timing: "The startup order is the lesson: the domain controller must be online before the application starts."
 
   - id: answers
     step: burns
@@ -223,4 +224,4 @@ hints:
   burns:
     - { after: { minutes: 4 }, cost: 2, text: "`Start-VMFailover` and `Start-VM` need `-ComputerName HV11`. Fail over DC01 first." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

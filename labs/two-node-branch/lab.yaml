@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-node-branch
-revision: 3
+revision: 4
 title: Nested resiliency on a two-node cluster
 about: "Add a quorum witness to a two-node Storage Spaces Direct cluster, and use nested resiliency to keep a VM online when a drive fails in each server."
 language: en
@@ -59,7 +59,7 @@ checks:
     truth: "double(2 * fit.bays * 4 - 8) / 4.0"
     tolerance: 0.2
     pass: "{{2 * fit.bays}} drives of 4 TB, minus two drives of reserve capacity, divided by four data copies: {{value}} TB."
-    fail: "You answered {{answer}}. The pool has {{2 * fit.bays}} drives of 4 TB. Subtract two drives of reserve capacity, and allow for four data copies."
+    fail: "You answered {{answer}}. Look at the drives in Get-PhysicalDisk, and reread how much space the reserve and this resiliency type need."
     why: "A nested two-way mirror has a storage efficiency of 25%. Tolerating a second failure costs capacity."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/nested-resiliency
 
@@ -176,4 +176,4 @@ hints:
   server:
     - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -PowerLoss {{plan.home}}` simulates a power loss on the server." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

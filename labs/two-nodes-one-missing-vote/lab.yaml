@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-nodes-one-missing-vote
-revision: 5
+revision: 6
 title: "Configure a quorum witness for two nodes"
 about: "See how a two-node cluster without a witness can lose quorum when one node fails. Then add a disk, file share or cloud witness and test it."
 language: en
@@ -56,7 +56,7 @@ checks:
     truth: "double(many) / 2.0"
     tolerance: 5
     pass: "About {{value}}: in half of the clusters, the failed host is the one with the vote."
-    fail: "You answered {{answer}}. One of {{nodes.size()}} nodes has the only vote. The cluster stops if that node fails."
+    fail: "You answered {{answer}}. Look at the DynamicWeight column of Get-ClusterNode, and consider each host in turn."
     why: "Without a witness, a two-node cluster survives only the failure of the node that has no vote."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.node-majority, quorum.voteless-node]
@@ -309,4 +309,4 @@ hints:
   either:
     - { after: { minutes: 5 }, cost: 2, text: "Cut power to one host and wait until its VMs are online on the other. Restore power and wait until the node is Up. Then repeat with the other host." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
