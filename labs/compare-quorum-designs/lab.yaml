@@ -153,4 +153,4 @@ hints:
   failure:
     - { after: { minutes: 5 }, cost: 2, text: "You can add a witness only while the cluster is running. Retry the step, or restore power with `Repair-Fault -PowerLoss HV01, HV02` and wait until all VMs are online." }
 
-scoring: { rules: 2, pass: 60 }
+scoring: { rules: 3, pass: 60 }

@@ -9,6 +9,8 @@ networks:
 defaults:
   host: { memory: 64GB, cpu: Ice Lake, cores: 32, drives: 4 }
 
+witnessShares: ['\\NAS1\Witness']
+
 hosts:
   - { name: HV01 }
   - { name: HV02 }

@@ -161,4 +161,4 @@ hints:
   clean-up:
     - { after: { minutes: 3 }, cost: 2, text: "Run `Stop-VMFailover` for ERP01 on the node that hosts the replica." }
 
-scoring: { rules: 2, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }

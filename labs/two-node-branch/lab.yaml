@@ -164,7 +164,7 @@ guards:
 
 hints:
   witness:
-    - { after: { minutes: 3 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\ROUTER\\Witness'` configures a file share witness." }
+    - { after: { minutes: 3 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\ROUTER\\Witness' -Credential (Get-Credential witness)` configures a file share witness." }
   volume:
     - { after: { minutes: 5 }, cost: 2, text: "Run `New-StorageTier` with four data copies, and then run `New-Volume` with `-StorageTierFriendlyNames` and `-StorageTierSizes`." }
   move:

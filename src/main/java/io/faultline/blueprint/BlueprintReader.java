@@ -4,6 +4,7 @@ import io.faultline.copying.MigrationPolicy;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.host.Directory;
 import io.faultline.fabric.host.Session;
+import io.faultline.fabric.host.SharePath;
 import io.faultline.fabric.network.SiteLine;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Table;
@@ -73,9 +74,21 @@ final class BlueprintReader {
         if (!draft.accounts.isEmpty()) {
             state = state.withDirectory(new Directory(Session.AWAY, draft.accounts));
         }
+        state = state.withDirectory(state.directory().withWitnessShares(witnessShares()));
         state = new ReplicaGroundReader(draft).read(state);
         state = new ReplicationReader(draft).read(state);
         return new Blueprint(title, state, seed, startsAt, draft.windows, warnings());
+    }
+
+    private List<String> witnessShares() {
+        List<YamlNode> paths =
+                root.optional("witnessShares").map(YamlNode::list).orElse(List.of());
+        paths.stream()
+                .filter(path -> SharePath.parse(path.text()).isEmpty())
+                .forEach(path -> path.report(
+                        "'" + path.text() + "' is not the path of a file share.",
+                        "Use a path such as '\\\\FS1\\Witness', in single quotes."));
+        return paths.stream().map(YamlNode::text).toList();
     }
 
     private List<Problem> warnings() {

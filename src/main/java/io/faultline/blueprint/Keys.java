@@ -18,6 +18,7 @@ final class Keys {
             "clusters",
             "hosts",
             "azure",
+            "witnessShares",
             "storage",
             "vms",
             "migration");

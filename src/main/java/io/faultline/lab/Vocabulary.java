@@ -11,6 +11,7 @@ import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.Program;
 import io.faultline.lab.view.LabView;
 import io.faultline.lab.view.PoolView;
+import io.faultline.lab.view.ReplicaServerView;
 import io.faultline.lab.view.ReplicationView;
 import io.faultline.lab.view.SiteLineView;
 import io.faultline.lab.view.UpdatingView;
@@ -41,6 +42,7 @@ public final class Vocabulary {
             PoolView.class,
             PoolView.DiskView.class,
             ReplicationView.class,
+            ReplicaServerView.class,
             SiteLineView.class);
     private static final Pattern UNKNOWN = Pattern.compile("undeclared reference to '([^']+)'");
     private static final Pattern NO_FIELD = Pattern.compile("undefined field '([^']+)'");

@@ -37,6 +37,7 @@ final class ExamRedaction {
                 "",
                 "",
                 check.isPrediction() ? check.ledger() : List.of(), // views hide their forecasts by these topics
+                "",
                 check.line());
     }
 

@@ -117,7 +117,8 @@ public record LabView(
             boolean anyProtocol,
             boolean signedIn,
             List<String> networks,
-            List<String> disks) {}
+            List<String> disks,
+            ReplicaServerView replicaServer) {}
 
     /// @param state     `Off`, `Running`, `Paused`, `PausedCritical`, `Saved`
     /// @param role      what its cluster believes: `Online`, `Pending`, `Unmonitored`, `Offline`, `Failed`

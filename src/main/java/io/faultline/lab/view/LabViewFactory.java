@@ -182,7 +182,8 @@ final class LabViewFactory {
                         .filter(disk -> disk.isOnSharedStorage() && !disk.share())
                         .filter(disk -> disk.trouble().hasPath(host.id()))
                         .map(disk -> disk.id().name())
-                        .toList());
+                        .toList(),
+                ReplicaServerView.of(state, host.id()));
     }
 
     private static VmView view(FabricState state, Vm vm, String migration) {

@@ -26,6 +26,7 @@ import java.util.TreeMap;
 /// @param cycles         that arrived since the monitoring interval began or its statistics were reset
 /// @param missed         that were late, since then
 /// @param changeRate     bytes that the VM writes anew each second; 0 while it does not run
+/// @param recoveryHistory number of additional recovery points that the replica is configured to keep
 public record ReplicationView(
         String state,
         String health,
@@ -42,7 +43,8 @@ public record ReplicationView(
         double lost,
         long cycles,
         long missed,
-        double changeRate) {
+        double changeRate,
+        long recoveryHistory) {
 
     static Map<String, ReplicationView> all(FabricState state, SimTime now) {
         Map<String, ReplicationView> all = new TreeMap<>();
@@ -70,6 +72,7 @@ public record ReplicationView(
                 r.failover() == null ? 0 : r.failover().lostMicros() / 1e6,
                 r.tally().cycles(),
                 r.tally().missed(),
-                r.log().rate());
+                r.log().rate(),
+                r.settings().recoveryHistory());
     }
 }

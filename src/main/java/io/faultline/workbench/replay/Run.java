@@ -158,7 +158,7 @@ public final class Run {
         switch (line.kind()) {
             case COMMAND -> throw new IllegalArgumentException("A command is submitted: " + text);
             case ANSWER -> stage.answer(before(text, '='), text.substring(text.indexOf('=') + 1));
-            case HINT -> stage.hint(before(text, '#'), Integer.parseInt(text.substring(text.indexOf('#') + 1)));
+            case HINT -> stage.replayHint(before(text, '#'), Integer.parseInt(text.substring(text.indexOf('#') + 1)));
             case HAND_IN -> stage.handIn();
             case CARRIED -> stage.grader().ifPresent(grader -> grader.restore(CarriedLine.parse(text).answer()));
             case PASS -> stage.grader().ifPresent(grader -> grader.pass(text));

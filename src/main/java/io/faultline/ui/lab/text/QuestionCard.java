@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Check;
+import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Question;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.verdict.Said;
@@ -31,6 +32,7 @@ final class QuestionCard extends Div {
 
     private final Check check;
     private final Question question;
+    private final MarkingRules rules;
     private final Bench bench;
     private final LocalTime startsAt;
     private final AnswerField field;
@@ -43,9 +45,10 @@ final class QuestionCard extends Div {
     private @Nullable QuestionState shown;
     private boolean gave;
 
-    QuestionCard(Check check, Question question, Bench bench, LocalTime startsAt) {
+    QuestionCard(Check check, Question question, MarkingRules rules, Bench bench, LocalTime startsAt) {
         this.check = check;
         this.question = question;
+        this.rules = rules;
         this.bench = bench;
         this.startsAt = startsAt;
         addClassName("asked-card");
@@ -87,7 +90,7 @@ final class QuestionCard extends Div {
 
     void show(Sheet sheet, Telling telling) {
         QuestionState now = QuestionState.of(
-                check, question, sheet, telling, bench.hasClock() ? Optional.of(startsAt) : Optional.empty());
+                check, question, rules, sheet, telling, bench.hasClock() ? Optional.of(startsAt) : Optional.empty());
         boolean takes = now.phase().takesAnswers() && !bench.isReadOnly();
         give.setVisible(takes);
         field.enable(takes);

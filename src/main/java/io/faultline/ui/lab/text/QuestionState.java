@@ -5,6 +5,7 @@ import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
+import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Question;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.verdict.Telling;
@@ -43,7 +44,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
     }
 
     static QuestionState of(
-            Check check, Question question, Sheet sheet, Telling telling, Optional<LocalTime> startsAt) {
+            Check check, Question question, MarkingRules rules, Sheet sheet, Telling telling, Optional<LocalTime> startsAt) {
         Answered answered =
                 sheet.answer(check.id()).orElse(new Answered(check.id(), "", null, null, question.tries(), ""));
         Verdict verdict = sheet.verdict(check.id()).orElse(null);
@@ -59,7 +60,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
                     : "Not answered" + (locked.isEmpty() ? "." : " before the event happened.");
             return new QuestionState(Phase.OVER, answered, judged, note, locked);
         }
-        Phase phase = phase(check, question, answered, sheet);
+        Phase phase = phase(check, question, rules, answered, sheet);
         String note = switch (phase) {
             case WAITS -> "You can answer when this step starts.";
             case ASKS ->
@@ -73,8 +74,9 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
         return new QuestionState(phase, answered, judged, note, locked);
     }
 
-    private static Phase phase(Check check, Question question, Answered answered, Sheet sheet) {
-        if (!sheet.open().contains(check.step()) && !sheet.done().contains(check.step())) {
+    private static Phase phase(Check check, Question question, MarkingRules rules, Answered answered, Sheet sheet) {
+        boolean started = sheet.open().contains(check.step()) || sheet.done().contains(check.step());
+        if (!started && !rules.acceptsEarlyAnswer(check)) {
             return Phase.WAITS;
         }
         if (!answered.isGiven()) {

@@ -162,12 +162,18 @@ final class StepText extends Div {
                 .map(id -> lab.step(id).map(Step::title).orElse(id))
                 .map(title -> "“" + title + "”")
                 .collect(Collectors.joining(" and "));
+        boolean creditsEarlyWork = lab.scoring().rules().creditsEarlyWork();
         if (!step.hidden() && !needed.equals(waitsFor)) {
             waitsFor = needed;
             waits.setVisible(!needed.isEmpty());
-            waits.setText("You can read ahead. These tasks are marked complete only after you finish " + needed + ".");
+            waits.setText(
+                    creditsEarlyWork
+                            ? "You can work ahead and enter predictions. Your work counts, and this step is complete"
+                                    + " only after you finish " + needed + "."
+                            : "You can read ahead. These tasks are marked complete only after you finish " + needed
+                                    + ".");
         }
-        if (!needed.isEmpty()) {
+        if (!needed.isEmpty() && !creditsEarlyWork) {
             early = typed.size();
         }
         List<String> since = typed.subList(early, typed.size());

@@ -15,6 +15,14 @@ class WitnessShareTest {
     private static final String SET = "Set-ClusterQuorum -FileShareWitness ";
 
     @Test
+    void aBlueprintListsTheShares() {
+        Transcript run = Transcript.of(
+                CLUSTER + "witnessShares: ['\\\\NAS1\\Witness']", SET + "\\\\NAS11\\Witnes", SET + "\\\\NAS1\\Witness");
+
+        assertThat(run.reasons()).containsExactly("ShareNotFound");
+    }
+
+    @Test
     void onlyAListedShareIsAccepted() {
         FabricState unlisted = Transcript.of(CLUSTER).result().state();
         FabricState state = unlisted.withDirectory(unlisted.directory().withWitnessShares(List.of("\\\\NAS1\\Witness")));

@@ -6,6 +6,7 @@ import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
+import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
 import io.faultline.testing.PlayedLab;
 import io.faultline.ui.lab.pane.QuietBench;
@@ -29,7 +30,7 @@ class LongOpenPageTest extends BrowserlessTest {
         List<QuestionCard> cards = new ArrayList<>();
         for (String id : List.of("guess", "why", "essay")) {
             var check = played.check(id);
-            var card = new QuestionCard(check, check.question().orElseThrow(), new QuietBench(), LocalTime.of(10, 0));
+            var card = new QuestionCard(check, check.question().orElseThrow(), MarkingRules.SECOND, new QuietBench(), LocalTime.of(10, 0));
             cards.add(card);
             turnedAway.add(card);
         }

@@ -8,6 +8,7 @@ import com.vaadin.flow.component.textfield.TextArea;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
+import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Question;
 import io.faultline.lab.TextBlock;
@@ -212,6 +213,22 @@ class QuestionCardTest {
         assertThat(Screens.text(task)).contains("There are 4 nodes.");
     }
 
+    @Test
+    void theThirdRulesTakeAPredictionBeforeItsStepIsOpen() {
+        PlayedLab fresh = PlayedLab.in(Mode.GUIDED);
+        Check guess = fresh.check("guess");
+        assertThat(List.of(MarkingRules.SECOND, MarkingRules.THIRD))
+                .extracting(rules -> QuestionState.of(
+                                guess,
+                                guess.question().orElseThrow(),
+                                rules,
+                                fresh.sheet(),
+                                Telling.ALL,
+                                java.util.Optional.empty())
+                        .phase())
+                .containsExactly(QuestionState.Phase.WAITS, QuestionState.Phase.ASKS);
+    }
+
     private QuestionCard shown(String id) {
         return shown(id, Telling.of(Mode.ASSISTED, false));
     }
@@ -219,7 +236,7 @@ class QuestionCardTest {
     private QuestionCard shown(String id, Telling telling) {
         Check check = played.check(id);
         Question question = check.question().orElseThrow();
-        QuestionCard card = new QuestionCard(check, question, bench, LocalTime.of(10, 0));
+        QuestionCard card = new QuestionCard(check, question, MarkingRules.SECOND, bench, LocalTime.of(10, 0));
         card.show(played.sheet(), telling);
         return card;
     }
