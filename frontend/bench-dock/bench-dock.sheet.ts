@@ -4,9 +4,9 @@ import { css } from 'lit';
 export const sheet = css`
 :host { position: relative; display: grid; grid-template-rows: 45px minmax(0, 1fr); box-sizing: border-box; min-width: 0; min-height: 0; border-top: 1px solid var(--fl-line-strong); background: var(--fl-surface); color: var(--fl-ink); font: 400 var(--fl-text-s) var(--fl-sans); }
 .head { display: flex; align-items: center; gap: 12px; padding: 0 12px; min-width: 0; border-bottom: 1px solid var(--fl-hair); }
-slot[name='clock'] { display: block; flex: 1.6 1 0; min-width: 0; }
-.does { flex: 1 1 0; min-width: 0; display: flex; align-items: center; justify-content: end; gap: 8px; }
-.told { min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; font-size: var(--fl-text-xs); color: var(--fl-ink-2); }
+slot[name='clock'] { display: block; flex: 1 1 0; min-width: 0; }
+.does { flex: none; min-width: 0; display: flex; align-items: center; justify-content: end; gap: 8px; }
+.told { width: 72px; max-height: 42px; overflow: hidden; line-height: 14px; text-align: right; font-size: var(--fl-text-xs); color: var(--fl-ink-2); }
 
 button { font: inherit; color: inherit; cursor: pointer; }
 button:focus-visible { outline: 2px solid var(--fl-focus); outline-offset: 2px; }
@@ -53,7 +53,8 @@ nav button { flex: 1 1 0; min-width: 0; height: 48px; padding: 0; border: 0; bor
 nav button[aria-pressed='true'] { border-color: var(--fl-ink); color: var(--fl-ink); font-weight: 600; }
 nav span { display: inline-flex; align-items: center; gap: 4px; }
 
-@media (max-width: 1180px) { .told { display: none; } .btn { font-size: 0; gap: 0; padding: 0 7px; } .seg button { padding: 0 9px; } }
+@media (max-width: 1180px) { .told { display: none; } }
+@media (max-width: 1500px) { .btn { font-size: 0; gap: 0; padding: 0 7px; } .seg button { padding: 0 9px; } }
 @media (pointer: coarse) { .btn, .seg button { min-height: 44px; min-width: 44px; } :host(:not([pane])) { grid-template-rows: 56px minmax(0, 1fr); } .horizontal { top: -16px; height: 26px; } .horizontal::before { top: 9px; } .horizontal::after { top: 13px; } }
 @media (forced-colors: active) { .grip::after { forced-color-adjust: none; background: CanvasText; } :is(.seg button, .btn)[aria-pressed='true'] { outline: 2px solid Highlight; outline-offset: -2px; } nav button[aria-pressed='true'] { border-color: Highlight; } }
 `;

@@ -11,7 +11,7 @@ const LEAST = HEAD + 128;
 const TEN_LINES = HEAD + 240;
 /** What the map keeps: when somebody sets the height, and when the dock takes room by itself, so that all hosts stay in sight. */
 const MAP = 300;
-const HOSTS = 410;
+const HOSTS = 450;
 
 const FACES: Array<[Face, string]> = [['time', 'Timeline'], ['both', 'Both'], ['console', 'Console']];
 const PANES: Array<[Pane, string]> = [['text', 'Text'], ['map', 'Map'], ['inspector', 'Inspector'], ['console', 'Console'], ['time', 'Timeline']];
@@ -79,7 +79,7 @@ export class BenchDock extends LitElement {
   private get height(): number {
     const { height } = this.kept;
     if (height) return Math.min(this.most, Math.max(LEAST, height));
-    return Math.round(Math.max(LEAST, Math.min(this.wish, window.innerHeight / 2, Math.max(TEN_LINES - 60, this.room - HOSTS))));
+    return Math.round(Math.max(LEAST, Math.min(this.wish, this.room * 0.4, Math.max(TEN_LINES - 60, this.room - HOSTS))));
   }
 
   /** A part says how much height it would like; `fresh` counts lines that have just been answered. */
@@ -128,7 +128,7 @@ export class BenchDock extends LitElement {
 
   private onCopy = async (): Promise<void> => {
     const text = this.querySelector<CommandLine>('command-line')?.transcript() ?? '';
-    this.told = (await copy(text)) ? 'Console output copied' : 'This browser blocked copying. Select the text and copy it manually.';
+    this.told = (await copy(text)) ? 'Console output copied' : 'Blocked. Copy the text manually.';
   };
 
   render() {

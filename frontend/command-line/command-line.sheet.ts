@@ -15,10 +15,18 @@ pre { margin: 0; font: inherit; white-space: pre-wrap; overflow-wrap: anywhere; 
 .progress { padding-top: 6px; color: #d9cb85; }
 .p { color: #7fc9bc; white-space: pre; }
 
-.wide { overflow: auto hidden; scrollbar-color: var(--rule) transparent; scrollbar-width: thin; padding-bottom: 4px; color: #d3d9d8; }
+.simulator-only { flex: none; padding: 0 5px; border: 1px dotted; border-radius: 3px; color: #d9cb85; font: 400 11px/17px var(--fl-sans); letter-spacing: 0; white-space: nowrap; }
+.choices .simulator-only { display: block; width: fit-content; color: inherit; }
+
+/* A styled scrollbar stays visible where the system hides its own. The standard properties would override the style. */
+.wide { overflow: auto hidden; scrollbar-color: var(--chalk-2) var(--rule); padding-bottom: 4px; color: #d3d9d8; }
+@supports selector(::-webkit-scrollbar) { .wide { scrollbar-color: auto; } }
+.wide::-webkit-scrollbar { height: 10px; border-radius: 5px; background: #2a3235; }
+.wide::-webkit-scrollbar-thumb { border-radius: 5px; background: var(--chalk-2); }
 table { border-collapse: collapse; }
 th { padding: 0 10px 0 0; font-weight: 400; text-align: left; vertical-align: bottom; color: var(--chalk-2); border-bottom: 1px solid var(--rule); }
 td { padding: 0 10px 0 0; white-space: pre; vertical-align: top; }
+td.long { min-width: 32ch; white-space: pre-wrap; }
 .r { text-align: right; }
 th:last-child, td:last-child { padding-right: 2px; }
 dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 0 20px; margin: 0 0 8px; }

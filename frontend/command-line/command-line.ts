@@ -3,8 +3,9 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { LiveElement, calm } from '../live/live-element.js';
+import { unbroken } from '../live/unbroken.js';
 import { sheet } from './command-line.sheet';
-import { asText, entry } from './entry.js';
+import { asText, entry, simulatorOnly } from './entry.js';
 import { LineHistory } from './history.js';
 import type { ConsoleView } from './view.js';
 
@@ -26,6 +27,8 @@ export class CommandLine extends LiveElement<ConsoleView> {
   /** Echoed at once, until the server has its own record of the line. */
   @state() private waiting: string[] = [];
   @state() private choices: string[] = [];
+  /** The latest completions that name a simulator-only command, in lowercase. */
+  @state() private marked: string[] = [];
   @state() private chosen = -1;
   @state() private ghost = '';
   @query('textarea') private input!: HTMLTextAreaElement;
@@ -72,9 +75,10 @@ export class CommandLine extends LiveElement<ConsoleView> {
     super.show(next, follows);
   }
 
-  /** The server's answer to `fl-complete`: whole texts of the line, best first. */
-  completions(id: number, list: string[]): void {
+  /** The server's answer to `fl-complete`: whole texts of the line, best first, and those that are simulator-only. */
+  completions(id: number, list: string[], marked: string[]): void {
     if (!this.question || id !== this.question.id || this.question.text !== this.text) return;
+    this.marked = marked.map((line) => line.toLowerCase());
     if (!this.question.show) {
       const best = list[0] ?? '';
       this.ghost = this.text && best.toLowerCase().startsWith(this.text.toLowerCase()) ? best.slice(this.text.length) : '';
@@ -110,14 +114,14 @@ export class CommandLine extends LiveElement<ConsoleView> {
       <div class="scroll" tabindex="0" role="group" aria-label="Console output" @click=${this.onScrollClick} @scroll=${this.look}>
         <div class="log" role="log" aria-label="Commands and output">${repeat(this.entries(), ([k]) => k, ([, e]) => guard([e], () => entry(e, v.prompt)))}</div>
         ${this.progress ? html`<pre class="progress">${this.progress}</pre>` : nothing}
-        ${this.queued ? this.queued.split('\n').map((line) => html`<div class="queued"><pre>${line}</pre><span class="note">Queued</span></div>`) : nothing}
-        <div aria-hidden="true" ?hidden=${this.queued !== ''}>${this.waiting.map((line) => html`<div class="line"><pre><span class="p">${v.prompt} </span>${line}</pre><span class="note">…</span></div>`)}</div>
+        ${this.queued ? this.queued.split('\n').map((line) => html`<div class="queued"><pre>${unbroken(line)}</pre><span class="note">Queued</span></div>`) : nothing}
+        <div aria-hidden="true" ?hidden=${this.queued !== ''}>${this.waiting.map((line) => html`<div class="line"><pre><span class="p">${v.prompt} </span>${unbroken(line)}</pre><span class="note">…</span></div>`)}</div>
       </div>
       <form @submit=${(e: Event) => e.preventDefault()}>
         ${this.below ? html`<button type="button" class="below" tabindex="-1" aria-hidden="true" @click=${this.onMore}>More below</button>` : nothing}
         ${this.choices.length ? html`<ul class="choices" id="choices" role="listbox" aria-label="Completions">
           ${this.choices.map((c, i) => html`<li role="option" id="choice-${i}" aria-selected=${i === this.chosen ? 'true' : 'false'}
-            @mousedown=${(e: Event) => { e.preventDefault(); this.take(c); }}>${this.tail(c)}</li>`)}</ul>` : nothing}
+            @mousedown=${(e: Event) => { e.preventDefault(); this.take(c); }}>${this.tail(c)}${this.isMarked(c) ? simulatorOnly : nothing}</li>`)}</ul>` : nothing}
         <span class="p" id="place">${v.waits ? '' : v.prompt} </span>
         <div class="field">
           <div class="ghost" aria-hidden="true"><span>${this.text}</span><i>${this.ghost}</i>&#8203;</div>
@@ -128,6 +132,7 @@ export class CommandLine extends LiveElement<ConsoleView> {
         ${this.isTooLong()
           ? html`<span class="over" role="alert">Too long: ${this.text.trim().length.toLocaleString('en')} characters, limit ${LONGEST.toLocaleString('en')}</span>`
           : v.locked || v.waits ? html`<span class="says" role="status">${v.locked ? 'Read-only' : v.waits}</span>`
+          : this.isMarked(this.text + this.ghost) ? simulatorOnly
           : this.isScript() ? html`<span class="hints last" aria-hidden="true"><kbd>Enter</kbd> runs all&ensp;<kbd>Shift Enter</kbd> new line</span>`
           : html`<span class="hints" aria-hidden="true"><kbd>Tab</kbd> completes&ensp;<kbd>Up</kbd> history</span>`}
       </form>`;
@@ -214,6 +219,10 @@ export class CommandLine extends LiveElement<ConsoleView> {
     this.set('');
     this.emit('fl-line', { text: text + last });
     return true;
+  }
+
+  private isMarked(line: string): boolean {
+    return this.marked.includes(line.toLowerCase());
   }
 
   private isScript(): boolean {

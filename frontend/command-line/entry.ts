@@ -1,4 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
+import { unbroken } from '../live/unbroken.js';
 import type { EntryView, TableView } from './view.js';
 
 const ERRORS = { error: 'Error', absent: 'Not supported', fault: 'Internal error' } as const;
@@ -6,15 +7,16 @@ const ERRORS = { error: 'Error', absent: 'Not supported', fault: 'Internal error
 /** The wavy line below a part of the line is a drawing, and not for reading aloud. */
 const drawn = (line: string) => /^\+ +~+$/.test(line);
 
-/** Keeps cmdlet and parameter names on one line: browsers would wrap after their hyphen. */
-const unbroken = (text = '') =>
-  text.split(/(\s+)/).map((word) => (/-[A-Za-z]/.test(word) ? html`<span class="unbroken">${word}</span>` : word));
+/** Cells with more characters than this hold sentences, and wrap. */
+const LONG_CELL = 48;
+
+export const simulatorOnly = html`<span class="simulator-only">Simulator only</span>`;
 
 /** One thing in the output. */
 export function entry(e: EntryView, prompt: string): TemplateResult {
   switch (e.kind) {
     case 'line':
-      return html`<div class="line"><pre><span class="p" aria-hidden="true">${e.prompt ?? prompt} </span>${unbroken(e.text)}</pre>${e.note ? html`<span class="note">${e.note}</span>` : nothing}</div>`;
+      return html`<div class="line"><pre><span class="p" aria-hidden="true">${e.prompt ?? prompt} </span>${unbroken(e.text)}</pre>${e.simulatorOnly ? simulatorOnly : nothing}${e.note ? html`<span class="note">${e.note}</span>` : nothing}</div>`;
     case 'table':
       return table(e.table!);
     case 'list':
@@ -23,8 +25,8 @@ export function entry(e: EntryView, prompt: string): TemplateResult {
       return html`<pre>${e.text && e.text.length < 4000 ? unbroken(e.text) : e.text}</pre>`;
     default:
       return html`<div class="box ${e.kind}">${e.note ? html`<span class="code">${e.note}</span>` : nothing}
-        <pre><b><span class="sr">${ERRORS[e.kind]}: </span>${e.text}</b></pre>
-        ${e.meaning ? html`<p>${e.meaning}</p>` : nothing}
+        <pre><b><span class="sr">${ERRORS[e.kind]}: </span>${unbroken(e.text)}</b></pre>
+        ${e.meaning ? html`<p>${unbroken(e.meaning)}</p>` : nothing}
         ${e.detail ? html`<div class="detail">${e.detail.split('\n').map((line) => html`<pre aria-hidden=${drawn(line) ? 'true' : 'false'}>${line}</pre>`)}</div>` : nothing}</div>`;
   }
 }
@@ -36,7 +38,7 @@ function table(t: TableView) {
   const side = (i: number) => (t.right[i] ? 'r' : '');
   return html`<div class="wide table"><table>
     <thead><tr>${t.columns.map((name, i) => html`<th scope="col" class=${side(i)}>${heading(name)}</th>`)}</tr></thead>
-    <tbody>${t.cells.map((row) => html`<tr>${row.map((cell, i) => html`<td class=${side(i)}>${cell}</td>`)}</tr>`)}</tbody></table></div>`;
+    <tbody>${t.cells.map((row) => html`<tr>${row.map((cell, i) => html`<td class=${cell.length > LONG_CELL ? 'long' : side(i)}>${cell}</td>`)}</tr>`)}</tbody></table></div>`;
 }
 
 /** The same as text, in PowerShell's layout: what is copied. */

@@ -22,6 +22,8 @@ export interface EntryView {
   /** What an error means, in our words. */
   meaning?: string;
   table?: TableView;
+  /** The line uses a command that Windows does not have. */
+  simulatorOnly?: boolean;
 }
 
 export interface ConsoleView {

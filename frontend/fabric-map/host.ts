@@ -112,11 +112,12 @@ function port(b: Brush, name: string, local: string | undefined, x: number, y: n
   const path = worst[1].paths[name];
   const affected = paths.filter(([, v]) => v.paths[name] === path).length;
   const label = affected > 1 ? `${affected} volumes` : worst[0];
+  const word = path === 'none' ? 'no path' : path === 'refs' ? 'redirected' : path;
   if (cut) {
-    return svg`<text class="c e" x=${x + w - 12} y=${foot}>${label} <tspan class="f">${path === 'none' ? 'no path' : path}</tspan></text>`;
+    return svg`<text class="c e" x=${x + w - 12} y=${foot}>${label} <tspan class="f">${word}</tspan></text>`;
   }
   return svg`<text class="c" x=${x + 12} y=${foot}>${label}</text>
-    <text class="c e ${path === 'redirected' ? 'amber' : 'f'}" x=${x + w - 12} y=${foot}>${path === 'none' ? 'no path' : path}</text>`;
+    <text class="c e ${path === 'redirected' ? 'amber' : 'f'}" x=${x + w - 12} y=${foot}>${word}</text>`;
 }
 
 function named(b: Brush, box: HostBox): SVGTemplateResult {

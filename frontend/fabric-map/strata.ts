@@ -100,9 +100,10 @@ export function drawRisers(b: Brush, l: Layout): SVGTemplateResult {
     if (path === 'none') {
       return svg`<path class="wire gone" d="M${x} ${y + 6}V${end}"/>${i === 0 ? svg`<path class="cut" d="M${x + 2.2} ${y + 20}l-4.38 16"/>` : nothing}`;
     }
-    const doubled = path === 'redirected';
-    return svg`<path class="wire ${doubled ? 'amber' : ''}" d="M${doubled ? x - 2 : x} ${y}V${end}${on}"/>
-      ${doubled ? svg`<path class="wire amber" d="M${x + 2} ${y}V${end}"/>` : nothing}`;
+    const doubled = path !== 'direct';
+    const tone = path === 'redirected' ? 'amber' : '';
+    return svg`<path class="wire ${tone}" d="M${doubled ? x - 2 : x} ${y}V${end}${on}"/>
+      ${doubled ? svg`<path class="wire ${tone}" d="M${x + 2} ${y}V${end}"/>` : nothing}`;
   }))}`;
 }
 

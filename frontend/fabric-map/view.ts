@@ -81,7 +81,7 @@ export interface VolumeView extends Seen {
   say?: string;
   coordinator?: string;
   /** Host name to how it reaches the volume. */
-  paths: Record<string, 'direct' | 'redirected' | 'none'>;
+  paths: Record<string, 'direct' | 'refs' | 'redirected' | 'none'>;
   capacity: number;
   /** Of one VM each; of a host's VMs together when there are too many. `copied`, 0 to 1: on its way here. */
   disks: Array<{ vm: string; size: number; mark?: Mark; copied?: number }>;

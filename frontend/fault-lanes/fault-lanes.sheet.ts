@@ -5,6 +5,7 @@ export const sheet = css`
 :host { display: block; position: relative; overflow: hidden auto; scrollbar-width: thin; background: var(--fl-surface); color: var(--fl-ink); font: 400 12px var(--fl-sans); --name: 76px; }
 :host(:focus-visible) { outline: 2px solid var(--fl-focus); outline-offset: -2px; }
 [hidden] { display: none !important; }
+.track { cursor: pointer; }
 .lanes { position: relative; isolation: isolate; padding: 0 18px 4px 12px; }
 .course { position: relative; }
 .course + .course { margin-top: 10px; }
@@ -56,11 +57,27 @@ button:focus-visible { outline: 2px solid var(--fl-focus); outline-offset: -1px;
 .now b { position: absolute; top: 0; left: 2px; background: var(--fl-ink); color: var(--fl-ground); font: 500 11px/17px var(--fl-sans); padding: 0 6px; }
 .now.late b { left: auto; right: 2px; }
 
-.more { position: absolute; z-index: 3; right: 8px; top: 1px; height: 19px; padding: 0 7px; border: 1px solid var(--fl-line); border-radius: var(--fl-radius-m); background: var(--fl-raised); color: var(--fl-ink); font: 500 12px/17px var(--fl-sans); cursor: pointer; }
+.picked { width: 2px; top: -19px !important; background: var(--fl-focus); z-index: 2; }
+.moment { position: sticky; z-index: 4; bottom: 0; display: flex; flex-wrap: wrap; align-items: center; gap: 4px; padding: 4px 8px 5px 12px; border-top: 1px solid var(--fl-line); background: var(--fl-raised); }
+.moment > span { flex: 1 0 100%; min-width: 0; overflow-wrap: anywhere; }
+time { font-family: var(--fl-mono); letter-spacing: -.03em; }
+.go { flex: none; height: 24px; padding: 0 7px; border: 1px solid var(--fl-line); border-radius: var(--fl-radius-m); background: var(--fl-raised); color: var(--fl-ink); font: 500 12px var(--fl-sans); cursor: pointer; }
+.go:hover { border-color: var(--fl-line-strong); }
+.moments { padding: 26px 8px 8px 12px; }
+.slider { display: flex; align-items: center; gap: 8px; }
+.slider input { flex: 1; min-width: 0; height: 24px; margin: 0; accent-color: var(--fl-ink); }
+.moments ol { margin: 6px 0 0; padding: 0; list-style: none; }
+.moments li { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 2px 8px; padding: 4px 0; border-top: 1px solid var(--fl-hair); }
+.moments code { flex: 1 0 100%; min-width: 0; font: 400 12px/1.4 var(--fl-mono); letter-spacing: -.03em; overflow-wrap: anywhere; }
+.moments :is(li time, p), small { font-size: 12px; color: var(--fl-ink-2); }
+.unbroken { display: inline-block; max-width: 100%; }
+
+.switches { position: absolute; z-index: 3; right: 8px; top: 1px; display: flex; gap: 6px; }
+.more { height: 19px; padding: 0 7px; border: 1px solid var(--fl-line); border-radius: var(--fl-radius-m); background: var(--fl-raised); color: var(--fl-ink); font: 500 12px/17px var(--fl-sans); cursor: pointer; }
 .more:hover { border-color: var(--fl-line-strong); }
 .more[aria-expanded='true'] { background: var(--fl-ink); border-color: var(--fl-ink); color: var(--fl-ground); }
-.failovers { margin: 0 18px 8px 12px; padding-top: 4px; }
-.head { margin: 0 0 8px; padding-right: 148px; font: 400 13px var(--fl-sans); color: var(--fl-ink-2); }
+.failovers { margin: 0 18px 8px 12px; padding-top: 24px; }
+.head { margin: 0 0 8px; font: 400 13px var(--fl-sans); color: var(--fl-ink-2); }
 .head b { font-weight: 500; color: var(--fl-ink); }
 .stages { display: grid; grid-template-columns: repeat(auto-fit, minmax(148px, 1fr)); gap: 6px 16px; margin: 0 0 8px; padding: 0; list-style: none; }
 .stages li { display: grid; grid-template-columns: 10px minmax(0, 1fr) auto; gap: 1px 6px; align-content: start; padding-top: 5px; border-top: 2px solid var(--fl-hair); }
@@ -88,7 +105,7 @@ button:focus-visible { outline: 2px solid var(--fl-focus); outline-offset: -1px;
 .parts li > span { position: absolute; top: 14px; font: 400 12px/14px var(--fl-cond); color: var(--fl-ink-2); white-space: nowrap; }
 .empty { padding: 24px; color: var(--fl-ink-2); font-size: 13px; }
 .sr { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
-@media (pointer: coarse) { .more { height: 32px; } }
+@media (pointer: coarse) { .more, .go { height: 32px; } .moments, .failovers { padding-top: 38px; } }
 
 /* Chosen colours take away every fill: edges say what was, dashes what is expected, and absence keeps its hatch. */
 @media (forced-colors: active) {
@@ -103,6 +120,7 @@ button:focus-visible { outline: 2px solid var(--fl-focus); outline-offset: -1px;
   .ghost, .part.ghost { border: 1px dashed GrayText; background: Canvas; }
   .grid, .future { background: none; }
   .line, .slash, .now, .here { background: CanvasText; }
+  .picked { background: Highlight; }
   .now b, .stages em { background: CanvasText; color: Canvas; }
 }
 `;

@@ -2,12 +2,13 @@ import { html, nothing, unsafeCSS, type PropertyValues, type TemplateResult } fr
 import { customElement, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { colourOf, glyphCss, shape } from '../glyphs/glyphs.js';
-import { RunningClock, length, timeOfDay } from '../live/clock.js';
+import { RunningClock, dayLabel, length, timeOfDay } from '../live/clock.js';
 import { LiveElement } from '../live/live-element.js';
 import { inOrder } from '../live/merge-patch.js';
 import { placed, ticks } from './axis.js';
 import { failovers } from './failovers.js';
 import { sheet } from './fault-lanes.sheet';
+import { momentBar, momentList, secondOf, type Moment, type MomentActions } from './moments.js';
 import type { LaneView, LanesView, RunView, SegmentView } from './view.js';
 
 /** What a screen reader says for a segment without a label, where the name of its look is not the term. */
@@ -29,6 +30,17 @@ export class FaultLanes extends LiveElement<LanesView> {
   @state() private chosen = '';
   /** The failovers part by part are seen in place of the lanes. */
   @state() private parts = false;
+  /** The list of past commands is shown in place of the lanes. */
+  @state() private history = false;
+  @state() private moment: Moment | undefined;
+  private readonly actions: MomentActions = {
+    format: (at) => `${dayLabel(at, this.view!.clock.origin)} ${this.clockTime(at)}`.trim(),
+    open: (second) => this.emit('fl-moment', { second }),
+    select: (moment) => {
+      this.moment = moment;
+      if (!moment) this.focus();
+    },
+  };
   private tall = 0;
   private readonly clock = new RunningClock(this, (now) => (this.now = now));
   @state() private height = 200;
@@ -75,13 +87,17 @@ export class FaultLanes extends LiveElement<LanesView> {
     const ticksAt = ticks(v.from, v.to, v.clock.origin, Math.max(2, this.width / 92));
     const fine = ticksAt.length > 1 && ticksAt[1]! - ticksAt[0]! < 6e7;
     return html`
-      ${v.failovers ? html`<button class="more" aria-expanded=${parts ? 'true' : 'false'} @click=${() => (this.parts = !this.parts)}>Failover phases</button>` : nothing}
-      <div class="lanes" role="group" aria-label="Timeline" ?hidden=${parts} style="--lane:${this.lane(runs.map(([, run]) => run))}px">
+      <div class="switches">
+        ${v.failovers ? html`<button class="more" aria-expanded=${parts ? 'true' : 'false'} @click=${() => this.turn(!parts, false)}>Failover phases</button>` : nothing}
+        <button class="more" aria-expanded=${this.history ? 'true' : 'false'} title="Go to an earlier moment" @click=${() => this.turn(false, !this.history)}>History</button></div>
+      <div class="lanes" role="group" aria-label="Timeline" ?hidden=${parts || this.history} @click=${this.pick} style="--lane:${this.lane(runs.map(([, run]) => run))}px">
         <div class="row ticks"><span></span><div class="track">
-          ${ticksAt.map((at) => this.share(at) * this.width < this.width - (v.failovers ? 140 : 24) ? html`<span class="tick" style="left:${this.left(at)}">${this.clockTime(at).slice(0, fine ? 8 : 5)}</span>` : nothing)}
+          ${ticksAt.map((at) => this.share(at) * this.width < this.width - (v.failovers ? 210 : 100) ? html`<span class="tick" style="left:${this.left(at)}">${this.clockTime(at).slice(0, fine ? 8 : 5)}</span>` : nothing)}
         </div></div>
         ${repeat(runs, ([key]) => key, ([, run]) => this.run(run, ticksAt))}
       </div>
+      ${this.history ? momentList(Object.values(v.commands ?? {}).reverse(), this.moment?.at ?? this.now, this.now, this.actions) : nothing}
+      ${this.moment && !parts && !this.history ? momentBar(this.moment, this.actions) : nothing}
       ${v.failovers ? html`<section class="failovers" aria-label="Failover phases" ?hidden=${!parts}>${failovers(v.failovers, {
         now: this.now,
         width: this.width,
@@ -94,6 +110,23 @@ export class FaultLanes extends LiveElement<LanesView> {
       })}</section>` : nothing}`;
   }
 
+  private turn(parts: boolean, history: boolean): void {
+    this.parts = parts;
+    this.history = history;
+    this.moment = undefined;
+  }
+
+  /** A click on the axis or a lane selects that time, or the mark whose line is under the pointer. */
+  private pick = (event: MouseEvent): void => {
+    if ((event.target as Element).closest('button')) return;
+    const { from, to, runs } = this.view!;
+    const track = this.renderRoot.querySelector('.ticks .track')!.getBoundingClientRect();
+    const perPixel = (to - from) / track.width;
+    const at = from + (event.clientX - track.left) * perPixel;
+    const near = Object.values(runs).flatMap((run) => Object.values(run.marks ?? {})).find((mark) => Math.abs(mark.at - at) <= 4 * perPixel);
+    this.moment = near ?? (at >= from && at <= this.now ? { at: secondOf(at) * 1e6 } : undefined);
+  };
+
   private run(run: RunView, ticksAt: number[]) {
     const v = this.view!;
     const inWindow = Object.entries(run.marks ?? {}).filter(([, m]) => m.at >= v.from && m.at <= v.to);
@@ -105,6 +138,7 @@ export class FaultLanes extends LiveElement<LanesView> {
         ${ticksAt.map((at) => html`<i class="grid" style="left:${this.left(at)}"></i>`)}
         ${inWindow.map(([, m]) => html`<i class="line ${m.kind}" style="left:${this.left(m.at)}"></i>`)}
         ${pending.map(([, p]) => html`<i class="pend" style="left:${this.left(p.at)}"></i>`)}
+        ${this.moment && this.moment.at >= v.from ? html`<i class="picked" style="left:${this.left(this.moment.at)}"></i>` : nothing}
         <i class="future" style="left:${this.left(this.now)}"></i>
         <i class="now ${this.share(this.now) > 0.94 ? 'late' : ''}" style="left:${this.left(this.now)}"><b>now</b></i>
       </div></div>`;
@@ -120,15 +154,24 @@ export class FaultLanes extends LiveElement<LanesView> {
     const tag: [number, number] = this.share(this.now) > 0.94 ? [now - 40, now] : [now, now + 40];
     return placed(items, x, this.width, [tag]).map((m) => m.seq
       ? html`<button class="ev ${m.kind}" tabindex="-1" style="left:${m.left}px;max-width:${m.room}px" aria-label="${m.text}, ${this.clockTime(m.at)}"
-          @click=${() => this.emit('fl-event', { seq: Number(m.seq) })}>${m.text}</button>`
+          @click=${() => this.selectMark(m.seq, marks)}>${m.text}</button>`
       : html`<span class="ev" style="left:${m.left}px">${m.text}</span>`);
   }
 
-  /** Left and right go from event to event. */
+  private selectMark(seq: string, marks: Array<[string, Moment]>): void {
+    this.moment = marks.find(([key]) => key === seq)?.[1];
+    this.emit('fl-event', { seq: Number(seq) });
+  }
+
+  /** Left and right go from event to event. Escape clears the selected moment. */
   private walk = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape' && this.moment) {
+      event.preventDefault();
+      this.actions.select(undefined);
+    }
     const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     const events = [...this.renderRoot.querySelectorAll<HTMLElement>('button.ev')];
-    if (!by || !events.length || this.parts) return;
+    if (!by || !events.length || this.parts || this.history) return;
     const at = events.indexOf((this.renderRoot as ShadowRoot).activeElement as HTMLElement);
     events[at < 0 ? (by > 0 ? 0 : events.length - 1) : Math.min(events.length - 1, Math.max(0, at + by))]!.focus();
     event.preventDefault();

@@ -89,4 +89,6 @@ export interface LanesView {
   runs: Record<string, RunView>;
   /** The last loss, with the VMs that were or are away. */
   failovers?: FailoversView;
+  /** The latest commands and faults, also from before the window, keyed by their number. */
+  commands: Record<string, MarkView>;
 }

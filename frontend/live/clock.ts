@@ -61,6 +61,12 @@ export function timeOfDay(micros: number, origin: number): { time: string; tenth
   return { time: `${two((s / 3600) % 24)}:${two((s / 60) % 60)}:${two(s % 60)}`, tenth: String(Math.floor((s * 10) % 10)) };
 }
 
+/** "Day 2" from the first midnight on; empty on the first day. */
+export function dayLabel(micros: number, origin: number): string {
+  const day = Math.floor((micros + origin) / 86_400e6) + 1;
+  return day > 1 ? `Day ${day}` : '';
+}
+
 /** 1:10, 12:05, 1:00:03: a length; what is still to wait is rounded up, what has passed down. */
 export function length(micros: number, passed = false): string {
   const s = Math.max(0, (passed ? Math.floor : Math.ceil)(micros / 1e6));

@@ -50,7 +50,7 @@ export class ReplicaGrounds extends ThingElement<ReplicasView> {
     return html`<div class="page" @click=${this.onClick} @keydown=${this.onKey} @contextmenu=${this.onContextMenu}>
       <header>${head ? html`<div class="loss"><p class="lead">${head.lead}</p>
         <p class="figure"><strong>${head.figure}</strong>${head.bytes ? html`<span>${head.bytes}</span>` : nothing}</p>
-        <p class="dim">${head.tail}</p></div>` : html`<div class="loss"><p class="lead">No VMs are replicated.</p>
+        <p class="dim">${head.tail}</p>${v.unprotected ? html`<p class="dim"><b>${v.unprotected}</b></p>` : nothing}</div>` : html`<div class="loss"><p class="lead">No VMs are replicated.</p>
         <p class="dim">Enable replication to keep a replica of a VM on another host or site. Failover to a replica is not automatic.</p></div>`}
         <slot name="act"></slot></header>
       ${inOrder(v.crossings).map(([name, c], i) => this.crossing(v, name, c, i === 0))}

@@ -75,4 +75,6 @@ export interface ReplicasView {
   crossings: Record<string, CrossingView>;
   vms: Record<string, ShippedView>;
   rest: { vms: number; bytes: number; at: number; rate: number };
+  /** Names the VMs beside a primary that have no replica, in a sentence. */
+  unprotected?: string;
 }

@@ -10,7 +10,7 @@ export function strip(v: PoolView): TemplateResult {
   const taken = volumes.reduce((sum, [, s]) => sum + s.footprint, 0) - planned;
   const out = Math.max(0, v.raw - taken - v.free); // on drives that take nothing now
   const left = v.free - planned;
-  const reserve = Math.max(0, Math.min(left, v.reserve - Math.min(v.reserve, out)));
+  const reserve = Math.max(0, Math.min(left, v.reserve));
   const free = Math.max(0, left - reserve);
   const drives = Object.values(v.servers).flatMap((s) => Object.values(s.drives)).filter((d) => !d.cache).length;
   const brick = v.reserve / Math.max(1, v.bricks);

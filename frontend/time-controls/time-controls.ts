@@ -1,7 +1,7 @@
 import { html, nothing, svg, unsafeCSS } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { colourOf, glyphCss, shape } from '../glyphs/glyphs.js';
-import { RunningClock, span, timeOfDay } from '../live/clock.js';
+import { RunningClock, dayLabel, span, timeOfDay } from '../live/clock.js';
 import { LiveElement } from '../live/live-element.js';
 import { sheet } from './time-controls.sheet';
 import type { TimeView } from './view.js';
@@ -26,9 +26,11 @@ export class TimeControls extends LiveElement<TimeView> {
     const v = this.view;
     if (!v) return nothing;
     const { time, tenth } = timeOfDay(this.now, v.clock.origin);
+    const day = dayLabel(this.now, v.clock.origin);
     const mark = v.playing ? 'running' : 'paused';
     const toggle = v.playing ? 'Pause' : 'Play';
     return html`<div class="bar">
+      ${day ? html`<b class="day">${day}</b>` : nothing}
       <time>${time}<small>.${tenth}</small></time>
       <span class="state" title=${v.note} style="color:${colourOf(mark)}"><svg viewBox="0 0 12 12" aria-hidden="true">${shape(mark)}</svg><span>${v.note}</span></span>
       <button class="btn primary" ?disabled=${v.locked} aria-label=${toggle} title="${toggle} (Space)" @click=${() => this.emit('fl-play', { playing: !v.playing })}>

@@ -24,8 +24,11 @@ public class CommandLine extends LiveElement<ConsoleView> implements Focusable<C
     public interface Completer {
 
         /// Whole texts of the line, best first; none when nothing fits.
-        List<String> completions(String text, int caret);
+        List<Choice> completions(String text, int caret);
     }
+
+    /// A completed line, and whether the new word is a command that Windows does not have.
+    public record Choice(String line, boolean simulatorOnly) {}
 
     /// Adds to the output, and takes away its oldest; the rest is neither sent nor compared.
     ///
@@ -56,8 +59,14 @@ public class CommandLine extends LiveElement<ConsoleView> implements Focusable<C
     public Registration onComplete(Completer completer) {
         return hear("fl-complete", Question.class, question -> {
             ArrayNode list = ViewJson.empty().arrayNode();
-            completer.completions(question.text(), question.caret()).forEach(list::add);
-            getElement().callJsFunction("completions", question.id(), list);
+            ArrayNode marked = ViewJson.empty().arrayNode();
+            for (Choice choice : completer.completions(question.text(), question.caret())) {
+                list.add(choice.line());
+                if (choice.simulatorOnly()) {
+                    marked.add(choice.line());
+                }
+            }
+            getElement().callJsFunction("completions", question.id(), list, marked);
         });
     }
 

@@ -28,6 +28,13 @@ public class Lanes extends LiveElement<LanesView> {
         return hear("fl-select", Thing.class, listener);
     }
 
+    /// A past moment was chosen; receives its second of virtual time.
+    public Registration onMoment(LongConsumer listener) {
+        return hear("fl-moment", MomentDetail.class, detail -> listener.accept(detail.second()));
+    }
+
+    record MomentDetail(long second) {}
+
     record EventDetail(long seq) {}
 
     record SettingDetail(String name) {}

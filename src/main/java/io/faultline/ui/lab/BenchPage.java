@@ -1,6 +1,7 @@
 package io.faultline.ui.lab;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.router.QueryParameters;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.inspector.Inspector;
 import io.faultline.ui.lab.map.ListTwin;
@@ -29,7 +30,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
     BenchPage(Attempt attempt, Component above, Function<Glance, List<Decision>> decisions) {
         super(attempt);
         menu = new ObjectMenu(this);
-        Inspector inspector = slot(new Inspector(this, attempt));
+        Inspector inspector = slot(new Inspector(this, attempt, _ -> true));
         LanesPane lanes = slot(new LanesPane(this, attempt.startsAt(), decisions, inspector::why));
         BreakMenu breaking = slot(new BreakMenu(this));
         ClusterMenu cluster = slot(new ClusterMenu(this));
@@ -42,6 +43,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
                 breaking));
         map.map().onMenu(asked -> menu(asked.thing(), asked.x(), asked.y()));
         map.map().onSelect(thing -> select(Optional.of(thing)));
+        lanes.onMoment(this::openHistory);
         layout().map(above, map);
         layout().lanes(lanes);
         layout().inspector(inspector);
@@ -49,6 +51,10 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
 
     MapPane map() {
         return map;
+    }
+
+    private void openHistory(long second) {
+        getUI().ifPresent(ui -> ui.navigate("bench/" + attempt().id(), QueryParameters.of("at", Long.toString(second))));
     }
 
     private void menu(Thing thing, int x, int y) {

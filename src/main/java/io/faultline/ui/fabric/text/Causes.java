@@ -16,9 +16,15 @@ public final class Causes {
 
     private final List<Recorded<Event>> events;
     private final SortedMap<Integer, CommandLine> given;
+    private final DisplayNames names;
 
     /// @param events in the order of their numbers
     public Causes(List<Recorded<Event>> events, SortedMap<Integer, CommandLine> given) {
+        this(events, given, DisplayNames.NONE);
+    }
+
+    public Causes(List<Recorded<Event>> events, SortedMap<Integer, CommandLine> given, DisplayNames names) {
+        this.names = names;
         this.events = events;
         this.given = given;
     }
@@ -29,10 +35,10 @@ public final class Causes {
     public record Step(Recorded<Event> entry, String what, String because, Optional<String> line) {}
 
     public Step step(Recorded<Event> entry) {
-        String what = EventWords.of(entry.event());
+        String what = EventWords.of(entry.event(), names);
         Optional<String> reason = EventReasons.of(entry, cause(entry));
         if (reason.isPresent()) {
-            return new Step(entry, what, reason.get(), Optional.empty());
+            return new Step(entry, what, names.withVmTitles(reason.get()), Optional.empty());
         }
         Optional<CommandLine> command = Optional.ofNullable(given.get(entry.line()));
         Optional<Recorded<Event>> cause = cause(entry);
@@ -50,7 +56,8 @@ public final class Causes {
         return new Step(
                 entry,
                 what,
-                cause.map(c -> "because " + inside(EventWords.of(c.event()))).orElse(""),
+                cause.map(c -> "because " + inside(EventWords.of(c.event(), names)))
+                        .orElse(""),
                 Optional.empty());
     }
 

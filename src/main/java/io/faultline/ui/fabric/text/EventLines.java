@@ -32,7 +32,12 @@ public final class EventLines {
     ///
     /// @param given commands by the numbers that events name as their line
     public static List<EventLine> of(List<Recorded<Event>> events, SortedMap<Integer, CommandLine> given) {
-        return events.reversed().stream().map(entry -> line(entry, given)).toList();
+        return of(events, given, DisplayNames.NONE);
+    }
+
+    public static List<EventLine> of(
+            List<Recorded<Event>> events, SortedMap<Integer, CommandLine> given, DisplayNames names) {
+        return events.reversed().stream().map(e -> line(e, given, names)).toList();
     }
 
     /// Whether it comes again and again while all is well.
@@ -41,7 +46,7 @@ public final class EventLines {
                 || event instanceof ReplicationEvent.ChangesReplicated;
     }
 
-    private static EventLine line(Recorded<Event> entry, SortedMap<Integer, CommandLine> given) {
+    private static EventLine line(Recorded<Event> entry, SortedMap<Integer, CommandLine> given, DisplayNames names) {
         Event event = entry.event();
         CommandLine line = given.get(entry.line());
         boolean byLab = entry.cause() == 0 && line != null && line.byLab();
@@ -50,7 +55,7 @@ public final class EventLines {
                 level(event),
                 entry.at().micros(),
                 event.name(),
-                EventWords.of(event) + (byLab ? ", " + Causes.BY_LAB : ""));
+                EventWords.of(event, names) + (byLab ? ", " + Causes.BY_LAB : ""));
     }
 
     private static Level level(Event event) {

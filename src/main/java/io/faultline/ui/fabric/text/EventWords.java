@@ -31,9 +31,17 @@ public final class EventWords {
     private EventWords() {}
 
     public static String of(Event event) {
+        return of(event, DisplayNames.NONE);
+    }
+
+    static String of(Event event, DisplayNames names) {
+        return names.withVmTitles(sentence(event, names));
+    }
+
+    private static String sentence(Event event, DisplayNames names) {
         return switch (event) {
             case HostEvent e -> host(e);
-            case NetworkEvent e -> NetworkWords.of(e);
+            case NetworkEvent e -> NetworkWords.of(e, names);
             case ClusterEvent e -> cluster(e);
             case StorageEvent e -> StorageWords.of(e);
             case PoolEvent e -> PoolWords.of(e);
@@ -41,12 +49,12 @@ public final class EventWords {
             case RecoveryEvent e -> RecoveryWords.of(e);
             case TaskEvent e -> TaskWords.of(e);
             case RoleEvent e -> RoleWords.of(e);
-            case HardwareEvent e -> hardware(e);
+            case HardwareEvent e -> hardware(e, names);
             case DirectoryEvent e -> DirectoryWords.of(e);
             case LifecycleEvent e -> LifecycleWords.of(e);
             case UpdatingEvent e -> UpdatingWords.of(e);
             case VmEvent e -> vm(e);
-            case MigrationEvent e -> MigrationWords.of(e);
+            case MigrationEvent e -> MigrationWords.of(e, names);
             case Event.CommandRefused(String subject, var refusals) ->
                 subject + ": the operation failed. " + refused(refusals);
         };
@@ -193,7 +201,7 @@ public final class EventWords {
         };
     }
 
-    private static String hardware(HardwareEvent event) {
+    private static String hardware(HardwareEvent event, DisplayNames names) {
         return switch (event) {
             case HardwareEvent.VmProcessorSet(var vm, boolean enabled, var mode) ->
                 vm
@@ -282,7 +290,8 @@ public final class EventWords {
             case HardwareEvent.VmMemoryAssigned(var vm, long bytes) ->
                 vm + " now has " + Units.size(bytes) + " of memory assigned";
             case HardwareEvent.ClusterMigrationSet(var cluster, var which, var networks) ->
-                cluster + " now has " + which + " " + (networks.isEmpty() ? "none" : MigrationWords.names(networks));
+                cluster + " now has " + which + " "
+                        + (networks.isEmpty() ? "none" : MigrationWords.list(networks, names));
             case HardwareEvent.VmHostSet e -> HostMigrationWords.of(e.host(), e.migration());
         };
     }

@@ -11,16 +11,16 @@ import java.util.stream.Collectors;
 final class MigrationWords {
     private MigrationWords() {}
 
-    static String of(MigrationEvent event) {
+    static String of(MigrationEvent event, DisplayNames names) {
         return switch (event) {
             case MigrationEvent.LiveMigrationQueued(int id, var vm, var from, var to, boolean drain) ->
                 vm + " is queued for live migration to " + to;
             case MigrationEvent.LiveMigrationStarted(int id, var vm, var from, var to, boolean drain) ->
                 vm + " started live migration to " + to;
             case MigrationEvent.MigrationConnected(int id, var vm, var performance, var networks) ->
-                vm + " is migrating over " + names(networks) + " using " + performance;
+                vm + " is migrating over " + list(networks, names) + " using " + performance;
             case MigrationEvent.MigrationRerouted(int id, var vm, var networks, long flow) ->
-                vm + " continues migrating over " + names(networks);
+                vm + " continues migrating over " + list(networks, names);
             case MigrationEvent.MigrationPassStarted(int id, var vm, int pass, double bytes, long flow) ->
                 vm + " started pass " + pass + ": " + pages(bytes);
             case MigrationEvent.MigrationBlackoutStarted(int id, var vm, double bytes, long flow, boolean forced) ->
@@ -86,8 +86,8 @@ final class MigrationWords {
         };
     }
 
-    static String names(List<NetworkId> networks) {
-        return networks.stream().map(NetworkId::name).collect(Collectors.joining(" and "));
+    static String list(List<NetworkId> networks, DisplayNames names) {
+        return networks.stream().map(names::network).collect(Collectors.joining(" and "));
     }
 
     private static String pages(double bytes) {

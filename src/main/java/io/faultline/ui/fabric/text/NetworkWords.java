@@ -7,25 +7,26 @@ import io.faultline.units.Units;
 final class NetworkWords {
     private NetworkWords() {}
 
-    static String of(NetworkEvent event) {
+    static String of(NetworkEvent event, DisplayNames names) {
         return switch (event) {
-            case NetworkEvent.NetworkLost(var network) -> "The switch of " + network + " failed";
+            case NetworkEvent.NetworkLost(var network) -> "The switch of " + names.network(network) + " failed";
             case NetworkEvent.ClusterNetworkRoleSet(var network, int role) ->
-                "The cluster network " + network + " now has Role " + role;
+                "The cluster network " + names.network(network) + " now has Role " + role;
             case NetworkEvent.ClusterNetworkRenamed(var network, String name) ->
-                "The cluster network " + network + " was renamed to " + name;
-            case NetworkEvent.NetworkReturned(var network) -> network + " is up again";
+                "The cluster network of the " + network + " adapters was renamed to " + name;
+            case NetworkEvent.NetworkReturned(var network) -> names.network(network) + " is up again";
             case NetworkEvent.PortLost(var host, var network, boolean sends, boolean hears) ->
-                "The port of " + host + " on " + network
+                "The port of " + host + " on " + names.network(network)
                         + (sends ? " cannot receive" : hears ? " cannot send" : " failed");
             case NetworkEvent.PortReturned(var host, var network) ->
-                "The port of " + host + " on " + network + " was restored";
+                "The port of " + host + " on " + names.network(network) + " was restored";
             case NetworkEvent.NetAdapterSet(var host, var network, boolean enabled) ->
                 "The network adapter " + network + " of " + host + (enabled ? " is enabled" : " is disabled");
             case NetworkEvent.LineChanged(var network, int loss, int latency) ->
                 loss == 0 && latency == 0
-                        ? network + " no longer has packet loss or added latency"
-                        : network + " has " + loss + "% packet loss and a latency of " + latency + " ms";
+                        ? names.network(network) + " no longer has packet loss or added latency"
+                        : names.network(network) + " has " + loss + "% packet loss and a latency of " + latency
+                                + " ms";
             case NetworkEvent.SiteLineLost(var site, var other) ->
                 "The WAN link between " + site + " and " + other + " is down";
             case NetworkEvent.SiteLineReturned(var site, var other) ->

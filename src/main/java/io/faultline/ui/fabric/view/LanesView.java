@@ -8,15 +8,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param runs      by any stable key
 /// @param failovers of the last loss: the VMs that were or are away
+/// @param commands  the latest commands and faults, also from before the window, by their number
 public record LanesView(
         ClockView clock,
         long from,
         long to,
         SortedMap<String, RunView> runs,
-        @Nullable FailoversView failovers) {
+        @Nullable FailoversView failovers,
+        SortedMap<String, MarkView> commands) {
 
     /// The same, later.
     public LanesView at(long micros) {
-        return new LanesView(clock.at(micros), from, to, runs, failovers);
+        return new LanesView(clock.at(micros), from, to, runs, failovers, commands);
     }
 }

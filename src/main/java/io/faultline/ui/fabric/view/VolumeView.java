@@ -26,6 +26,8 @@ public record VolumeView(
 
     public enum Path {
         DIRECT,
+        /// Redirected as ReFS always is, which is no fault.
+        REFS,
         REDIRECTED,
         NONE
     }

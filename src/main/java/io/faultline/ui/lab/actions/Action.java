@@ -43,6 +43,9 @@ public sealed interface Action {
         }
     }
 
+    /// Runs a command that changes nothing, and shows its output in the console.
+    record Query(String words, String line, String unless) implements Action {}
+
     /// Asks where to.
     record Move(String words, VmId vm, MigrationType type, String unless) implements Action {
         @Override

@@ -57,18 +57,15 @@ public final class ClusterActions {
                             "This cannot be undone. Nodes that run Windows Server " + cluster.version()
                                     + " can no longer join the cluster.",
                             "Update functional level",
-                            "Cancel " + cluster.version())));
+                            "Cancel")));
         }
         return found;
     }
 
     /// A cluster of all hosts that stand alone; beside another one it needs two of them.
     public static List<Action> without(FabricState state) {
-        List<HostId> hosts = state.hosts().stream()
-                .filter(host -> host.node() == null && !state.isAzure(host.id()))
-                .map(Host::id)
-                .toList();
-        if (hosts.size() < (state.clusters().isEmpty() ? 1 : 2)) {
+        List<HostId> hosts = candidates(state);
+        if (hosts.isEmpty()) {
             return List.of();
         }
         int number = 1;
@@ -81,6 +78,27 @@ public final class ClusterActions {
                         : "Create Cluster from " + Amounts.names(names(hosts)),
                 new OperatorCommand.CreateCluster("CLU" + number, hosts, false),
                 ""));
+    }
+
+    /// Returns the validation of the hosts that could form a new cluster; empty if there are none.
+    public static List<Action> validateConfiguration(FabricState state) {
+        List<HostId> hosts = candidates(state);
+        return hosts.isEmpty()
+                ? List.of()
+                : List.of(new Action.Query(
+                        "Validate Configuration", "Test-Cluster -Node " + String.join(",", names(hosts)), ""));
+    }
+
+    public static Action validate(Cluster cluster) {
+        return new Action.Query("Validate Cluster", "Test-Cluster -Cluster " + cluster.id(), "");
+    }
+
+    private static List<HostId> candidates(FabricState state) {
+        List<HostId> hosts = state.hosts().stream()
+                .filter(host -> host.node() == null && !state.isAzure(host.id()))
+                .map(Host::id)
+                .toList();
+        return hosts.size() < (state.clusters().isEmpty() ? 1 : 2) ? List.of() : hosts;
     }
 
     private static boolean isTaken(FabricState state, String name) {

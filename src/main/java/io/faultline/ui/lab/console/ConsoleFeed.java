@@ -9,6 +9,7 @@ import io.faultline.ui.fabric.view.EntryView;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.ui.lab.pane.SimulatorOnly;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
@@ -229,23 +230,24 @@ public final class ConsoleFeed implements Pane {
         long number = entry.number() * ROOM;
         String prompt = prompts.before(entry);
         if (!entry.typed().isEmpty()) { // else a script goes on
-            fresh.put(
-                    number,
-                    EntryView.line(entry.typed(), Moments.timeOfDay(entry.at(), startsAt))
-                            .at(prompt));
+            String time = Moments.timeOfDay(entry.at(), startsAt);
+            EntryView echo = EntryView.line(entry.typed(), time, SimulatorOnly.isUsedIn(entry.typed()));
+            fresh.put(number, echo.at(prompt));
         }
         for (EntryView answer : Answers.to(entry, ROOM - 1)) {
             fresh.put(++number, answer);
         }
     }
 
-    private List<String> complete(String text, int caret) {
+    private List<CommandLine.Choice> complete(String text, int caret) {
         FabricState now = state;
         String earlier = String.join("\n", assignments) + "\n;";
         return now == null || text.isBlank()
                 ? List.of()
                 : Shell.complete(now, earlier + text, earlier.length() + Math.max(0, caret)).stream()
-                        .map(completion -> completed(earlier + text, completion).substring(earlier.length()))
+                        .map(completion -> new CommandLine.Choice(
+                                completed(earlier + text, completion).substring(earlier.length()),
+                                SimulatorOnly.isUsedIn(completion.text())))
                         .toList();
     }
 

@@ -5,6 +5,7 @@ import io.faultline.ui.fabric.view.ConsoleView;
 import io.faultline.ui.fabric.view.EntryView;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.ui.lab.pane.SimulatorOnly;
 import io.faultline.ui.lab.words.Moments;
 import java.time.LocalTime;
 import java.util.List;
@@ -31,7 +32,10 @@ public final class PastConsole implements Pane {
             String when = Moments.timeOfDay(line.at(), startsAt);
             entries.put(
                     (long) line.number(),
-                    EntryView.line(line.text(), line.byLab() ? when + ", run by the lab scenario" : when));
+                    EntryView.line(
+                            line.text(),
+                            line.byLab() ? when + ", run by the lab scenario" : when,
+                            SimulatorOnly.isUsedIn(line.text())));
         });
         console.show(new ConsoleView(Prompts.of(glance.view().state()), true, null, List.of(), entries));
     }

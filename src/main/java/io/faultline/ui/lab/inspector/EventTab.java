@@ -8,15 +8,16 @@ import io.faultline.workbench.Attempt;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /// What the hosts wrote into their logs, or what happened in truth.
 final class EventTab extends Div implements Pane {
     private final List<Pane> panes;
 
-    EventTab(Attempt attempt, LongConsumer why) {
+    EventTab(Attempt attempt, LongConsumer why, Predicate<Glance> explains) {
         addClassName("event-tab");
         LogPane logs = new LogPane(attempt, Optional.of(why));
-        HappeningsPane truth = new HappeningsPane(attempt, why);
+        HappeningsPane truth = new HappeningsPane(attempt, why, explains);
         truth.setVisible(false);
         panes = List.of(logs, truth);
         Segments<Boolean> which = new Segments<Boolean>("Events", real -> {

@@ -17,18 +17,22 @@ import io.faultline.ui.lab.words.Levels;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.Attempt;
 import java.time.LocalTime;
+import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /// What happened in truth, whether a host noticed or not, under the names that labs and scripts use. A click asks why.
 final class HappeningsPane extends SeenPane {
     private final LocalTime startsAt;
     private final AttemptLog log;
     private final LongConsumer why;
+    private final Predicate<Glance> explains;
     private final RoutineSwitch routine;
-    private final Paragraph none = new Paragraph("No events yet.");
+    private final Paragraph none = new Paragraph();
     private final NewestFirst<EventLine> list = new NewestFirst<>(this::item);
 
-    HappeningsPane(Attempt attempt, LongConsumer why) {
+    HappeningsPane(Attempt attempt, LongConsumer why, Predicate<Glance> explains) {
+        this.explains = explains;
         this.startsAt = attempt.startsAt();
         this.log = new AttemptLog(attempt.stretches());
         this.why = why;
@@ -40,7 +44,9 @@ final class HappeningsPane extends SeenPane {
     @Override
     protected void draw(Glance glance) {
         routine.show(glance);
-        list.show(log.newest(glance, NewestFirst.MOST));
+        boolean hidden = !explains.test(glance);
+        list.show(hidden ? List.of() : log.newest(glance, NewestFirst.MOST));
+        none.setText(hidden ? WhyTab.HIDDEN : "No events yet.");
         none.setVisible(list.getComponentCount() == 0);
     }
 

@@ -1,35 +1,44 @@
 package io.faultline.ui.lab.inspector;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.ui.lab.migration.CopyCard;
 import io.faultline.ui.lab.migration.MigrationCard;
 import io.faultline.ui.lab.pane.Bench;
+import io.faultline.ui.lab.pane.CardToggle;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.pane.PaneTabs;
 import io.faultline.workbench.Attempt;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// The right pane: votes, the updating run, saved scripts, the selected thing, what moves, and why things are as they
 /// are.
 public final class Inspector extends Div implements Pane {
     private final PaneTabs tabs = new PaneTabs("Details");
     private final WhyTab why;
+    private final QuorumCards quorum;
+    private final List<Component> details;
     private final List<Pane> panes;
 
-    public Inspector(Bench bench, Attempt attempt) {
+    /// @param explains whether causes may be shown; they would answer the open questions of an exam
+    public Inspector(Bench bench, Attempt attempt, Predicate<Glance> explains) {
         addClassName("inspector");
-        QuorumCards quorum = new QuorumCards(bench, attempt);
+        quorum = new QuorumCards(bench, attempt);
         ThingCard thing = new ThingCard(bench);
         UpdatingCard updating = new UpdatingCard(bench, attempt.startsAt());
         ScriptsCard scripts = new ScriptsCard(bench);
         MigrationCard migration = new MigrationCard(bench);
         CopyCard copy = new CopyCard(bench);
-        why = tabs.tab("Why", new WhyTab(bench, attempt.startsAt()));
-        tabs.tab("Events", new EventTab(attempt, this::why));
+        why = tabs.tab("Why", new WhyTab(bench, attempt.startsAt(), explains));
+        tabs.tab("Events", new EventTab(attempt, this::why, explains));
         tabs.tab("Simulation notes", new LedgerTab(bench));
         panes = List.of(quorum, updating, scripts, thing, migration, copy, tabs);
-        add(quorum, updating, scripts, thing, migration, copy, tabs);
+        details = List.of(updating, thing, migration, copy);
+        Div cards = new Div(quorum, updating, thing, migration, copy, scripts);
+        cards.addClassName("inspector-cards");
+        add(cards, tabs);
     }
 
     /// Shows the chain of causes of one event.
@@ -44,6 +53,7 @@ public final class Inspector extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         panes.forEach(pane -> pane.show(glance));
+        quorum.collapseByDefault(details.stream().anyMatch(CardToggle::isExpanded));
     }
 
     @Override

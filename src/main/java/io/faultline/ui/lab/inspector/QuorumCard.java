@@ -17,6 +17,7 @@ import io.faultline.ui.lab.forms.FormDialog;
 import io.faultline.ui.lab.forms.SettingsForm;
 import io.faultline.ui.lab.forms.WitnessForm;
 import io.faultline.ui.lab.pane.Bench;
+import io.faultline.ui.lab.pane.CardToggle;
 import io.faultline.ui.lab.pane.Foresight;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.NoteBlock;
@@ -33,6 +34,7 @@ final class QuorumCard extends Section {
     private final Runnable ask;
     private final LocalTime startsAt;
     private final Foresight foresight;
+    private final CardToggle toggle = new CardToggle(this, "Quorum");
     private @Nullable Glance last;
     private @Nullable Cluster cluster;
     private @Nullable Shown shown;
@@ -85,8 +87,10 @@ final class QuorumCard extends Section {
                 add(header(now), more(now));
                 return;
             }
+            Header header = header(now);
+            header.add(toggle);
             add(
-                    header(now),
+                    header,
                     new CoinRow(now.coins(), votes, bench, now.foretells()),
                     new Paragraph(stands(now)
                             + (now.foretells()
@@ -95,6 +99,10 @@ final class QuorumCard extends Section {
                     new LostVotes(glance, is, now.coins(), startsAt),
                     foot(now));
         }
+    }
+
+    void collapseByDefault(boolean collapsed) {
+        toggle.collapseByDefault(collapsed);
     }
 
     /// "CLU1 is down since 10:43:12."
@@ -109,7 +117,7 @@ final class QuorumCard extends Section {
 
     private NativeButton more(Shown now) {
         NativeButton more = new NativeButton("Show " + now.cluster(), click -> ask.run());
-        more.addClassNames("btn", "small");
+        more.addClassNames("btn", "small", "quorum-more");
         return more;
     }
 

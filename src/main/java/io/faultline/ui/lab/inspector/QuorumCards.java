@@ -59,6 +59,10 @@ public final class QuorumCards extends Div implements Pane {
         }
     }
 
+    void collapseByDefault(boolean collapsed) {
+        cards.forEach(card -> card.collapseByDefault(collapsed));
+    }
+
     private void ask(int place) {
         Glance glance = last;
         if (glance != null) {

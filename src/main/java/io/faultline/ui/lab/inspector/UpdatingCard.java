@@ -9,8 +9,10 @@ import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.fabric.event.UpdatingEvent;
 import io.faultline.fabric.task.UpdatingRun;
 import io.faultline.ui.lab.pane.Bench;
+import io.faultline.ui.lab.pane.CardToggle;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.NoteBlock;
 import io.faultline.ui.lab.pane.Pane;
@@ -25,6 +27,7 @@ final class UpdatingCard extends Section implements Pane {
     private final Bench bench;
     private final LocalTime startsAt;
     private @Nullable UpdatingRun shown;
+    private final CardToggle toggle = new CardToggle(this, "Updating run");
     private int dismissed;
 
     UpdatingCard(Bench bench, LocalTime startsAt) {
@@ -40,16 +43,25 @@ final class UpdatingCard extends Section implements Pane {
         Optional<UpdatingRun> run =
                 glance.view().state().maintenance().runs().stream().findFirst();
         setVisible(run.isPresent() && (run.get().isUnderWay() || run.get().id() != dismissed));
+        toggle.collapseByDefault(isVisible() && !run.orElseThrow().isUnderWay() && isSuperseded(glance));
         if (run.isPresent() && !run.get().equals(shown)) {
             shown = run.get();
             draw(run.get());
         }
     }
 
+    private static boolean isSuperseded(Glance glance) {
+        return glance.events().reversed().stream()
+                .filter(entry -> entry.event() instanceof UpdatingEvent.UpdateRunEnded)
+                .findFirst()
+                .map(end -> CardToggle.isSuperseded(glance, end))
+                .orElse(true);
+    }
+
     private void draw(UpdatingRun run) {
         Div gap = new Div();
         gap.addClassName("grow");
-        Header header = new Header(new H3("Updating run"), Things.word(UpdatingRow.state(run)), gap);
+        Header header = new Header(new H3("Updating run"), Things.word(UpdatingRow.state(run)), gap, toggle);
         if (!run.isUnderWay()) {
             NativeButton away = new NativeButton("×", click -> {
                 dismissed = run.id();

@@ -2,10 +2,12 @@ package io.faultline.ui.lab.inspector;
 
 import io.faultline.fabric.event.ClusterEvent;
 import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.HardwareEvent;
 import io.faultline.fabric.event.HostEvent;
 import io.faultline.fabric.event.MigrationEvent;
 import io.faultline.fabric.event.ReplicationEvent;
 import io.faultline.fabric.event.RoleEvent;
+import io.faultline.fabric.event.TaskEvent;
 import io.faultline.fabric.event.VmEvent;
 import io.faultline.kernel.Recorded;
 import io.faultline.ui.fabric.text.Concerns;
@@ -25,12 +27,28 @@ final class WhyChoice {
         List<Recorded<Event>> told = new ArrayList<>();
         for (int i = events.size() - 1; i >= 0 && told.size() < MOST; i--) {
             Recorded<Event> entry = events.get(i);
-            boolean concerns = about.isEmpty() || Concerns.of(entry.event()).contains(about.get());
+            boolean concerns = about.isEmpty()
+                    ? !isProgress(entry.event())
+                    : Concerns.of(entry.event()).contains(about.get());
             if (concerns && !(entry.event() instanceof VmEvent.VmLoadChanged) && !EventLines.isRoutine(entry.event())) {
                 told.add(entry);
             }
         }
         return told;
+    }
+
+    /// Returns whether the event only reports progress or a repetition. Such events are listed for the selected object
+    /// and in a chain of causes.
+    private static boolean isProgress(Event event) {
+        return switch (event) {
+            case MigrationEvent.MigrationPassStarted _,
+                    HardwareEvent.VmCheckpointGrew _,
+                    HardwareEvent.VmMemoryAssigned _,
+                    TaskEvent.TaskLineDue _ -> true;
+            case TaskEvent.TaskLineDone done -> !done.wasRefused();
+            case ReplicationEvent.ReplicationSendFailed failed -> failed.tries() > 1;
+            default -> false;
+        };
     }
 
     /// What the weather did is the root of much; what the cluster is not sure of waits.

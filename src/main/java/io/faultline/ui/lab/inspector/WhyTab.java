@@ -8,8 +8,10 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.fabric.event.Event;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
 import io.faultline.ui.fabric.text.Causes;
+import io.faultline.ui.fabric.text.DisplayNames;
 import io.faultline.ui.fabric.text.PlacementWords;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.pane.Bench;
@@ -17,16 +19,21 @@ import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.words.Moments;
+import io.faultline.ui.lab.words.Things;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// What happened and why, newest first: the latest of all, of the thing that is selected, or the chain of one event
 /// back to what began it.
 final class WhyTab extends Div implements Pane {
+    static final String HIDDEN = "Hidden until you have answered the open questions.";
+
     private final Bench bench;
+    private final Predicate<Glance> explains;
     private final LocalTime startsAt;
     private final Div head = new Div();
     private final OrderedList list = new OrderedList();
@@ -42,7 +49,8 @@ final class WhyTab extends Div implements Pane {
         }
     }
 
-    WhyTab(Bench bench, LocalTime startsAt) {
+    WhyTab(Bench bench, LocalTime startsAt, Predicate<Glance> explains) {
+        this.explains = explains;
         this.bench = bench;
         this.startsAt = startsAt;
         addClassName("why-tab");
@@ -68,6 +76,12 @@ final class WhyTab extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         last = glance;
+        if (!explains.test(glance)) {
+            told = null;
+            list.removeAll();
+            head.setText(HIDDEN);
+            return;
+        }
         long newest = glance.events().isEmpty() ? 0 : glance.events().getLast().seq();
         Told now = new Told(newest, asked, bench.selected());
         Told before = glance.view().full() ? null : told;
@@ -76,18 +90,23 @@ final class WhyTab extends Div implements Pane {
         }
         told = now;
         if (before != null && before.goesOnIn(now) && list.getComponentCount() > 0) {
-            add(new Causes(glance.events(), glance.given()), glance, before.newest());
+            add(causes(glance), glance, before.newest());
             return;
         }
         head.removeAll();
         list.removeAll();
-        Causes causes = new Causes(glance.events(), glance.given());
+        Causes causes = causes(glance);
         Optional<Recorded<Event>> event = asked.isPresent() ? causes.event(asked.getAsLong()) : Optional.empty();
         if (event.isPresent()) {
             chain(causes, event.get());
         } else {
-            latest(causes, WhyChoice.of(glance.events(), bench.selected()));
+            latest(glance.view().state(), causes, WhyChoice.of(glance.events(), bench.selected()));
         }
+    }
+
+    private static Causes causes(Glance glance) {
+        return new Causes(
+                glance.events(), glance.given(), DisplayNames.of(glance.view().state()));
     }
 
     /// What is there already stays, so that whoever is reading keeps their place.
@@ -117,8 +136,8 @@ final class WhyTab extends Div implements Pane {
         }
     }
 
-    private void latest(Causes causes, List<Recorded<Event>> events) {
-        bench.selected().ifPresent(thing -> head.add(new Span("Events for " + thing.name())));
+    private void latest(FabricState state, Causes causes, List<Recorded<Event>> events) {
+        bench.selected().ifPresent(thing -> head.add(new Span("Events for " + Things.title(state, thing))));
         if (events.isEmpty()) {
             head.add(new Span(
                     bench.selected().isPresent()

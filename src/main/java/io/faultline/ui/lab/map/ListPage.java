@@ -24,8 +24,26 @@ import org.jspecify.annotations.Nullable;
 
 /// One table of the list twin. Rows keep their place and the focus while what is in them changes.
 final class ListPage extends Div implements Pane {
+    /// Reports a right-click, the menu key or Shift+F10 on a row, which the key on its Actions button identifies.
+    private static final String CONTEXT_MENU = """
+            if (this.hasRowMenu) return;
+            this.hasRowMenu = true;
+            const ask = (event, pointer) => {
+                const path = event.composedPath();
+                const row = [...path.find(part => part.localName === 'tr')?.querySelectorAll('slot') ?? []]
+                    .map(slot => slot.assignedElements()[0]?.querySelector('[data-row]')).find(Boolean);
+                if (!row) return;
+                event.preventDefault();
+                const cell = path.find(part => part.localName === 'td').getBoundingClientRect();
+                const [x, y] = (pointer ? [event.clientX - 2, event.clientY - 2] : [cell.left, cell.bottom]).map(Math.round);
+                this.dispatchEvent(new CustomEvent('fl-row-menu', {detail: {key: row.dataset.row, x, y}}));
+            };
+            this.addEventListener('contextmenu', event => ask(event, true));
+            this.addEventListener('keydown', event => {
+                if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) ask(event, false);
+            });""";
+
     private final Bench bench;
-    private final ObjectMenu menu;
     private final Function<Glance, List<ListRow>> read;
     private final List<ListRow> rows = new ArrayList<>();
     private final Grid<ListRow> grid = new Grid<>();
@@ -35,7 +53,6 @@ final class ListPage extends Div implements Pane {
 
     ListPage(Bench bench, String name, String none, List<ListColumn> columns, Function<Glance, List<ListRow>> read) {
         this.bench = bench;
-        this.menu = new ObjectMenu(bench);
         this.read = read;
         this.none = new Paragraph(none);
         addClassName("list-page");
@@ -61,9 +78,18 @@ final class ListPage extends Div implements Pane {
         }
     }
 
-    /// A last column with a button that opens the menu of the row; Enter or Space on it, as on any button.
-    ListPage withActions() {
-        grid.addComponentColumn(row -> row.thing().map(this::actions).orElseGet(Span::new))
+    /// A last column with a button that opens the menu of the row; Enter or Space on it, as on any button. The same
+    /// menu is the row's context menu.
+    ListPage withActions(ObjectMenu menu) {
+        addAttachListener(attach -> getElement().executeJs(CONTEXT_MENU));
+        getElement()
+                .addEventListener("fl-row-menu", event -> {
+                    RowMenuRequest request = event.getEventDetail(RowMenuRequest.class);
+                    open(menu, request.key(), request.x(), request.y());
+                })
+                .addEventDetail();
+        grid.addComponentColumn(row ->
+                        row.thing().map(thing -> actions(menu, row, thing)).orElseGet(Span::new))
                 .setHeader("Actions")
                 .setWidth("92px")
                 .setFlexGrow(0)
@@ -78,16 +104,19 @@ final class ListPage extends Div implements Pane {
         return this;
     }
 
-    private Component actions(Thing thing) {
+    record RowMenuRequest(String key, int x, int y) {}
+
+    private Component actions(ObjectMenu menu, ListRow row, Thing thing) {
         NativeButton button = new NativeButton("Actions…");
         button.addClassNames("btn", "small");
         button.getElement().setAttribute("aria-label", "Actions for " + thing.name());
         button.getElement().setAttribute("aria-haspopup", "menu");
+        button.getElement().setAttribute("data-row", row.key());
         button.getElement()
                 .addEventListener("click", click -> {
-                    bench.select(Optional.of(thing));
                     open(
-                            thing,
+                            menu,
+                            row.key(),
                             click.getEventData().get(Place.LEFT).asInt(),
                             click.getEventData().get(Place.BELOW).asInt());
                 })
@@ -96,10 +125,13 @@ final class ListPage extends Div implements Pane {
         return button;
     }
 
-    private void open(Thing thing, int x, int y) {
+    private void open(ObjectMenu menu, String key, int x, int y) {
         Glance glance = last;
-        if (glance != null) {
-            menu.open(thing, glance, x, y);
+        Optional<Thing> thing =
+                rows.stream().filter(row -> row.key().equals(key)).findFirst().flatMap(ListRow::thing);
+        if (glance != null && thing.isPresent()) {
+            bench.select(thing);
+            menu.open(thing.get(), glance, x, y);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.faultline.ui.lab.map;
 
 import io.faultline.fabric.state.FabricState;
+import io.faultline.ui.lab.actions.ManagerActions;
+import io.faultline.ui.lab.menus.ObjectMenu;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.PaneTabs;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The picture's twin in tables, in the manner of Failover Cluster Manager's tree: it shows all that the picture
 /// shows, and does all that the picture does, by keyboard too. Where a lab has no map it is all that one sees: what
-/// the cluster knows, and nothing can be done from it.
+/// the cluster knows, and the actions of Failover Cluster Manager.
 public final class ListTwin extends SeenPane {
     private static final String DRIVES = "Physical Disks";
     private static final String REPLICATION = "Replication";
@@ -81,7 +83,7 @@ public final class ListTwin extends SeenPane {
 
     private ListPage page(String name, String none, List<ListColumn> columns, Function<Glance, List<ListRow>> rows) {
         ListPage page = new ListPage(bench, name, none, columns, rows);
-        return alone ? page : page.withActions();
+        return page.withActions(alone ? new ObjectMenu(bench, ManagerActions::of) : new ObjectMenu(bench));
     }
 
     @Override

@@ -17,12 +17,12 @@ final class LogRows {
 
     static List<ListColumn> columns() {
         return List.of(
-                ListColumn.fixed("Level", 116),
-                ListColumn.fixed("Date and Time", 108),
-                ListColumn.fixed("Source", 126),
-                ListColumn.fixed("Event ID", 72),
+                ListColumn.fixed("Level", 112),
+                ListColumn.fixed("Date and Time", 84),
+                ListColumn.fixed("Source", 124),
+                ListColumn.fixed("Event ID", 64),
                 ListColumn.fixed("Computer", 84),
-                new ListColumn("General", 220, 1));
+                new ListColumn("General", 180, 1));
     }
 
     /// @param newest the newest first; the key of a row begins with the number of the event that it tells of

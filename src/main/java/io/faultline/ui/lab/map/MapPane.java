@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The middle of the bench: the living map, its list twin, the pages of its pool and of what is replicated, the switch
@@ -53,6 +54,9 @@ public final class MapPane extends Div implements Pane {
     private final Div legend = legend();
     private final LocalTime startsAt;
     private Way way = Way.LOGICAL;
+    /// The view of the current step, until it can be shown or the user selects another.
+    private @Nullable Way requested;
+
     private @Nullable MapView shown;
     private @Nullable Glance last;
 
@@ -88,7 +92,26 @@ public final class MapPane extends Div implements Pane {
         getElement().executeJs(TO_WHAT_IS_SHOWN);
     }
 
+    /// Selects the view `logical`, `sites`, `list`, `storage` or `replica`; any other name keeps the current one.
+    ///
+    /// Sites are drawn in the logical view. A view that the environment lacks is selected only if it appears before
+    /// another is selected, as when a step enables Storage Spaces Direct.
+    public void selectView(String name) {
+        requested = switch (name) {
+            case "logical", "sites" -> Way.LOGICAL;
+            case "list" -> Way.LIST;
+            case "storage" -> Way.STORAGE;
+            case "replica" -> Way.REPLICA;
+            default -> null;
+        };
+        Glance glance = last;
+        if (glance != null) {
+            show(glance);
+        }
+    }
+
     private void showAs(Way next) {
+        requested = null;
         way = next;
         boolean drawn = next == Way.LOGICAL;
         Glance glance = last;
@@ -119,7 +142,11 @@ public final class MapPane extends Div implements Pane {
         ways.offer(Way.STORAGE, pooled);
         ways.offer(Way.REPLICA, replicated);
         showViewSwitch();
-        if (way == Way.STORAGE && !pooled || way == Way.REPLICA && !replicated) {
+        Predicate<Way> offered = view -> (view != Way.STORAGE || pooled) && (view != Way.REPLICA || replicated);
+        Way next = requested;
+        if (next != null && offered.test(next)) {
+            ways.choose(next);
+        } else if (!offered.test(way)) {
             ways.choose(Way.LOGICAL);
         } else if (way == Way.LOGICAL) {
             draw(glance);

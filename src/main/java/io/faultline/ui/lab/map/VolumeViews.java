@@ -1,6 +1,7 @@
 package io.faultline.ui.lab.map;
 
 import io.faultline.connectivity.CsvAccess;
+import io.faultline.connectivity.RedirectionReason;
 import io.faultline.connectivity.StorageAccess;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
@@ -141,9 +142,13 @@ final class VolumeViews {
         if (volume.hasOneOwner()) {
             return StorageAccess.has(state, volume, node) ? VolumeView.Path.DIRECT : VolumeView.Path.NONE;
         }
-        return switch (CsvAccess.of(state, volume, node).state()) {
+        CsvAccess access = CsvAccess.of(state, volume, node);
+        boolean normal = access.fileSystem() == RedirectionReason.FILE_SYSTEM_REFS
+                && access.block() == RedirectionReason.NOT_BLOCK_REDIRECTED;
+        return switch (access.state()) {
             case DIRECT -> VolumeView.Path.DIRECT;
-            case FILE_SYSTEM_REDIRECTED, BLOCK_REDIRECTED -> VolumeView.Path.REDIRECTED;
+            case FILE_SYSTEM_REDIRECTED -> normal ? VolumeView.Path.REFS : VolumeView.Path.REDIRECTED;
+            case BLOCK_REDIRECTED -> VolumeView.Path.REDIRECTED;
             case PAUSED, UNAVAILABLE -> VolumeView.Path.NONE;
         };
     }

@@ -40,12 +40,14 @@ public final class ClusterMenu extends MenuButton {
                 Span name = new Span(cluster.id().name());
                 name.addClassName("menu-name");
                 menu.heading(name, Things.word(States.of(cluster)));
+                entries(menu, List.of(ClusterActions.validate(cluster)), glance);
                 entries(menu, ClusterActions.of(state, cluster), glance);
             }
             List<Action> without = ClusterActions.without(state);
             if (!without.isEmpty() && !state.clusters().isEmpty()) {
                 menu.line();
             }
+            entries(menu, ClusterActions.validateConfiguration(state), glance);
             entries(menu, without, glance);
             menu.line();
             entries(menu, List.of(new Action.SaveScript()), glance);

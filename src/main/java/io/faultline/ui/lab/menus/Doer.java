@@ -25,6 +25,7 @@ public final class Doer {
     public void begin(Action action, Glance glance) {
         switch (action) {
             case Action.Plain plain -> bench.type(line(plain, glance));
+            case Action.Query query -> bench.type(query.line());
             case Action.Risky risky -> confirm(risky.warning().title(), risky.warning(), List.of(line(risky, glance)));
             case Action.Move move -> MoveDialog.ofVm(bench, glance, move).open();
             case Action.MoveVolume move ->

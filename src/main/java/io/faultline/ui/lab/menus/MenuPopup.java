@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.ui.lab.actions.Action;
+import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.pane.Glance;
 import java.util.function.Consumer;
 
@@ -40,6 +41,7 @@ final class MenuPopup extends Div {
             menu.addEventListener('toggle', event => {
                 if (event.newState === 'closed') menu.dispatchEvent(new CustomEvent('fl-closed'));
             });
+            menu.addEventListener('contextmenu', event => event.preventDefault());
             menu.showPopover();
             const size = menu.getBoundingClientRect();
             menu.style.left = Math.max(4, Math.min($0, innerWidth - size.width - 4)) + 'px';
@@ -76,8 +78,9 @@ final class MenuPopup extends Div {
     void entry(Action action, Consumer<Action> chosen) {
         Span words = new Span(action.words());
         words.addClassName("menu-words");
-        Span below =
-                new Span(action.isPossible() ? Doer.line(action, glance) : "Unavailable: " + action.unless() + ".");
+        Span below = action.isPossible()
+                ? new Span(new CommandCode(Doer.line(action, glance)))
+                : new Span("Unavailable: " + action.unless() + ".");
         below.addClassName(action.isPossible() ? "menu-cmd" : "menu-not");
         NativeButton item = new NativeButton();
         item.add(words, below);

@@ -13,13 +13,21 @@ import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.words.Things;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /// What can be done to a thing, at the point where it was asked; from the map, the list and the inspector alike.
 public final class ObjectMenu {
     private final Doer doer;
     private final Bench bench;
+    private final BiFunction<FabricState, Thing, List<List<Action>>> actions;
 
     public ObjectMenu(Bench bench) {
+        this(bench, Actions::of);
+    }
+
+    /// @param actions returns the entries for an object, in groups
+    public ObjectMenu(Bench bench, BiFunction<FabricState, Thing, List<List<Action>>> actions) {
+        this.actions = actions;
         this.doer = new Doer(bench);
         this.bench = bench;
     }
@@ -29,7 +37,7 @@ public final class ObjectMenu {
         FabricState state = glance.view().state();
         MenuPopup menu = new MenuPopup("Actions for " + thing.name(), glance);
         head(menu, state, thing);
-        List<List<Action>> groups = Actions.of(state, thing);
+        List<List<Action>> groups = actions.apply(state, thing);
         Optional<String> locked = bench.locked();
         if (locked.isPresent()) {
             menu.nothing(locked.get());

@@ -2,7 +2,9 @@ package io.faultline.ui.lab.migration;
 
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.fabric.event.Event;
 import io.faultline.fabric.migration.StorageMove;
+import io.faultline.kernel.Recorded;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.lab.pane.Bench;
@@ -11,6 +13,7 @@ import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.NoteBlock;
 import io.faultline.workbench.model.BenchView;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Disks under way to another volume, and the report when they are there. Of several the ones of the selected VM, else
 /// the latest.
@@ -39,8 +42,9 @@ public final class CopyCard extends TransferCard<CopyStory> {
     }
 
     @Override
-    boolean isInProgress(CopyStory story) {
-        return story.end() == null;
+    @Nullable
+    Recorded<Event> endOf(CopyStory story) {
+        return story.end();
     }
 
     @Override

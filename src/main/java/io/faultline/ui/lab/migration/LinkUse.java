@@ -99,7 +99,7 @@ record LinkUse(String name, double offered, List<Part> parts, String limit) {
 
     private static String name(FabricState state, long link) {
         if (Link.isPort(link)) {
-            return Link.network(state, link).id()
+            return Link.network(state, link).clusterName()
                     + (Link.isOutgoing(link) ? ", outbound from " : ", inbound to ")
                     + Link.host(state, link).id();
         }

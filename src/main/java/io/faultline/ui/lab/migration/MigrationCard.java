@@ -1,10 +1,12 @@
 package io.faultline.ui.lab.migration;
 
 import com.vaadin.flow.component.html.Span;
+import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.MigrationEvent;
 import io.faultline.fabric.migration.Migration;
 import io.faultline.fabric.migration.MigrationPhase;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.kernel.Recorded;
 import io.faultline.ui.fabric.MigrationChart;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
@@ -13,6 +15,7 @@ import io.faultline.ui.lab.pane.FactList;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.NoteBlock;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The live migration under way, pass by pass, and its report when it is over. Of several the one of the selected VM,
 /// else the latest; a report makes room for another thing that is selected.
@@ -43,29 +46,31 @@ public final class MigrationCard extends TransferCard<MigrationStory> {
     }
 
     @Override
-    boolean isInProgress(MigrationStory story) {
-        return story.end() == null;
+    @Nullable
+    Recorded<Event> endOf(MigrationStory story) {
+        return story.end();
     }
 
     @Override
     void render(Glance glance, MigrationStory story) {
-        Optional<Migration> move = glance.view().state().migration(story.id());
+        FabricState fabric = glance.view().state();
+        Optional<Migration> move = fabric.migration(story.id());
         Optional<CopyView> copy = move.filter(m -> m.phase() == MigrationPhase.MIRRORING)
                 .flatMap(m -> CopyView.of(glance.view(), m.vm()));
         showHeader(story.vm().name(), copy.isPresent() ? StateView.of(Mark.MOVING, "Copying disks") : state(story));
-        updateText(route, story.from() + " to " + story.to() + way(story));
-        updateText(queue, queue(glance.view().state()));
+        updateText(route, story.from() + " to " + story.to() + way(story, fabric));
+        updateText(queue, queue(fabric));
         disks.setVisible(copy.isPresent());
         copy.ifPresent(disks::show);
         chart.setVisible(copy.isEmpty());
-        facts.show(copy.map(CopyView::facts).orElseGet(() -> MigrationReport.facts(story)));
+        facts.show(copy.map(CopyView::facts).orElseGet(() -> MigrationReport.facts(story, fabric)));
         wire.show(move.flatMap(m -> Transfers.of(glance.view(), m)).map(flow -> LinkUse.of(glance.view(), flow)));
         chart.show(MigrationCharts.of(glance.view(), story, curve.of(glance.view(), story)));
     }
 
     /// In the report the way stands among the figures.
-    private static String way(MigrationStory story) {
-        return story.end() != null || story.way().isEmpty() ? "" : ", " + story.way();
+    private static String way(MigrationStory story, FabricState state) {
+        return story.end() != null || story.wire() == null ? "" : ", " + story.way(state);
     }
 
     private static String queue(FabricState state) {

@@ -1,6 +1,7 @@
 package io.faultline.ui.lab.migration;
 
 import io.faultline.fabric.event.MigrationEvent;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.units.Units;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -32,7 +33,7 @@ public final class MigrationReport {
     }
 
     /// Total, passes, the pause and what was sent; empty unless it completed.
-    static SequencedMap<String, String> facts(MigrationStory story) {
+    static SequencedMap<String, String> facts(MigrationStory story, FabricState state) {
         SequencedMap<String, String> facts = new LinkedHashMap<>();
         if (story.end() == null || !(story.end().event() instanceof MigrationEvent.LiveMigrationCompleted done)) {
             return facts;
@@ -51,7 +52,7 @@ public final class MigrationReport {
                 Units.size(done.bytes()) + " in " + (done.passes() == 1 ? "1 pass" : done.passes() + " passes") + ", "
                         + Units.byteRate(done.bytes() / memory) + " on average");
         facts.put("Blackout", Units.elapsed(done.blackoutMillis() / 1e3));
-        facts.put("Transport", story.way());
+        facts.put("Transport", story.way(state));
         return facts;
     }
 

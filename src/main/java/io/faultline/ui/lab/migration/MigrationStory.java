@@ -2,12 +2,12 @@ package io.faultline.ui.lab.migration;
 
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.MigrationPerformance;
-import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.MigrationEvent;
 import io.faultline.fabric.migration.MigrationWire;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.ui.fabric.text.Amounts;
@@ -51,12 +51,13 @@ public record MigrationStory(
     }
 
     /// "SMB over LAN and Fast"; empty before it is connected.
-    String way() {
+    String way(FabricState state) {
         return wire == null
                 ? ""
                 : wire.performance() + " over "
-                        + Amounts.names(
-                                wire.networks().stream().map(NetworkId::name).toList());
+                        + Amounts.names(wire.networks().stream()
+                                .map(id -> state.network(id).clusterName())
+                                .toList());
     }
 
     /// Seconds that the disks took, before any memory went.

@@ -7,9 +7,12 @@ import com.vaadin.flow.component.html.Header;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.fabric.event.Event;
+import io.faultline.kernel.Recorded;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.pane.Bench;
+import io.faultline.ui.lab.pane.CardToggle;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.words.Things;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// A dismissible card that follows one migration and then shows its report.
 ///
 /// It shows the latest migration of the selected VM, or else the latest of any VM. The report of another VM is hidden
-/// while something is selected.
+/// while something is selected. A report collapses at the next command or fault.
 ///
 /// @param <S> the history of one migration
 abstract class TransferCard<S> extends Section implements Pane {
@@ -28,6 +31,7 @@ abstract class TransferCard<S> extends Section implements Pane {
     private final Bench bench;
     private final H3 name = new H3();
     private final Span state = new Span();
+    private final CardToggle toggle;
     private long dismissed = NONE;
     private @Nullable S shown;
     private @Nullable StateView shownState;
@@ -41,7 +45,8 @@ abstract class TransferCard<S> extends Section implements Pane {
         NativeButton close = new NativeButton("×", click -> dismiss());
         close.addClassNames("btn", "small", "icon", "quiet");
         close.getElement().setAttribute("aria-label", "Close report");
-        add(new Header(name, state, gap, close));
+        toggle = new CardToggle(this, ariaLabel);
+        add(new Header(name, state, gap, toggle, close));
         setVisible(false);
     }
 
@@ -51,7 +56,12 @@ abstract class TransferCard<S> extends Section implements Pane {
     /// Returns a non-negative number that identifies the migration, so that a dismissed card stays closed.
     abstract long idOf(S story);
 
-    abstract boolean isInProgress(S story);
+    /// Returns the event that ended the migration; null while it is in progress.
+    abstract @Nullable Recorded<Event> endOf(S story);
+
+    private boolean isInProgress(S story) {
+        return endOf(story) == null;
+    }
 
     abstract void render(Glance glance, S story);
 
@@ -64,6 +74,9 @@ abstract class TransferCard<S> extends Section implements Pane {
                         .filter(any -> isInProgress(any) || bench.selected().isEmpty()));
         setVisible(story.isPresent() && idOf(story.get()) != dismissed);
         shown = story.orElse(null);
+        toggle.collapseByDefault(story.map(this::endOf)
+                .filter(end -> CardToggle.isSuperseded(glance, end))
+                .isPresent());
         story.ifPresent(found -> render(glance, found));
     }
 

@@ -4,6 +4,7 @@ import io.faultline.eventlog.Level;
 import io.faultline.fabric.event.Event;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
+import io.faultline.ui.fabric.text.DisplayNames;
 import io.faultline.ui.fabric.text.EventLine;
 import io.faultline.ui.fabric.text.EventLines;
 import io.faultline.workbench.model.Stretch;
@@ -53,7 +54,8 @@ public final class AttemptLog {
                 .limit(most)
                 .toList()
                 .reversed();
-        return Stream.concat(EventLines.of(last, glance.given()).stream(), kept.stream())
+        DisplayNames names = DisplayNames.of(glance.view().state());
+        return Stream.concat(EventLines.of(last, glance.given(), names).stream(), kept.stream())
                 .limit(most)
                 .toList();
     }

@@ -6,10 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A PowerShell command that wraps at spaces. Browsers would also wrap after the hyphen of a cmdlet or parameter.
+/// A simulator-only command is marked.
 public final class CommandCode extends Code {
     private static final Pattern WORD = Pattern.compile("\\S+");
+    private static final Pattern CODE = Pattern.compile("<code>([^<]*)</code>");
+    private static final String UNBROKEN = "<span class=\"unbroken\">$0</span>";
 
     public CommandCode(String command) {
+        setClassName("simulator-only", SimulatorOnly.isUsedIn(command));
         int end = 0;
         for (Matcher word = WORD.matcher(command); word.find(); ) {
             if (word.group().contains("-")) {
@@ -21,6 +25,15 @@ public final class CommandCode extends Code {
             }
         }
         addText(command.substring(end));
+    }
+
+    /// Gives the `code` elements of sanitized HTML the same wrapping and mark.
+    static String format(String html) {
+        return CODE.matcher(html).replaceAll(code -> {
+            String words = WORD.matcher(code.group(1)).replaceAll(word -> word.group().contains("-") ? UNBROKEN : "$0");
+            String tag = SimulatorOnly.isUsedIn(code.group(1)) ? "<code class=\"simulator-only\">" : "<code>";
+            return Matcher.quoteReplacement(tag + words + "</code>");
+        });
     }
 
     private void addText(String text) {

@@ -10,6 +10,6 @@ import io.faultline.ui.glossary.TermMarker;
 public final class Prose extends Html {
     /// @param safe what labs say is sanitized when they are read
     public Prose(String safe, TermMarker terms) {
-        super("<div class=\"prose\">" + terms.markHtml(safe) + "</div>");
+        super("<div class=\"prose\">" + CommandCode.format(terms.markHtml(safe)) + "</div>");
     }
 }

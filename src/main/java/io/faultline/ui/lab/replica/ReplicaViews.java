@@ -6,7 +6,9 @@ import io.faultline.fabric.replica.ReplicaFailover;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.replica.Shipment;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.SimTime;
+import io.faultline.ui.fabric.text.Amounts;
 import io.faultline.ui.fabric.view.CrossingView;
 import io.faultline.ui.fabric.view.ReplicasView;
 import io.faultline.ui.fabric.view.ReplicasView.RestView;
@@ -21,10 +23,13 @@ import io.faultline.ui.lab.words.ReplicaWords;
 import io.faultline.ui.lab.words.States;
 import io.faultline.workbench.model.BenchView;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +52,25 @@ final class ReplicaViews {
             crossings.computeIfAbsent(crossing, name -> grounds.view(r, r.id()));
             vms.put(Integer.toString(r.id()), shipped(view, r, crossing, grounds.goesBack(r.primary(), r.replica())));
         }
-        return new ReplicasView(Moments.clock(view, startsAt), crossings, vms, rest(all, seen));
+        return new ReplicasView(
+                Moments.clock(view, startsAt), crossings, vms, rest(all, seen), unprotected(state, grounds, all));
+    }
+
+    /// Names the VMs that would be lost together with a primary, because they have no replica.
+    private static @Nullable String unprotected(FabricState state, Grounds grounds, List<Replication> all) {
+        Set<String> places = all.stream().map(r -> grounds.of(r.primary())).collect(Collectors.toSet());
+        Set<VmId> replicated =
+                all.stream().flatMap(r -> Stream.of(r.primary(), r.replica())).collect(Collectors.toSet());
+        List<String> names = new ArrayList<>();
+        for (Vm vm : state.vms()) {
+            VmId id = vm.id();
+            if (!replicated.contains(id) && !state.replicas().isTestVm(id) && places.contains(grounds.of(id))) {
+                names.add(id.title());
+            }
+        }
+        return names.isEmpty()
+                ? null
+                : "Not protected: " + Amounts.names(names) + (names.size() == 1 ? " has" : " have") + " no replica.";
     }
 
     /// All of a few; of many those in trouble before the others, and always the one that is furthest behind.

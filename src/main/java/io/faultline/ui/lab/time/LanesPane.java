@@ -48,6 +48,11 @@ public final class LanesPane extends Div implements Pane {
         add(lanes);
     }
 
+    /// Calls the listener with the second of virtual time that the user wants to see in the history.
+    public void onMoment(LongConsumer listener) {
+        lanes.onMoment(listener);
+    }
+
     @Override
     public void show(Glance glance) {
         last = glance;

@@ -33,6 +33,7 @@ public final class LanesViews {
     private static final long STEP = 15_000_000L;
     private static final int HOSTS = 8;
     private static final int VMS = 6;
+    private static final int COMMANDS = 30;
 
     private final LocalTime startsAt;
     private @Nullable LaneBook book;
@@ -107,7 +108,24 @@ public final class LanesViews {
                 from,
                 ceil(to),
                 new TreeMap<>(Map.of("now", new RunView(0, null, lanes, marks, forecast.pending))),
-                Failovers.of(glance, book.absences, forecast, startsAt));
+                Failovers.of(glance, book.absences, forecast, startsAt),
+                commands(glance));
+    }
+
+    /// A fault of the lab is listed without its command, which may be the answer to a question.
+    static SortedMap<String, MarkView> commands(Glance glance) {
+        SortedMap<String, MarkView> commands = new TreeMap<>();
+        glance.given().reversed().values().stream()
+                .filter(line -> line.task().isEmpty())
+                .limit(COMMANDS)
+                .forEach(line -> commands.put(
+                        Integer.toString(line.number()),
+                        new MarkView(
+                                line.at().micros(),
+                                line.byLab() ? MarkView.Kind.FAULT : MarkView.Kind.COMMAND,
+                                line.byLab() ? "Scripted event of the lab" : line.bare(),
+                                null)));
+        return commands;
     }
 
     /// Some minutes back, and as far as the loss of a VM that is still away.

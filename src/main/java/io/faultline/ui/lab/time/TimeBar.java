@@ -2,6 +2,7 @@ package io.faultline.ui.lab.time;
 
 import io.faultline.fabric.event.Timer;
 import io.faultline.ui.fabric.TimeControls;
+import io.faultline.ui.fabric.text.DisplayNames;
 import io.faultline.ui.fabric.view.TimeView;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
@@ -89,7 +90,9 @@ public final class TimeBar implements Pane {
         Optional<NextEvent> timer = view.pending().stream()
                 .filter(pending -> isNews((Timer) pending.what()))
                 .findFirst()
-                .map(pending -> new NextEvent(Due.words(view.state(), (Timer) pending.what()), pending.dueAt()));
+                .map(pending -> new NextEvent(
+                        DisplayNames.of(view.state()).withVmTitles(Due.words(view.state(), (Timer) pending.what())),
+                        pending.dueAt()));
         Optional<NextEvent> fault = view.nextFault().map(at -> new NextEvent("a scripted event", at.micros()));
         return Stream.concat(timer.stream(), fault.stream()).min(Comparator.comparingLong(NextEvent::micros));
     }

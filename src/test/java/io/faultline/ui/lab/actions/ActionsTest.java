@@ -253,6 +253,7 @@ class ActionsTest {
                 Destination.best(Destination.ofVolume(state, move.volume()))
                         .map(to -> new OperatorCommand.MoveCsv(move.volume(), to.node()));
             case Action.Processors show -> Optional.empty();
+            case Action.Query query -> Optional.empty();
             case Action.Logons show -> Optional.empty();
             case Action.SaveScript ask -> Optional.empty();
             case Action.Replicate ask -> Optional.empty();

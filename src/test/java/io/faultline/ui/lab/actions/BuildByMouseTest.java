@@ -24,6 +24,9 @@ class BuildByMouseTest {
     void eachThingOffersItsNextStep() {
         choose(Things.host("HV02"), "Enable network adapter on LAN");
         choose(Things.host("HV02"), "Connect to SAN1");
+        assertThat(ClusterActions.validateConfiguration(story.state()))
+                .extracting(Action::line)
+                .containsExactly("Test-Cluster -Node HV01,HV02");
         Action.Plain make = (Action.Plain) ClusterActions.without(story.state()).getFirst();
         story.when(make.command());
         assertThat(action(Things.volume("SMALL"), "Add to Cluster Shared Volumes")

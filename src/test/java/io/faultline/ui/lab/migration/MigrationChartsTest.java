@@ -80,7 +80,7 @@ class MigrationChartsTest {
         MigrationStory told = MigrationStory.last(Glances.of(story).events(), Optional.empty())
                 .orElseThrow();
         assertThat(chart().say()).isEqualTo("The migration converged: the remaining pages fit into a short blackout.");
-        assertThat(MigrationReport.facts(told))
+        assertThat(MigrationReport.facts(told, story.state()))
                 .containsEntry("Blackout", done.blackoutMillis() + " ms")
                 .hasEntrySatisfying("Memory", words -> assertThat(words).contains(done.passes() + " passes"));
     }

@@ -64,7 +64,7 @@ class MigrationReportTest {
                 """, "mstsc /v:OLD1", "Move-VM APP1 OLD2 -IncludeStorage -DestinationStoragePath OLD2-D", "settle");
         MigrationStory story =
                 MigrationStory.last(run.run().events(), Optional.empty()).orElseThrow();
-        SequencedMap<String, String> facts = MigrationReport.facts(story);
+        SequencedMap<String, String> facts = MigrationReport.facts(story, run.run().state());
 
         assertThat(facts.keySet()).containsExactly("Duration", "Storage", "Memory", "Blackout", "Transport");
         assertThat(story.diskSeconds()).isBetween(200.0, 220.0);
@@ -80,7 +80,8 @@ class MigrationReportTest {
         Glance glance = Glances.of(
                 moving(3e9).advance(Duration.ofSeconds(5)).failsPower("HV02").settle());
         assertThat(MigrationReport.facts(
-                        MigrationStory.last(glance.events(), Optional.empty()).orElseThrow()))
+                        MigrationStory.last(glance.events(), Optional.empty()).orElseThrow(),
+                        glance.view().state()))
                 .isEmpty();
     }
 }

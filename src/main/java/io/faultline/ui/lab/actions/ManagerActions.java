@@ -1,0 +1,71 @@
+package io.faultline.ui.lab.actions;
+
+import io.faultline.console.Shell;
+import io.faultline.fabric.HostId;
+import io.faultline.fabric.command.Command;
+import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.ui.fabric.view.Thing;
+import io.faultline.ui.lab.words.States;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The menus of a lab without a map: only what Failover Cluster Manager offers.
+///
+/// The learner has to find the cause there, so these menus inject and repair no faults, and do not say beforehand why
+/// an action would fail.
+public final class ManagerActions {
+    private ManagerActions() {}
+
+    public static List<List<Action>> of(FabricState state, Thing thing) {
+        return Actions.of(state, thing).stream()
+                .map(group -> group.stream()
+                        .filter(action -> isOffered(action, thing))
+                        .flatMap(action -> withoutForecast(state, action).stream())
+                        .toList())
+                .filter(group -> !group.isEmpty())
+                .toList();
+    }
+
+    private static boolean isOffered(Action action, Thing thing) {
+        String cmdlet = action.line().replace("(", "").split(" ", 2)[0];
+        String module = Shell.module(cmdlet).orElse("");
+        return module.equals("FailoverClusters")
+                || (module.equals("Hyper-V") && thing.kind().equals("vm"));
+    }
+
+    private static Optional<Action> withoutForecast(FabricState state, Action action) {
+        return switch (action) {
+            case Action.Plain plain -> Optional.of(new Action.Plain(plain.words(), plain.command(), ""));
+            case Action.Risky risky ->
+                Optional.of(new Action.Risky(risky.words(), risky.command(), "", risky.warning()));
+            case Action.Move move ->
+                selectNode(
+                        state,
+                        move,
+                        state.vm(move.vm()).owner(),
+                        node -> new OperatorCommand.MoveVirtualMachineRole(move.vm(), node, move.type()));
+            case Action.MoveVolume move ->
+                Optional.ofNullable(state.volume(move.volume()).coordinator())
+                        .flatMap(owner ->
+                                selectNode(state, move, owner, node -> new OperatorCommand.MoveCsv(move.volume(), node)));
+            case Action.Choose choose -> Optional.of(action).filter(_ -> choose.isPossible());
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Action> selectNode(
+            FabricState state, Action move, HostId owner, Function<HostId, Command> command) {
+        List<Action.Value> nodes = state.clusters().stream()
+                .filter(cluster -> cluster.nodes().contains(owner))
+                .flatMap(cluster -> cluster.nodes().stream())
+                .filter(node -> !node.equals(owner))
+                .map(node -> new Action.Value(
+                        node.name(), States.belief(state.host(node)).word(), command.apply(node), false))
+                .toList();
+        return nodes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Action.Choose(move.words(), move.line(), "Select the destination node", nodes, ""));
+    }
+}
