@@ -23,6 +23,9 @@ pre { margin: 0; font: inherit; white-space: pre-wrap; overflow-wrap: anywhere; 
 @supports selector(::-webkit-scrollbar) { .wide { scrollbar-color: auto; } }
 .wide::-webkit-scrollbar { height: 10px; border-radius: 5px; background: #2a3235; }
 .wide::-webkit-scrollbar-thumb { border-radius: 5px; background: var(--chalk-2); }
+/* Flipped twice, so that the scrollbar is above the table: the end of a long table is out of sight. */
+.wide.table, .wide.table > table { transform: scaleY(-1); }
+.wide.table { padding: 4px 0 0; }
 table { border-collapse: collapse; }
 th { padding: 0 10px 0 0; font-weight: 400; text-align: left; vertical-align: bottom; color: var(--chalk-2); border-bottom: 1px solid var(--rule); }
 td { padding: 0 10px 0 0; white-space: pre; vertical-align: top; }

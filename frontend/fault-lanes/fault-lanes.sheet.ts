@@ -70,10 +70,11 @@ time { font-family: var(--fl-mono); letter-spacing: -.03em; }
 .moments li { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 2px 8px; padding: 4px 0; border-top: 1px solid var(--fl-hair); }
 .moments code { flex: 1 0 100%; min-width: 0; font: 400 12px/1.4 var(--fl-mono); letter-spacing: -.03em; overflow-wrap: anywhere; }
 .moments :is(li time, p), small { font-size: 12px; color: var(--fl-ink-2); }
+.simulator-only { display: inline-block; padding: 0 4px; border: 1px dotted var(--fl-line-strong); border-radius: var(--fl-radius-s); font: 400 11px/14px var(--fl-sans); letter-spacing: 0; }
 .unbroken { display: inline-block; max-width: 100%; }
 
-.switches { position: absolute; z-index: 3; right: 8px; top: 1px; display: flex; gap: 6px; }
-.more { height: 19px; padding: 0 7px; border: 1px solid var(--fl-line); border-radius: var(--fl-radius-m); background: var(--fl-raised); color: var(--fl-ink); font: 500 12px/17px var(--fl-sans); cursor: pointer; }
+.more.first { left: 12px; right: auto; }
+.more { position: absolute; z-index: 3; right: 8px; top: 1px; height: 19px; padding: 0 7px; border: 1px solid var(--fl-line); border-radius: var(--fl-radius-m); background: var(--fl-raised); color: var(--fl-ink); font: 500 12px/17px var(--fl-sans); cursor: pointer; }
 .more:hover { border-color: var(--fl-line-strong); }
 .more[aria-expanded='true'] { background: var(--fl-ink); border-color: var(--fl-ink); color: var(--fl-ground); }
 .failovers { margin: 0 18px 8px 12px; padding-top: 24px; }

@@ -87,12 +87,11 @@ export class FaultLanes extends LiveElement<LanesView> {
     const ticksAt = ticks(v.from, v.to, v.clock.origin, Math.max(2, this.width / 92));
     const fine = ticksAt.length > 1 && ticksAt[1]! - ticksAt[0]! < 6e7;
     return html`
-      <div class="switches">
-        ${v.failovers ? html`<button class="more" aria-expanded=${parts ? 'true' : 'false'} @click=${() => this.turn(!parts, false)}>Failover phases</button>` : nothing}
-        <button class="more" aria-expanded=${this.history ? 'true' : 'false'} title="Go to an earlier moment" @click=${() => this.turn(false, !this.history)}>History</button></div>
+      <button class="more first" aria-expanded=${this.history ? 'true' : 'false'} title="Go to an earlier moment" @click=${() => this.turn(false, !this.history)}>History</button>
+      ${v.failovers ? html`<button class="more" aria-expanded=${parts ? 'true' : 'false'} @click=${() => this.turn(!parts, false)}>Failover phases</button>` : nothing}
       <div class="lanes" role="group" aria-label="Timeline" ?hidden=${parts || this.history} @click=${this.pick} style="--lane:${this.lane(runs.map(([, run]) => run))}px">
         <div class="row ticks"><span></span><div class="track">
-          ${ticksAt.map((at) => this.share(at) * this.width < this.width - (v.failovers ? 210 : 100) ? html`<span class="tick" style="left:${this.left(at)}">${this.clockTime(at).slice(0, fine ? 8 : 5)}</span>` : nothing)}
+          ${ticksAt.map((at) => this.share(at) * this.width < this.width - (v.failovers ? 140 : 24) ? html`<span class="tick" style="left:${this.left(at)}">${this.clockTime(at).slice(0, fine ? 8 : 5)}</span>` : nothing)}
         </div></div>
         ${repeat(runs, ([key]) => key, ([, run]) => this.run(run, ticksAt))}
       </div>

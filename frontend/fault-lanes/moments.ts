@@ -1,6 +1,6 @@
 import { html, nothing } from 'lit';
 import { unbroken } from '../live/unbroken.js';
-import type { MarkView } from './view.js';
+import type { MarkView, PastCommandView } from './view.js';
 
 /** A point on the timeline that the user has selected: a mark, or a plain time on the axis. */
 export type Moment = Pick<MarkView, 'at'> & Partial<MarkView>;
@@ -34,7 +34,7 @@ export function momentBar(moment: Moment, actions: MomentActions) {
 }
 
 /** Reaches the whole attempt, of which the lanes show only the last minutes: a slider, and the latest commands. */
-export function momentList(commands: MarkView[], selected: number, now: number, actions: MomentActions) {
+export function momentList(commands: PastCommandView[], selected: number, now: number, actions: MomentActions) {
   const second = secondOf(selected);
   const slide = (event: Event) => actions.select({ at: (event.target as HTMLInputElement).valueAsNumber * 1e6 });
   const enter = (event: KeyboardEvent) => {
@@ -45,7 +45,8 @@ export function momentList(commands: MarkView[], selected: number, now: number, 
         aria-valuetext=${actions.format(selected)} @input=${slide} @keydown=${enter}>
       <button class="go" @click=${() => actions.open(second)}>Go to <time>${actions.format(selected)}</time></button></div>
     ${commands.length
-      ? html`<ol>${commands.map((command) => html`<li><code>${unbroken(command.text)}</code>
+      ? html`<ol>${commands.map((command) => html`<li><code>${unbroken(command.text)}
+          ${command.simulatorOnly ? html`<small class="simulator-only">Simulator only</small>` : nothing}</code>
           <time>${actions.format(command.at)}</time>${justBefore(command, actions)}</li>`)}</ol>`
       : html`<p>No commands or faults yet.</p>`}</section>`;
 }

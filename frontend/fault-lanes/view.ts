@@ -30,6 +30,12 @@ export interface MarkView {
   lane?: string;
 }
 
+export interface PastCommandView {
+  at: number;
+  text: string;
+  simulatorOnly: boolean;
+}
+
 export interface PendingView {
   at: number;
   text: string;
@@ -90,5 +96,5 @@ export interface LanesView {
   /** The last loss, with the VMs that were or are away. */
   failovers?: FailoversView;
   /** The latest commands and faults, also from before the window, keyed by their number. */
-  commands: Record<string, MarkView>;
+  commands: Record<string, PastCommandView>;
 }

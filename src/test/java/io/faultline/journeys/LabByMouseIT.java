@@ -49,6 +49,20 @@ class LabByMouseIT extends Journey {
         entry("Restore power").click();
         page.getByLabel("60 times real time").click();
         assertThat(page.getByLabel(Pattern.compile("^Host HV03, Up"))).isVisible(PATIENT);
+
+        JoinIT.button(page, "List").click();
+        page.locator("vaadin-grid")
+                .getByText("SQL01")
+                .first()
+                .click(new Locator.ClickOptions().setButton(MouseButton.RIGHT));
+        assertThat(entry("Live Migration…")).isFocused();
+        page.keyboard().press("Escape");
+
+        JoinIT.button(page, "History").click();
+        page.getByLabel("Go to just before this: Invoke-Fault").click();
+        assertThat(page.locator(".past-band")).isVisible(PATIENT);
+        assertThat(page.locator("command-line")).containsText("Move-ClusterVirtualMachineRole");
+        assertThat(page.locator("command-line")).not().containsText("Invoke-Fault");
     }
 
     /// Near the corner: the middle of a host is one of its VMs.

@@ -31,7 +31,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
         super(attempt);
         menu = new ObjectMenu(this);
         Inspector inspector = slot(new Inspector(this, attempt, _ -> true));
-        LanesPane lanes = slot(new LanesPane(this, attempt.startsAt(), decisions, inspector::why));
+        LanesPane lanes = slot(new LanesPane(this, attempt.startsAt(), decisions, inspector::revealCauses));
         BreakMenu breaking = slot(new BreakMenu(this));
         ClusterMenu cluster = slot(new ClusterMenu(this));
         map = slot(new MapPane(
@@ -54,7 +54,8 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
     }
 
     private void openHistory(long second) {
-        getUI().ifPresent(ui -> ui.navigate("bench/" + attempt().id(), QueryParameters.of("at", Long.toString(second))));
+        QueryParameters at = QueryParameters.of("at", Long.toString(second));
+        getUI().ifPresent(ui -> ui.navigate("bench/" + attempt().id(), at));
     }
 
     private void menu(Thing thing, int x, int y) {

@@ -39,6 +39,7 @@ class TwinTest {
         "fault-lanes/view.ts, LaneView",
         "fault-lanes/view.ts, SegmentView",
         "fault-lanes/view.ts, MarkView",
+        "fault-lanes/view.ts, PastCommandView",
         "fault-lanes/view.ts, PendingView",
         "fault-lanes/view.ts, FailoverView",
         "fault-lanes/view.ts, FailoversView",

@@ -15,7 +15,7 @@ public record LanesView(
         long to,
         SortedMap<String, RunView> runs,
         @Nullable FailoversView failovers,
-        SortedMap<String, MarkView> commands) {
+        SortedMap<String, PastCommandView> commands) {
 
     /// The same, later.
     public LanesView at(long micros) {

@@ -48,8 +48,8 @@ public final class ManagerActions {
                         node -> new OperatorCommand.MoveVirtualMachineRole(move.vm(), node, move.type()));
             case Action.MoveVolume move ->
                 Optional.ofNullable(state.volume(move.volume()).coordinator())
-                        .flatMap(owner ->
-                                selectNode(state, move, owner, node -> new OperatorCommand.MoveCsv(move.volume(), node)));
+                        .flatMap(owner -> selectNode(
+                                state, move, owner, node -> new OperatorCommand.MoveCsv(move.volume(), node)));
             case Action.Choose choose -> Optional.of(action).filter(_ -> choose.isPossible());
             default -> Optional.empty();
         };

@@ -36,7 +36,7 @@ public final class Inspector extends Div implements Pane {
         tabs.tab("Simulation notes", new LedgerTab(bench));
         panes = List.of(quorum, updating, scripts, thing, migration, copy, tabs);
         details = List.of(updating, thing, migration, copy);
-        Div cards = new Div(quorum, updating, thing, migration, copy, scripts);
+        Div cards = new Div(quorum, updating, migration, copy, thing, scripts);
         cards.addClassName("inspector-cards");
         add(cards, tabs);
     }
@@ -47,6 +47,12 @@ public final class Inspector extends Div implements Pane {
             return; // kept from before an upgrade: its causes are not known any more
         }
         tabs.choose("Why");
+        why.ask(seq);
+    }
+
+    /// Shows the chain of causes without taking the focus.
+    public void revealCauses(long seq) {
+        tabs.reveal("Why");
         why.ask(seq);
     }
 

@@ -35,7 +35,8 @@ final class ListPage extends Div implements Pane {
                 if (!row) return;
                 event.preventDefault();
                 const cell = path.find(part => part.localName === 'td').getBoundingClientRect();
-                const [x, y] = (pointer ? [event.clientX - 2, event.clientY - 2] : [cell.left, cell.bottom]).map(Math.round);
+                const x = Math.round(pointer ? event.clientX - 2 : cell.left);
+                const y = Math.round(pointer ? event.clientY - 2 : cell.bottom);
                 this.dispatchEvent(new CustomEvent('fl-row-menu', {detail: {key: row.dataset.row, x, y}}));
             };
             this.addEventListener('contextmenu', event => ask(event, true));

@@ -48,13 +48,16 @@ public final class PaneTabs extends Div implements Pane {
 
     /// By the name on it; it gets the focus, since what led there is gone.
     public void choose(String name) {
+        reveal(name);
+        chosen.focus();
+    }
+
+    /// Selects a tab by its name and leaves the focus where it is.
+    public void reveal(String name) {
         tabs.keySet().stream()
                 .filter(tab -> tab.getText().equals(name))
                 .findFirst()
-                .ifPresent(tab -> {
-                    choose(tab);
-                    tab.focus();
-                });
+                .ifPresent(this::choose);
     }
 
     private void choose(NativeButton tab) {

@@ -8,10 +8,12 @@ import io.faultline.ui.fabric.view.LaneView;
 import io.faultline.ui.fabric.view.LanesView;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.MarkView;
+import io.faultline.ui.fabric.view.PastCommandView;
 import io.faultline.ui.fabric.view.RunView;
 import io.faultline.ui.fabric.view.SegmentView;
 import io.faultline.ui.lab.pane.Decision;
 import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.pane.SimulatorOnly;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.words.States;
 import io.faultline.workbench.model.BenchView;
@@ -113,18 +115,17 @@ public final class LanesViews {
     }
 
     /// A fault of the lab is listed without its command, which may be the answer to a question.
-    static SortedMap<String, MarkView> commands(Glance glance) {
-        SortedMap<String, MarkView> commands = new TreeMap<>();
+    static SortedMap<String, PastCommandView> commands(Glance glance) {
+        SortedMap<String, PastCommandView> commands = new TreeMap<>();
         glance.given().reversed().values().stream()
                 .filter(line -> line.task().isEmpty())
                 .limit(COMMANDS)
                 .forEach(line -> commands.put(
                         Integer.toString(line.number()),
-                        new MarkView(
+                        new PastCommandView(
                                 line.at().micros(),
-                                line.byLab() ? MarkView.Kind.FAULT : MarkView.Kind.COMMAND,
                                 line.byLab() ? "Scripted event of the lab" : line.bare(),
-                                null)));
+                                !line.byLab() && SimulatorOnly.isUsedIn(line.bare()))));
         return commands;
     }
 

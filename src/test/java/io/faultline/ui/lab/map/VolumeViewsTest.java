@@ -54,6 +54,7 @@ class VolumeViewsTest {
         Story story = Story.of(refs(three()));
         assertThat(view(story).belief()).isEqualTo(StateView.of(Mark.UP, "Online"));
         assertThat(view(story).note()).endsWith("ReFS");
+        assertThat(view(story).paths()).containsEntry("HV02", VolumeView.Path.REFS);
         assertThat(view(story).say()).isEqualTo("All I/O is redirected through HV01, as always with ReFS.");
     }
 

@@ -3,11 +3,14 @@ package io.faultline.ui.lab.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.faultline.fabric.VmId;
+import io.faultline.fabric.command.ReplicationCommand.RemoveReplication;
 import io.faultline.fabric.command.ReplicationCommand.StartFailover;
 import io.faultline.fabric.command.ReplicationCommand.SuspendReplication;
 import io.faultline.fabric.replica.ChangeLog;
 import io.faultline.testing.Story;
 import io.faultline.testing.TwoPlaces;
+import io.faultline.ui.fabric.text.DisplayNames;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.ReplicasView;
 import io.faultline.ui.fabric.view.ShippedView;
@@ -42,6 +45,20 @@ class ReplicaViewsTest {
         assertThat(grown).isCloseTo(is.unsent(story.simulation().now()), within(1.0));
         assertThat((now - told.arrived()) / 1e6)
                 .isCloseTo(is.behind(story.simulation().now()), within(1e-6));
+    }
+
+    @Test
+    void aVmWithoutAReplicaIsNamedAndAReplicaHasItsOwnName() {
+        assertThat(view().unprotected()).isNull();
+        DisplayNames names = DisplayNames.of(story.state());
+        VmId replica = story.state().replicas().get(1).replica();
+        assertThat(names.withVmTitles(replica + " started on HV02")).isEqualTo("SQL01 started on HV02");
+        assertThat(names.withVmTitles(replica + " shut down")).isEqualTo("SQL01 (HV02) shut down");
+
+        Story two = TwoPlaces.replicating("ERP01");
+        two.when(new RemoveReplication(two.vm("SQL01")));
+        assertThat(ReplicaViews.of(Glances.view(two), LocalTime.NOON).unprotected())
+                .isEqualTo("Not protected: SQL01 has no replica.");
     }
 
     @Test
