@@ -56,7 +56,8 @@ class ReplicaViewsTest {
         assertThat(names.withVmTitles(replica + " shut down")).isEqualTo("SQL01 (HV02) shut down");
 
         Story two = TwoPlaces.replicating("ERP01");
-        two.when(new RemoveReplication(two.vm("SQL01")));
+        VmId secondSide = two.state().replicas().get(1).replica();
+        two.when(new RemoveReplication(two.vm("SQL01"))).when(new RemoveReplication(secondSide));
         assertThat(ReplicaViews.of(Glances.view(two), LocalTime.NOON).unprotected())
                 .isEqualTo("Not protected: SQL01 has no replica.");
     }
