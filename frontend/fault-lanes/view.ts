@@ -30,6 +30,12 @@ export interface MarkView {
   lane?: string;
 }
 
+export interface PastCommandView {
+  at: number;
+  text: string;
+  simulatorOnly: boolean;
+}
+
 export interface PendingView {
   at: number;
   text: string;
@@ -89,4 +95,6 @@ export interface LanesView {
   runs: Record<string, RunView>;
   /** The last loss, with the VMs that were or are away. */
   failovers?: FailoversView;
+  /** The latest commands and faults, also from before the window, keyed by their number. */
+  commands: Record<string, PastCommandView>;
 }

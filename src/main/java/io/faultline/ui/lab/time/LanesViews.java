@@ -8,10 +8,12 @@ import io.faultline.ui.fabric.view.LaneView;
 import io.faultline.ui.fabric.view.LanesView;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.MarkView;
+import io.faultline.ui.fabric.view.PastCommandView;
 import io.faultline.ui.fabric.view.RunView;
 import io.faultline.ui.fabric.view.SegmentView;
 import io.faultline.ui.lab.pane.Decision;
 import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.pane.SimulatorOnly;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.words.States;
 import io.faultline.workbench.model.BenchView;
@@ -33,6 +35,7 @@ public final class LanesViews {
     private static final long STEP = 15_000_000L;
     private static final int HOSTS = 8;
     private static final int VMS = 6;
+    private static final int COMMANDS = 30;
 
     private final LocalTime startsAt;
     private @Nullable LaneBook book;
@@ -107,7 +110,23 @@ public final class LanesViews {
                 from,
                 ceil(to),
                 new TreeMap<>(Map.of("now", new RunView(0, null, lanes, marks, forecast.pending))),
-                Failovers.of(glance, book.absences, forecast, startsAt));
+                Failovers.of(glance, book.absences, forecast, startsAt),
+                commands(glance));
+    }
+
+    /// A fault of the lab is listed without its command, which may be the answer to a question.
+    static SortedMap<String, PastCommandView> commands(Glance glance) {
+        SortedMap<String, PastCommandView> commands = new TreeMap<>();
+        glance.given().reversed().values().stream()
+                .filter(line -> line.task().isEmpty())
+                .limit(COMMANDS)
+                .forEach(line -> commands.put(
+                        Integer.toString(line.number()),
+                        new PastCommandView(
+                                line.at().micros(),
+                                line.byLab() ? "Scripted event of the lab" : line.bare(),
+                                !line.byLab() && SimulatorOnly.isUsedIn(line.bare()))));
+        return commands;
     }
 
     /// Some minutes back, and as far as the loss of a VM that is still away.
