@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param owner       host that runs it or ran it last
 /// @param state       what is true
-/// @param since       when it came into `state`
+/// @param since       when it came into `state`, or was paused before it was turned off or saved
 /// @param starts      counts its starts, so that a timer of an earlier start goes stale
 /// @param heartbeatOk the guest is up and its service answers
 /// @param role        what its cluster believes
@@ -188,7 +188,7 @@ public record Vm(
         FeatureSet kept = how == VmState.OFF ? null : features;
         return copy(draft -> {
             draft.state = how;
-            draft.since = at;
+            draft.since = pause == null ? at : since; // a paused VM stopped running when it was paused
             draft.heartbeatOk = false;
             draft.features = kept;
             draft.pause = null;

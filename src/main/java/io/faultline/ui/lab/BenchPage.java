@@ -2,6 +2,8 @@ package io.faultline.ui.lab;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.router.QueryParameters;
+import io.faultline.lab.Mode;
+import io.faultline.lab.Step;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.inspector.Inspector;
 import io.faultline.ui.lab.map.ListTwin;
@@ -30,7 +32,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
     BenchPage(Attempt attempt, Component above, Function<Glance, List<Decision>> decisions) {
         super(attempt);
         menu = new ObjectMenu(this);
-        Inspector inspector = slot(new Inspector(this, attempt, _ -> true));
+        Inspector inspector = slot(new Inspector(this, attempt, glance -> explains(attempt, glance)));
         LanesPane lanes = slot(new LanesPane(this, attempt.startsAt(), decisions, inspector::revealCauses));
         BreakMenu breaking = slot(new BreakMenu(this));
         ClusterMenu cluster = slot(new ClusterMenu(this));
@@ -47,6 +49,22 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
         layout().map(above, map);
         layout().lanes(lanes);
         layout().inspector(inspector);
+    }
+
+    /// The history has no sheet, so it explains nothing until an exam is submitted.
+    private static boolean explains(Attempt attempt, Glance glance) {
+        return glance.view()
+                .sheet()
+                .map(attempt::explains)
+                .orElseGet(() -> attempt.lab().isEmpty()
+                        || attempt.mode() != Mode.EXAM
+                        || attempt.isReadOnly()
+                        || attempt.handedIn().isPresent());
+    }
+
+    @Override
+    public void turned(Step step) {
+        map.selectView(step.view().orElse(""));
     }
 
     MapPane map() {

@@ -53,7 +53,7 @@ final class HintsRead extends Div {
                 cost.addClassNames("tag", "num");
                 title.add(cost);
             }
-            Aside read = new Aside(title, new Prose(InlineCode.unbroken(hint.html()), new TermMarker()));
+            Aside read = new Aside(title, new Prose(hint.html(), new TermMarker()));
             read.addClassNames("text-note", "hint-read");
             add(read);
         });

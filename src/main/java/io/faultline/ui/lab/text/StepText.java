@@ -17,6 +17,7 @@ import io.faultline.ui.glossary.TermMarker;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.NoteBlock;
 import io.faultline.ui.lab.pane.Prose;
+import io.faultline.ui.lab.pane.SimulatorOnly;
 import io.faultline.ui.verdict.Telling;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ final class StepText extends Div {
 
     private Component part(TextBlock block) {
         return switch (block) {
-            case TextBlock.Html html -> new Prose(InlineCode.unbroken(html.html()), terms);
+            case TextBlock.Html html -> new Prose(html.html(), terms);
             case TextBlock.Task task -> {
                 TaskLine line = new TaskLine(task, lab, bench, startsAt);
                 tasks.add(line);
@@ -102,7 +103,7 @@ final class StepText extends Div {
             }
             case TextBlock.Run run -> line(run);
             case TextBlock.Note note ->
-                new NoteBlock(new TextBlock.Note(note.title(), note.ledger(), InlineCode.unbroken(note.html())), terms);
+                new NoteBlock(note, terms);
         };
     }
 
@@ -110,7 +111,7 @@ final class StepText extends Div {
         LineUse use = LineUse.of(run, mode);
         Div place = new Div();
         place.addClassName("line");
-        if (CommandTraits.simulatorCmdlet(run.line()).isPresent()) {
+        if (SimulatorOnly.isUsedIn(run.line())) {
             Span mark = new Span("Simulator only");
             mark.addClassName("run-simulator");
             place.add(mark);

@@ -14,6 +14,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Tense;
 import io.faultline.lab.TextBlock;
 import io.faultline.ui.lab.pane.Bench;
+import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.ReadMore;
@@ -55,7 +56,7 @@ final class TaskLine extends ListItem {
         said.addClassName("sr");
         time.addClassNames("task-time", "num");
         seen.addClassName("task-seen");
-        Div words = new Div(new Html("<span>" + InlineCode.unbroken(task.html()) + "</span>"), said, time);
+        Div words = new Div(new Html("<span>" + CommandCode.format(task.html()) + "</span>"), said, time);
         words.addClassName("task-words");
         Div head = new Div(tick, words);
         head.addClassName("task-head");

@@ -10,6 +10,7 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.model.NotableTimers;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Speed;
 import java.util.Comparator;
@@ -87,26 +88,12 @@ public final class TimeBar implements Pane {
 
     /// Returns the earlier of the next notable timer and the lab's next fault, without saying what will fail.
     static Optional<NextEvent> nextEvent(BenchView view) {
-        Optional<NextEvent> timer = view.pending().stream()
-                .filter(pending -> isNews((Timer) pending.what()))
-                .findFirst()
+        Optional<NextEvent> timer = NotableTimers.first(view.pending())
                 .map(pending -> new NextEvent(
                         DisplayNames.of(view.state()).withVmTitles(Due.words(view.state(), (Timer) pending.what())),
                         pending.dueAt()));
         Optional<NextEvent> fault = view.nextFault().map(at -> new NextEvent("a scripted event", at.micros()));
         return Stream.concat(timer.stream(), fault.stream()).min(Comparator.comparingLong(NextEvent::micros));
-    }
-
-    /// Chance tells nobody before, and what comes again and again while all is well is no news.
-    private static boolean isNews(Timer timer) {
-        return switch (timer) {
-            case Timer.HeartbeatsLost t -> false;
-            case Timer.BalancerLooks t -> false;
-            case Timer.SiteLineHours t -> false;
-            case Timer.ReplicationCycle t -> false;
-            case Timer.ShipmentArrives t -> !t.kind().isRoutine();
-            default -> true;
-        };
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
+import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.pane.NoteBlock;
 import io.faultline.ui.lab.pane.QuietBench;
 import io.faultline.ui.verdict.Telling;
@@ -189,7 +190,7 @@ class StepTextTest {
 
     @Test
     void inlineCommandsWrapOnlyAtSpaces() {
-        assertThat(InlineCode.unbroken("<p>A two-way <code>Get-VM $a -Name x</code></p>"))
+        assertThat(CommandCode.format("<p>A two-way <code>Get-VM $a -Name x</code></p>"))
                 .isEqualTo("<p>A two-way <code><span class=\"unbroken\">Get-VM</span> $a"
                         + " <span class=\"unbroken\">-Name</span> x</code></p>");
     }
