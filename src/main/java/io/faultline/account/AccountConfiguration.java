@@ -75,6 +75,11 @@ class AccountConfiguration {
     }
 
     @Bean
+    GuestAccounts guestAccounts(People people, Secrets secrets, CurrentPerson current, InstantSource clock) {
+        return new GuestAccounts(people, secrets, current, clock);
+    }
+
+    @Bean
     Door door(
             ObjectProvider<SecurityContextHolderStrategy> contexts,
             Visits visits,

@@ -50,7 +50,9 @@ public final class Door {
         context.setAuthentication(authentication);
         contexts.setContext(context);
         sessions.saveContext(context, request, response);
-        ComputerCookie.ROLE.write(person.role().name(), request, response);
+        if (!person.isGuest()) {
+            ComputerCookie.ROLE.write(person.role().name(), request, response);
+        }
     }
 
     /// From now on this computer opens the door by itself, until somebody signs out on it or the secret is changed.

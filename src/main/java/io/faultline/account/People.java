@@ -86,6 +86,10 @@ final class People {
                 .update();
     }
 
+    void delete(PersonId id) {
+        sql.sql("delete from person where id = :id").param("id", id.value()).update();
+    }
+
     void newSecret(PersonId id, String secretHash, boolean mustChange) {
         sql.sql("update person set secret_hash = :hash, must_change_password = :mustChange where id = :id")
                 .param("hash", secretHash)

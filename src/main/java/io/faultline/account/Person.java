@@ -10,6 +10,10 @@ public record Person(PersonId id, String name, Role role) implements Authenticat
         return role == Role.INSTRUCTOR;
     }
 
+    public boolean isGuest() {
+        return role == Role.GUEST;
+    }
+
     @Override
     public String getName() {
         return name;

@@ -6,7 +6,9 @@ import java.util.stream.Stream;
 /// What a person may do here. Routes name a role by its constant: `@RolesAllowed(Role.INSTRUCTORS)`.
 public enum Role {
     INSTRUCTOR,
-    LEARNER;
+    LEARNER,
+    /// An anonymous learner in no class, who has the rights of a learner.
+    GUEST;
 
     /// For annotations, which take constants only; equal to `INSTRUCTOR.name()`.
     public static final String INSTRUCTORS = "INSTRUCTOR";
@@ -20,6 +22,6 @@ public enum Role {
 
     /// Spring Security's spelling of a role.
     String authority() {
-        return "ROLE_" + name();
+        return "ROLE_" + (this == GUEST ? LEARNER : this).name();
     }
 }

@@ -9,7 +9,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.transaction.CannotCreateTransactionException;
 
-/// What this room does by itself: it goes on with regrades that a restart cut off, and comes round to deadlines.
+/// What this room does by itself: it goes on with regrades that a restart cut off, comes round to deadlines
+/// and deletes expired guests.
 final class CourseClock implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(CourseClock.class);
@@ -17,13 +18,15 @@ final class CourseClock implements SmartLifecycle {
 
     private final Deadlines deadlines;
     private final RegradeRunner regrades;
+    private final GuestExpiry guests;
     private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("course-clock").factory());
     private volatile boolean running;
 
-    CourseClock(Deadlines deadlines, RegradeRunner regrades) {
+    CourseClock(Deadlines deadlines, RegradeRunner regrades, GuestExpiry guests) {
         this.deadlines = deadlines;
         this.regrades = regrades;
+        this.guests = guests;
     }
 
     @Override
@@ -47,10 +50,11 @@ final class CourseClock implements SmartLifecycle {
     private void round() {
         try {
             deadlines.collect();
+            guests.deleteExpired();
         } catch (DataAccessResourceFailureException | CannotCreateTransactionException outage) {
             LOG.debug("Due dates will be checked again when the database is available", outage);
         } catch (Throwable fault) {
-            LOG.error("Checking due dates failed and will be retried", fault);
+            LOG.error("Checking due dates and guest expiry failed and will be retried", fault);
         }
     }
 }

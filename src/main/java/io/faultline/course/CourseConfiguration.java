@@ -2,12 +2,14 @@ package io.faultline.course;
 
 import io.faultline.account.Accounts;
 import io.faultline.account.CurrentPerson;
+import io.faultline.account.GuestAccounts;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.AuditTables;
 import io.faultline.course.store.AwardTable;
 import io.faultline.course.store.CourseTables;
 import io.faultline.course.store.EnrolmentTable;
+import io.faultline.course.store.GuestTables;
 import io.faultline.course.store.MarkTables;
 import io.faultline.course.store.RegradeTables;
 import io.faultline.course.store.RegradedResults;
@@ -20,6 +22,7 @@ import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
@@ -116,8 +119,25 @@ class CourseConfiguration {
             Standings standings,
             Collector collector,
             RegradeRunner regrades,
+            GuestExpiry guests,
             InstantSource clock) {
-        return new CourseClock(new Deadlines(attempts, standings, collector, clock), regrades);
+        return new CourseClock(new Deadlines(attempts, standings, collector, clock), regrades, guests);
+    }
+
+    @Bean
+    GuestTables guestTables(JdbcClient sql) {
+        return new GuestTables(sql);
+    }
+
+    @Bean
+    GuestDefault guestDefault(Environment settings) {
+        return GuestDefault.of(settings.getProperty("server.address", ""), settings.getProperty("faultline.proxy", ""));
+    }
+
+    @Bean
+    GuestExpiry guestExpiry(
+            GuestTables tables, GuestAccounts accounts, TransactionOperations transactions, InstantSource clock) {
+        return new GuestExpiry(tables, accounts, transactions, clock);
     }
 
     @Bean

@@ -24,6 +24,7 @@ public final class AccountRoom {
     final Secrets secrets;
     final Remembrance remembrance;
     public final Accounts accounts;
+    public final GuestAccounts guests;
     public final FirstInstructor firstInstructor;
 
     public AccountRoom() {
@@ -37,6 +38,7 @@ public final class AccountRoom {
         secrets = new Secrets(people, computers, visits, hashes);
         remembrance = new Remembrance(computers, people, random, clock);
         accounts = new Accounts(people, secrets, computers, guesses, current, random, clock);
+        guests = new GuestAccounts(people, secrets, current, clock);
         firstInstructor = new FirstInstructor(people, secrets, random, clock);
     }
 

@@ -27,7 +27,9 @@ public enum AuditKind {
     REGRADE_PUBLISHED("published a regrade"),
     REGRADE_DISCARDED("discarded a regrade"),
     REGRADE_UNDONE("undid a regrade"),
-    EXPORTED("exported grades");
+    EXPORTED("exported grades"),
+    GUEST_ACCESS_CHANGED("changed guest access"),
+    GUESTS_SIGNED_OUT("signed out all guests");
 
     private final String words;
 
@@ -63,7 +65,9 @@ public enum AuditKind {
                     CANVAS_LINKED,
                     REGRADE_TRIED,
                     REGRADE_DISCARDED,
-                    EXPORTED -> false;
+                    EXPORTED,
+                    GUEST_ACCESS_CHANGED,
+                    GUESTS_SIGNED_OUT -> false;
         };
     }
 

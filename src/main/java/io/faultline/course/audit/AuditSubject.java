@@ -12,6 +12,10 @@ public record AuditSubject(
         Optional<AttemptId> attempt,
         Optional<String> check) {
 
+    /// The subject of a change that affects the whole server.
+    public static final AuditSubject SERVER =
+            new AuditSubject(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
     public static AuditSubject of(PersonId learner) {
         return new AuditSubject(Optional.empty(), Optional.of(learner), Optional.empty(), Optional.empty());
     }

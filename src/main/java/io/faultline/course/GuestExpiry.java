@@ -1,0 +1,32 @@
+package io.faultline.course;
+
+import io.faultline.account.GuestAccounts;
+import io.faultline.account.PersonId;
+import io.faultline.course.store.GuestTables;
+import java.time.InstantSource;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Deletes inactive guests with all their work, one transaction for each.
+final class GuestExpiry {
+
+    private final GuestTables tables;
+    private final GuestAccounts accounts;
+    private final TransactionOperations transactions;
+    private final InstantSource clock;
+
+    GuestExpiry(GuestTables tables, GuestAccounts accounts, TransactionOperations transactions, InstantSource clock) {
+        this.tables = tables;
+        this.accounts = accounts;
+        this.transactions = transactions;
+        this.clock = clock;
+    }
+
+    void deleteExpired() {
+        for (PersonId guest : tables.inactiveSince(clock.instant().minus(GuestAccess.RETENTION))) {
+            transactions.executeWithoutResult(_ -> {
+                tables.deleteAttempts(guest);
+                accounts.delete(guest);
+            });
+        }
+    }
+}
