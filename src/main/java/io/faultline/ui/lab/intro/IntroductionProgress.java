@@ -1,0 +1,80 @@
+package io.faultline.ui.lab.intro;
+
+import io.faultline.fabric.VmId;
+import io.faultline.fabric.event.ClusterEvent.NodeDown;
+import io.faultline.fabric.event.ClusterEvent.NodeIsolated;
+import io.faultline.fabric.event.ClusterEvent.QuorumLost;
+import io.faultline.fabric.event.ClusterEvent.RoleFailedOver;
+import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.HostEvent.HostPowerLost;
+import io.faultline.fabric.event.MigrationEvent.LiveMigrationCompleted;
+import io.faultline.fabric.event.VmEvent.VmHeartbeatOk;
+import io.faultline.fabric.host.DownReason;
+import io.faultline.kernel.Recorded;
+import io.faultline.kernel.SimTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What has happened to the introduction's VM, in sentences built from the events.
+///
+/// @param migration describes its first live migration; empty until there is one
+/// @param powerLoss describes the power loss of its host; empty until there is one
+/// @param recovery what happened after the power loss, in order
+/// @param recovered whether the VM is online again
+record IntroductionProgress(String migration, String powerLoss, List<String> recovery, boolean recovered) {
+
+    static final String VM = "WEB01";
+
+    /// Describes the first power loss that ended in a failover or, if there is none, the latest.
+    static IntroductionProgress of(List<Recorded<Event>> events) {
+        String migration = "";
+        String powerLoss = "";
+        List<String> recovery = new ArrayList<>();
+        SimTime lostAt = SimTime.ZERO;
+        boolean failedOver = false;
+        boolean recovered = false;
+        for (Recorded<Event> entry : events) {
+            Event event = entry.event();
+            if (event instanceof LiveMigrationCompleted moved && isOurs(moved.vm()) && migration.isEmpty()) {
+                migration = VM + " moved from " + moved.from().name() + " to " + moved.to().name()
+                        + " and was paused for only " + moved.blackoutMillis() + " ms.";
+            } else if (recovered && failedOver) {
+                continue;
+            } else if (event instanceof HostPowerLost lost && lost.vms().stream().anyMatch(IntroductionProgress::isOurs)) {
+                powerLoss = lost.host().name() + " lost power, and " + VM + " stopped with it.";
+                lostAt = entry.at();
+                recovery.clear();
+                failedOver = false;
+                recovered = false;
+            } else if (!powerLoss.isEmpty() && !recovered) {
+                String after = "After " + Math.round(entry.at().seconds() - lostAt.seconds()) + " s: ";
+                explain(event).ifPresent(sentence -> recovery.add(after + sentence));
+                failedOver |= event instanceof RoleFailedOver role && isOurs(role.vm());
+                recovered = event instanceof VmHeartbeatOk online && isOurs(online.vm());
+            }
+        }
+        return new IntroductionProgress(migration, powerLoss, List.copyOf(recovery), recovered);
+    }
+
+    private static Optional<String> explain(Event event) {
+        if (event instanceof NodeIsolated isolated) {
+            return Optional.of("the cluster had missed the heartbeats of " + isolated.node().name()
+                    + " and marked it Isolated, in case it came back.");
+        } else if (event instanceof NodeDown down && down.reason() == DownReason.RESILIENCY_PERIOD_ENDED) {
+            return Optional.of("the resiliency period expired, and " + down.node().name() + " was marked Down.");
+        } else if (event instanceof RoleFailedOver role && isOurs(role.vm())) {
+            return Optional.of(VM + " failed over to " + role.to().name()
+                    + ", which had quorum and access to its disk on shared storage.");
+        } else if (event instanceof QuorumLost) {
+            return Optional.of("the cluster lost quorum. It cannot start VMs until enough votes return.");
+        } else if (event instanceof VmHeartbeatOk online && isOurs(online.vm())) {
+            return Optional.of(VM + " had restarted and was online. The contents of its memory were lost.");
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isOurs(VmId vm) {
+        return vm.name().equals(VM);
+    }
+}
