@@ -1,28 +1,237 @@
-# The labs in the order in which they are offered. status: draft, beta, active or retired.
+# The learning path: the labs in the order in which they are offered. README.md describes the keys.
 labs:
-  - { id: build-it-and-prove-it, status: active }
-  - { id: patch-a-host-without-downtime, status: active }
-  - { id: patch-the-whole-cluster, status: active }
-  - { id: pull-the-plug, status: active }
-  - { id: one-host-too-many, status: active }
-  - { id: two-nodes-one-missing-vote, status: active }
-  - { id: last-man-standing, status: active }
-  - { id: redirected, status: active }
-  - { id: move-the-disks-while-it-runs, status: active }
-  - { id: no-san, status: active }
-  - { id: how-many-may-die, status: active }
-  - { id: patch-with-s2d, status: active }
-  - { id: the-slow-drive, status: active }
-  - { id: two-node-branch, status: active }
-  - { id: the-vm-that-would-not-settle, status: active }
-  - { id: old-cpu-new-cpu-other-vendor, status: active }
-  - { id: access-denied-0x8009030e, status: active }
-  - { id: leave-the-old-host, status: active }
-  - { id: the-split-that-was-not, status: active }
-  - { id: the-site-is-gone, status: active }
-  - { id: how-old-is-the-copy, status: active }
-  - { id: replica-is-red, status: active }
-  - { id: three-failures-three-answers, status: active }
-  - { id: who-pulls-the-trigger, status: active }
-  - { id: on-call, status: active }
-  - { id: choose-for-the-scenario, status: active }
+  - id: build-it-and-prove-it
+    status: active
+    section: Failover Clustering
+    feature: Failover Clustering, Cluster Shared Volumes
+    objectives:
+      - Validate servers and create a failover cluster
+      - Add a Cluster Shared Volume and a quorum witness
+      - Make a VM highly available and test its failover
+
+  - id: patch-a-host-without-downtime
+    status: active
+    section: Failover Clustering
+    feature: Live migration, node drain
+    prerequisites: [build-it-and-prove-it]
+    objectives:
+      - Drain, patch and resume a node
+      - Compare the downtime of live migration and failover
+
+  - id: patch-the-whole-cluster
+    status: active
+    section: Failover Clustering
+    feature: Cluster-Aware Updating (CAU)
+    prerequisites: [patch-a-host-without-downtime]
+    objectives:
+      - Update all nodes in an updating run
+      - Explain how VM priority affects a drain
+      - Handle a failed update
+
+  - id: pull-the-plug
+    status: active
+    section: Failover Clustering
+    feature: VM compute resiliency, cluster heartbeats
+    prerequisites: [build-it-and-prove-it]
+    objectives:
+      - Measure VM downtime after a host failure
+      - Tune the resiliency period to meet an RTO
+
+  - id: one-host-too-many
+    status: active
+    section: Failover Clustering
+    feature: VM placement and priority
+    prerequisites: [pull-the-plug]
+    objectives:
+      - Calculate N+1 memory capacity
+      - Use VM priorities when capacity is short
+
+  - id: two-nodes-one-missing-vote
+    status: active
+    section: Quorum
+    feature: Disk witness, file share witness, cloud witness
+    prerequisites: [build-it-and-prove-it]
+    objectives:
+      - Explain when a two-node cluster loses quorum
+      - Configure and test a quorum witness
+
+  - id: last-man-standing
+    status: active
+    section: Quorum
+    feature: Dynamic quorum, dynamic witness
+    prerequisites: [two-nodes-one-missing-vote]
+    objectives:
+      - Count the votes after each node failure
+      - Compare sequential and simultaneous failures
+
+  - id: the-split-that-was-not
+    status: active
+    section: Quorum
+    feature: Stretch cluster, preferred site, forced quorum
+    prerequisites: [last-man-standing]
+    objectives:
+      - Predict which site keeps quorum
+      - Set a preferred site and place the witness
+      - Recover with forced quorum
+
+  - id: redirected
+    status: active
+    section: Cluster storage
+    feature: Cluster Shared Volumes (CSV), VM storage resiliency
+    prerequisites: [build-it-and-prove-it]
+    objectives:
+      - Recognize redirected access and the role of the coordinator node
+      - Predict what happens to VMs when a volume fails
+
+  - id: move-the-disks-while-it-runs
+    status: active
+    section: Cluster storage
+    feature: Storage migration
+    prerequisites: [build-it-and-prove-it]
+    objectives:
+      - Move the virtual hard disks of a running VM
+      - Estimate the duration, the space required and the impact on other VMs
+
+  - id: no-san
+    status: active
+    section: Storage Spaces Direct
+    feature: Storage Spaces Direct (S2D)
+    prerequisites: [build-it-and-prove-it]
+    objectives:
+      - Enable Storage Spaces Direct
+      - Create a three-way mirror volume and run a VM on it
+
+  - id: how-many-may-die
+    status: active
+    section: Storage Spaces Direct
+    feature: Mirror resiliency, fault domains, pool quorum
+    prerequisites: [no-san]
+    objectives:
+      - Predict which drive and server failures a mirror tolerates
+      - Explain pool quorum
+
+  - id: patch-with-s2d
+    status: active
+    section: Storage Spaces Direct
+    feature: Storage maintenance mode, Cluster-Aware Updating
+    prerequisites: [patch-the-whole-cluster, no-san]
+    objectives:
+      - Patch a node in storage maintenance mode
+      - Wait for resynchronization before the next node
+
+  - id: the-slow-drive
+    status: active
+    section: Storage Spaces Direct
+    feature: Drive health, storage repair jobs
+    prerequisites: [how-many-may-die]
+    objectives:
+      - Find a drive with abnormal latency
+      - Retire and remove it without reducing resiliency
+
+  - id: two-node-branch
+    status: active
+    section: Storage Spaces Direct
+    feature: Nested resiliency
+    prerequisites: [two-nodes-one-missing-vote, how-many-may-die]
+    objectives:
+      - Add a witness to a two-node Storage Spaces Direct cluster
+      - Use nested resiliency to tolerate a drive failure in each server
+
+  - id: the-vm-that-would-not-settle
+    status: active
+    section: Live migration
+    feature: Live migration performance options, SMB Direct
+    prerequisites: [patch-a-host-without-downtime]
+    objectives:
+      - Explain why a busy VM migrates slowly
+      - Compare compression, SMB with RDMA and quick migration
+
+  - id: old-cpu-new-cpu-other-vendor
+    status: active
+    section: Live migration
+    feature: Processor compatibility mode
+    prerequisites: [patch-a-host-without-downtime]
+    objectives:
+      - Decide when processor compatibility mode is required
+      - Move a VM between processor generations and manufacturers
+
+  - id: access-denied-0x8009030e
+    status: active
+    section: Live migration
+    feature: CredSSP, Kerberos constrained delegation
+    prerequisites: [patch-a-host-without-downtime]
+    objectives:
+      - Diagnose a live migration authentication error
+      - Configure Kerberos constrained delegation
+
+  - id: leave-the-old-host
+    status: active
+    section: Live migration
+    feature: Shared-nothing live migration
+    prerequisites: [move-the-disks-while-it-runs, access-denied-0x8009030e]
+    objectives:
+      - Move running VMs and their storage into a cluster
+      - Make the moved VMs highly available
+
+  - id: the-site-is-gone
+    status: active
+    section: Hyper-V Replica
+    feature: Hyper-V Replica planned and unplanned failover
+    objectives:
+      - Enable replication and run an unplanned failover
+      - Fail back with reverse replication and a planned failover
+      - Relate data loss and downtime to RPO and RTO
+
+  - id: how-old-is-the-copy
+    status: active
+    section: Hyper-V Replica
+    feature: Hyper-V Replica replication frequency
+    prerequisites: [the-site-is-gone]
+    objectives:
+      - Calculate the bandwidth for normal and peak load
+      - Choose a replication frequency that meets an RPO
+
+  - id: replica-is-red
+    status: active
+    section: Hyper-V Replica
+    feature: Replication health, resynchronization
+    prerequisites: [the-site-is-gone]
+    objectives:
+      - Diagnose Critical replication health
+      - Resume and resynchronize replication
+
+  - id: who-pulls-the-trigger
+    status: active
+    section: Hyper-V Replica
+    feature: Hyper-V Replica unplanned failover
+    prerequisites: [the-site-is-gone]
+    objectives:
+      - Test a failover script against a WAN link failure
+      - Recover from split-brain
+      - Decide when an unplanned failover is justified
+
+  - id: three-failures-three-answers
+    status: active
+    section: Design and troubleshooting
+    feature: Live migration, Failover Clustering, Hyper-V Replica
+    prerequisites: [patch-a-host-without-downtime, pull-the-plug, the-site-is-gone]
+    objectives:
+      - Compare downtime and data loss in maintenance, a host failure and a site failure
+
+  - id: on-call
+    status: active
+    section: Design and troubleshooting
+    feature: Failover Clustering event logs
+    prerequisites: [patch-a-host-without-downtime, redirected]
+    objectives:
+      - Find the cause of a failed drain or a slow VM in the event logs
+      - Fix it with PowerShell
+
+  - id: choose-for-the-scenario
+    status: active
+    section: Design and troubleshooting
+    feature: High availability and disaster recovery design
+    prerequisites: [three-failures-three-answers]
+    objectives:
+      - Match a technology to an RPO, an RTO and a fault domain
+      - Justify the choice

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Page.GetByRoleOptions;
 import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsVisibleOptions;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -75,14 +76,30 @@ class JoinIT extends Journey {
 
     @Test
     void aStrangerWhoWantsALabJoinsAndIsInIt() {
-        open("/");
-        page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("Patch a host using live migration and drain"))
-                .click();
+        open("/?lab=patch-a-host-without-downtime");
+        assertThat(button(page, "Continue as a guest")).isVisible(new IsVisibleOptions().setTimeout(20_000));
+        assertThat(identity(page)).hasCount(0);
         page.getByLabel("Class code").fill(classCode());
         page.getByLabel("Your name").fill("Eager");
         button(page, "Join").click();
         button(page, "I have written it down").click();
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
+    }
+
+    @Test
+    void aGuestStartsALabWithOneClickAndKeepsItOnJoining() {
+        open("/");
+        button(page, "Patch a host using live migration and drain").click();
+        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        String attempt = page.url().substring(server().url().length());
+        open("/");
+        assertThat(page.locator(".guest-banner")).containsText("It will be deleted on");
+
+        join(page, "Former Guest");
+
+        assertThat(page.locator(".guest-banner")).hasCount(0);
+        assertThat(page.locator(".attempts li")).containsText("Practice");
+        assertThat(page.locator(".attempts li a")).hasAttribute("href", attempt);
     }
 
     @Test

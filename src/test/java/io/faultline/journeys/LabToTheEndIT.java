@@ -21,7 +21,7 @@ class LabToTheEndIT extends Journey {
         journey.handIn();
         isWhole(journey);
         assertThat(page.locator(".result-head")).containsText("Passed");
-        assertThat(page.getByText(Pattern.compile("15 points? .*still to be graded by your instructor"))
+        assertThat(page.getByText(Pattern.compile("15 points? .*which you assess yourself"))
                         .first())
                 .isVisible();
         picture("result");

@@ -43,7 +43,7 @@ class LabWithoutFabricIT extends Journey {
                 .isVisible();
         hands.handIn();
         assertThat(page.locator(".result-head")).containsText("54");
-        assertThat(page.getByText(Pattern.compile("46 points? .*still to be graded by your instructor"))
+        assertThat(page.getByText(Pattern.compile("46 points? .*which you assess yourself"))
                         .first())
                 .isVisible();
         assertThat(page.getByText(DRAWN.getFirst().title()).first()).isVisible();

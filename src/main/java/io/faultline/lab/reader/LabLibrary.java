@@ -101,14 +101,32 @@ public final class LabLibrary {
     private static List<CatalogEntry> entries(YamlNode root) {
         List<CatalogEntry> entries = new ArrayList<>();
         for (YamlNode node : root.onlyKeys("labs").required("labs").list()) {
-            node.onlyKeys("id", "status");
+            node.onlyKeys("id", "status", "section", "feature", "objectives", "prerequisites");
             YamlNode id = node.required("id");
             if (entries.stream().anyMatch(entry -> entry.id().equals(id.text()))) {
                 id.report("The lab '" + id.text() + "' is listed twice.", "Remove the duplicate.");
             }
-            entries.add(
-                    new CatalogEntry(id.text(), node.required("status").oneOf(CatalogEntry.Status.class), id.line()));
+            List<String> earlier = entries.stream().map(CatalogEntry::id).toList();
+            for (YamlNode prerequisite : items(node, "prerequisites")) {
+                if (prerequisite.isText() && !earlier.contains(prerequisite.text())) {
+                    prerequisite.report(
+                            "The prerequisite '" + prerequisite.text() + "' is not listed before this lab.",
+                            "Check its ID, or move it up in the catalog.");
+                }
+            }
+            entries.add(new CatalogEntry(
+                    id.text(),
+                    node.required("status").oneOf(CatalogEntry.Status.class),
+                    id.line(),
+                    node.optional("section").map(YamlNode::text).orElse(""),
+                    node.optional("feature").map(YamlNode::text).orElse(""),
+                    items(node, "objectives").stream().map(YamlNode::text).toList(),
+                    items(node, "prerequisites").stream().map(YamlNode::text).toList()));
         }
         return List.copyOf(entries);
+    }
+
+    private static List<YamlNode> items(YamlNode node, String key) {
+        return node.optional(key).map(YamlNode::list).orElse(List.of());
     }
 }

@@ -30,6 +30,8 @@ final class ClassList extends Nav {
             fresh.addClassNames("btn", "small");
             add(list, fresh);
         }
+        var guests = new Anchor("/" + GuestSettingsView.ROUTE, "Guest access");
+        add(new H2("Server"), new UnorderedList(new ListItem(guests)));
     }
 
     private static Anchor link(CourseClass one, boolean chosen) {

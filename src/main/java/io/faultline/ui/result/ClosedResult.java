@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.CheckStanding;
+import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Standing;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +16,15 @@ import java.util.Optional;
 /// What is kept of an attempt that this program can no longer play: its points, and what was seen.
 final class ClosedResult extends Div {
 
-    ClosedResult(AttemptId attempt, String title, String why, List<Standing> stands, List<CheckStanding> checks) {
+    ClosedResult(
+            AttemptId attempt,
+            String title,
+            Purpose purpose,
+            String why,
+            List<Standing> stands,
+            List<CheckStanding> checks) {
         addClassName("result");
-        Div words = new Div(new H1(title), new Paragraph(why));
+        Div words = new Div(new H1(title), new Paragraph(PurposeLabel.of(purpose) + "."), new Paragraph(why));
         words.addClassName("words");
         stands.forEach(standing -> standing.handedIn()
                 .ifPresent(receipt -> words.add(new Paragraph("Submitted, receipt " + receipt.code() + "."))));
@@ -37,7 +44,7 @@ final class ClosedResult extends Div {
                     "Checks",
                     "",
                     Optional.empty(),
-                    checks.stream().map(Row::kept).toList()));
+                    checks.stream().map(check -> Row.kept(check, purpose)).toList()));
             rows.addClassName("result-rows");
             Div body = new Div(rows);
             body.addClassName("result-body");

@@ -14,6 +14,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Step;
 import io.faultline.ui.verdict.CheckState;
+import io.faultline.ui.verdict.Points;
 import java.util.Optional;
 
 /// House rules and hints, with what they cost.
@@ -40,27 +41,31 @@ final class Costs extends Section {
                         && result.telling().ticks())
                 .findFirst();
         String price = guard.voids() ? "void" : "−" + guard.penalty();
-        return broken.map(verdict -> line(CheckState.FAILED, guard.rule(), broken(result, verdict), price))
+        return broken.map(verdict -> line(CheckState.FAILED, guard.rule(), broken(result, guard, verdict), price))
                 .orElseGet(() -> line(
-                        result.isOver() ? CheckState.PASSED : CheckState.OPEN,
+                        result.isFinal() ? CheckState.PASSED : CheckState.OPEN,
                         guard.rule(),
                         new Paragraph(kept(result)),
                         ""));
     }
 
     private static String kept(Result result) {
-        return result.isOver()
-                ? "Met."
-                : result.telling().ticks() ? "Met so far." : "The result appears after you submit the lab.";
+        if (result.telling().ticks()) {
+            return result.isOver() ? "Met." : "Met so far.";
+        }
+        return result.withheld()
+                ? "The result appears when your instructor releases the grades."
+                : "The result appears after you submit the lab.";
     }
 
-    private static Component broken(Result result, Verdict verdict) {
-        Paragraph told = new Paragraph("Violated. " + verdict.seen() + " ");
+    private static Component broken(Result result, Guard guard, Verdict verdict) {
+        Paragraph told = RowWords.labeled("Violated", verdict.seen() + " ");
         SimTime at = verdict.at();
         if (at != null) {
             told.add(result.at(at).link());
         }
-        return told;
+        String cost = guard.voids() ? "voids the attempt" : "costs " + Points.of(guard.penalty());
+        return new Div(told, new Paragraph("This constraint applies in every step. Violating it " + cost + "."));
     }
 
     private static ListItem hint(Result result, HintBought hint) {
@@ -69,6 +74,9 @@ final class Costs extends Section {
         if (result.lab().hasFabric()) {
             told.add(" at ");
             told.add(result.at(hint.at()).link());
+        }
+        if (hint.cost() > 0) {
+            told.add(". Hints cost points in " + result.mode().shown() + " mode, and are free in Guided mode.");
         }
         return line(
                 CheckState.DONE,

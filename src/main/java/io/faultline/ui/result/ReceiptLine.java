@@ -3,6 +3,7 @@ package io.faultline.ui.result;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Receipt;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -18,13 +19,13 @@ final class ReceiptLine extends Div {
             this.textContent = new Intl.DateTimeFormat('en-GB', day).format(new Date($0));""";
 
     /// @param moment where it has a time of its own
-    ReceiptLine(Receipt receipt, Optional<Moment> moment) {
+    ReceiptLine(Receipt receipt, Optional<Moment> moment, Purpose purpose) {
         addClassName("receipt");
         Span code = new Span(receipt.code());
         code.addClassNames("receipt-code", "num");
         Span when = new Span(UTC.format(receipt.at()));
         when.getElement().executeJs(LOCAL, receipt.at().toString());
-        Div receiptLine = new Div(new Span("Receipt"), code);
+        Div receiptLine = new Div(new Span("Receipt"), code, new Span(PurposeLabel.of(purpose)));
         receiptLine.addClassName("receipt-line");
         add(
                 new Paragraph(

@@ -42,6 +42,15 @@ record Result(
         return !own || isOver() && purpose != Purpose.UNRELEASED && purpose != Purpose.WITHHELD;
     }
 
+    boolean isPractice() {
+        return purpose == Purpose.PRACTICE;
+    }
+
+    /// Returns whether the attempt is submitted and its points may be shown.
+    boolean isFinal() {
+        return isOver() && telling().ticks();
+    }
+
     boolean isOver() {
         return sheet.handedIn();
     }

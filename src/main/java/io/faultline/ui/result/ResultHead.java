@@ -6,12 +6,15 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Header;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.grading.HintBought;
 import io.faultline.grading.Score;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Grade;
 import io.faultline.ui.verdict.Points;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The one figure that matters, whether it passes, and the receipt.
 final class ResultHead extends Header {
@@ -29,7 +32,10 @@ final class ResultHead extends Header {
     }
 
     private static Div tags(Result result) {
-        Div tags = new Div(tag(result.mode().shown()), tag("Variant " + VariantCard.code(result.variant())));
+        Div tags = new Div(
+                tag(result.isPractice() ? "Practice" : "Assignment"),
+                tag(result.mode().shown()),
+                tag("Variant " + VariantCard.code(result.variant())));
         if (!result.own()) {
             tags.add(tag("Read-only"));
         }
@@ -48,7 +54,8 @@ final class ResultHead extends Header {
                 .<Component>map(receipt -> new ReceiptLine(
                         receipt,
                         Optional.of(result.at(receipt.time()))
-                                .filter(_ -> result.lab().hasFabric())))
+                                .filter(_ -> result.lab().hasFabric()),
+                        result.purpose()))
                 .orElseGet(() -> new Paragraph("This attempt has not been submitted. The results are provisional."));
     }
 
@@ -64,14 +71,32 @@ final class ResultHead extends Header {
                     + " of " + passing.possible() + "."));
         }
         if (result.isOver() || score.voided()) {
-            told.add(grade(
-                    Grade.of(passing, result.lab().scoring()), passing, pass, passing.possible() < score.possible()));
+            told.add(grade(result, passing, pass, passing.possible() < score.possible()));
         }
-        if (score.penalty() > 0 && !score.voided()) {
+        if (result.isFinal() && !score.voided()) {
+            told.add(new Paragraph(losses(result)));
+        } else if (score.penalty() > 0 && !score.voided()) {
             told.add(new Paragraph(Points.of(score.penalty()) + " deducted for hints and constraint violations."));
         }
         told.addClassName("result-score");
         return told;
+    }
+
+    /// Adds up the lost points by cause. The rows and the deductions explain each of them.
+    private static String losses(Result result) {
+        int checks = result.lab().steps().stream()
+                .flatMap(step -> result.rows(step).stream())
+                .mapToInt(Row::lost)
+                .sum();
+        int hints = result.sheet().hints().stream().mapToInt(HintBought::cost).sum();
+        int constraints = result.sheet().score().penalty() - hints;
+        String causes = Stream.of(
+                        checks > 0 ? checks + " in tasks and questions" : "",
+                        hints > 0 ? hints + " for hints" : "",
+                        constraints > 0 ? constraints + " for constraint violations" : "")
+                .filter(cause -> !cause.isEmpty())
+                .collect(Collectors.joining(", "));
+        return causes.isEmpty() ? "No points lost." : "Points lost: " + causes + ".";
     }
 
     /// In an exam nothing is told before the end but how far it is.
@@ -103,13 +128,18 @@ final class ResultHead extends Header {
         return whole;
     }
 
-    private static Div grade(Grade grade, Score score, int pass, boolean hasPredictions) {
+    private static Div grade(Result result, Score score, int pass, boolean hasPredictions) {
+        Grade grade = Grade.of(score, result.lab().scoring());
+        String ungraded = Points.of(score.waiting())
+                + (result.isPractice()
+                        ? " for written answers, which you assess yourself in practice."
+                        : " still to be graded by your instructor.");
         CheckState state = grade.state();
         Span sign = state.glyph();
         sign.add(new Span(
                 switch (grade) {
                     case PASSED -> "Passed";
-                    case UNDECIDED -> "Grading pending";
+                    case UNDECIDED -> result.isPractice() ? "Depends on your self-assessment" : "Grading pending";
                     case NOT_PASSED -> "Not passed";
                     case VOIDED -> "No points";
                 }));
@@ -117,13 +147,8 @@ final class ResultHead extends Header {
                 sign,
                 new Span(
                         switch (grade) {
-                            case PASSED ->
-                                score.waiting() == 0
-                                        ? ""
-                                        : Points.of(score.waiting()) + " still to be graded by your instructor.";
-                            case UNDECIDED ->
-                                Points.of(score.waiting()) + " still to be graded by your instructor. You need " + pass
-                                        + " to pass.";
+                            case PASSED -> score.waiting() == 0 ? "" : ungraded;
+                            case UNDECIDED -> ungraded + " You need " + pass + " to pass.";
                             case NOT_PASSED ->
                                 "You need " + Points.of(pass) + (hasPredictions ? " without predictions" : "")
                                         + " to pass.";

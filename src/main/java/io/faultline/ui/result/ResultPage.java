@@ -1,18 +1,24 @@
 package io.faultline.ui.result;
 
+import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Aside;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.lab.Step;
+import io.faultline.workbench.library.LearningPath;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /// What came of an attempt: the score, its steps, a row a check, what was lost to rules and hints, the variant.
 final class ResultPage extends Div {
 
     /// @param again begins a new attempt in the same mode
-    ResultPage(Result result, Runnable again) {
+    /// @param next the next lab on the learning path
+    /// @param assigned the owner can start or continue an assignment of this lab
+    ResultPage(Result result, Runnable again, Optional<LearningPath.Item> next, boolean assigned) {
         addClassName("result");
         Map<Step, StepRows> sections = new LinkedHashMap<>();
         int number = 0;
@@ -26,15 +32,21 @@ final class ResultPage extends Div {
         }
         Div rows = new Div();
         rows.addClassName("result-rows");
+        if (result.isFinal()
+                && sections.keySet().stream()
+                        .flatMap(step -> result.rows(step).stream())
+                        .anyMatch(row -> row.lost() > 0)) {
+            rows.add(new Checkbox("Show only lost points", change -> rows.setClassName("only-lost", change.getValue())));
+        }
         sections.values().forEach(rows::add);
         Aside side = new Aside(new Costs(result), new VariantCard(result));
         side.getElement().setAttribute("aria-label", "Deductions and variant");
         Div body = new Div(rows, side);
         body.addClassName("result-body");
-        add(new ResultHead(result, ways(result, again)), new StepStrip(result, sections), body);
+        add(new ResultHead(result, ways(result, again, next, assigned)), new StepStrip(result, sections), body);
     }
 
-    private static Div ways(Result result, Runnable again) {
+    private static Div ways(Result result, Runnable again, Optional<LearningPath.Item> next, boolean assigned) {
         Div ways = new Div();
         ways.addClassName("act");
         Anchor bench = new Anchor("/bench/" + result.attempt(), bench(result));
@@ -43,10 +55,24 @@ final class ResultPage extends Div {
             ways.add(bench, back("/teach", "Back to classes"));
             return ways;
         }
+        if (result.isPractice() && assigned) {
+            ways.add(new Paragraph("This lab is also assigned to you. This attempt does not count for the assignment."));
+        }
+        if (assigned && (result.isPractice() || result.isOver())) {
+            ways.add(back("/?lab=" + result.lab().id(), "Go to the assignment"));
+        }
         if (result.isOver()) {
-            NativeButton fresh = new NativeButton("Start again with a new variant", click -> again.run());
-            fresh.addClassNames("btn", "primary");
-            ways.add(fresh, bench);
+            next.ifPresent(item -> {
+                Anchor link = back("/?lab=" + item.lab().id(), "Next lab: " + item.title());
+                link.addClassNames("primary", "next-lab");
+                ways.add(link);
+            });
+            if (result.isPractice()) {
+                NativeButton fresh = new NativeButton("Start again with a new variant", click -> again.run());
+                fresh.addClassName("btn");
+                ways.add(fresh);
+            }
+            ways.add(bench);
         } else {
             bench.addClassName("primary");
             ways.add(bench);

@@ -8,11 +8,17 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.Route;
 import io.faultline.grading.Sheet;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
+import io.faultline.ui.shell.AssignedLabs;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.ui.shell.Wish;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Standings;
 import io.faultline.workbench.Workbench;
+import io.faultline.workbench.library.Labs;
+import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Closed;
 import io.faultline.workbench.model.Purpose;
@@ -20,6 +26,9 @@ import io.faultline.workbench.model.Task;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What came of an attempt at a lab, for whoever did it and for an instructor who may look at it.
 @Route(value = "result/:attempt", layout = MainLayout.class)
@@ -27,12 +36,16 @@ import java.util.Optional;
 class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
     private final Workbench workbench;
     private final Standings standings;
+    private final Labs labs;
+    private final AssignedLabs assignedLabs;
     private String title = "Result";
     private long visits;
 
-    ResultView(Workbench workbench, Standings standings) {
+    ResultView(Workbench workbench, Standings standings, Labs labs, AssignedLabs assignedLabs) {
         this.workbench = workbench;
         this.standings = standings;
+        this.labs = labs;
+        this.assignedLabs = assignedLabs;
         addClassName("result-screen");
     }
 
@@ -58,11 +71,17 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
 
     private void show(UI ui, Attempt attempt) {
         long visit = visits;
+        // The services need the caller's identity, which the thread that shows the page does not have.
+        String labId = attempt.lab().map(Lab::id).orElse("");
+        LearningPath path = labs.path();
+        Optional<LearningPath.Item> next = path.next(labId, submittedLabs());
+        boolean assigned = assignedLabs.open().contains(labId)
+                && path.items().stream().anyMatch(item -> item.lab().id().equals(labId));
         Later.show(ui, attempt.look(), view -> {
             if (visit == visits) {
                 view.sheet().flatMap(sheet -> result(attempt, sheet)).ifPresent(result -> {
                     removeAll();
-                    add(new ResultPage(result, () -> startAgain(attempt)));
+                    add(new ResultPage(result, () -> startAgain(attempt), next, assigned));
                 });
             }
         });
@@ -82,14 +101,31 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
                         attempt.purpose()));
     }
 
+    private Set<String> submittedLabs() {
+        return workbench.mine().stream()
+                .filter(row -> row.handedIn().isPresent())
+                .flatMap(row -> row.task() instanceof Task.OfLab(var id) ? Stream.of(id) : Stream.empty())
+                .collect(Collectors.toSet());
+    }
+
+    /// Leaves an exam or an assigned lab to the start page, which asks before it starts one.
     private void startAgain(Attempt attempt) {
+        Optional<Wish> askFirst = attempt.lab()
+                .filter(lab ->
+                        attempt.mode() == Mode.EXAM || assignedLabs.open().contains(lab.id()))
+                .map(lab -> Wish.of(lab, attempt.mode()));
+        if (askFirst.isPresent()) {
+            UI.getCurrent().navigate("", askFirst.get().parameters());
+            return;
+        }
         UI.getCurrent().navigate("bench/" + workbench.open(attempt.task(), attempt.mode()));
     }
 
     private ClosedResult closed(Attempt attempt, Closed closed) {
         boolean withheld = attempt.purpose() == Purpose.WITHHELD && !attempt.isReadOnly();
         List<AttemptId> one = withheld ? List.of() : List.of(attempt.id());
-        return new ClosedResult(attempt.id(), attempt.title(), closed.why(), standings.of(one), standings.checks(one));
+        return new ClosedResult(
+                attempt.id(), attempt.title(), attempt.purpose(), closed.why(), standings.of(one), standings.checks(one));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.TaskWords;
 import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.model.CheckStanding;
+import io.faultline.workbench.model.Purpose;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,8 @@ import java.util.Optional;
 /// @param moment   the second that decided it
 /// @param question what it asked, with what was answered
 /// @param rubric   what a person looks for; empty while that may not be told
+/// @param practice no instructor grades it
+/// @param submitted its points can no longer change by the learner's work
 record Row(
         String title,
         CheckState state,
@@ -33,7 +36,9 @@ record Row(
         String read,
         Optional<Moment> moment,
         Optional<Asked> question,
-        List<RubricItem> rubric) {
+        List<RubricItem> rubric,
+        boolean practice,
+        boolean submitted) {
 
     /// A question, and its answer.
     record Asked(Question question, Answered answered) {}
@@ -58,11 +63,13 @@ record Row(
                 check.question()
                         .flatMap(
                                 asked -> result.sheet().answer(check.id()).map(answered -> new Asked(asked, answered))),
-                result.tellsRubric() ? check.rubric() : List.of());
+                result.tellsRubric() ? check.rubric() : List.of(),
+                result.isPractice(),
+                result.isOver());
     }
 
     /// Of an attempt whose lab is no longer played.
-    static Row kept(CheckStanding standing) {
+    static Row kept(CheckStanding standing, Purpose purpose) {
         return new Row(
                 TaskWords.escaped(standing.check().replace('-', ' ')),
                 CheckState.of(standing.state()),
@@ -74,7 +81,9 @@ record Row(
                 "",
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                purpose == Purpose.PRACTICE,
+                true);
     }
 
     private static Verdict nothing(Check check) {
@@ -84,6 +93,20 @@ record Row(
     /// Its title without emphasis.
     String name() {
         return TaskWords.plain(title);
+    }
+
+    /// Returns the points that are lost for good, as far as they may be shown.
+    int lost() {
+        return switch (state) {
+            case FAILED, PARTLY -> told ? possible - points : 0;
+            case OPEN -> told && submitted ? possible - points : 0;
+            case PASSED, DONE, WAITING, NOT_GRADABLE, NOT_MODELLED -> 0;
+        };
+    }
+
+    /// Returns whether it is a written answer that no instructor will grade.
+    boolean isSelfAssessed() {
+        return practice && state == CheckState.WAITING;
     }
 
     int waiting() {

@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Html;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
 import io.faultline.lab.Question;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.ReadMore;
@@ -14,16 +15,19 @@ final class RowWords extends Div {
 
     RowWords(Row row) {
         addClassName("row-words");
-        add(new Html("<div class=\"row-title\">" + row.title() + "</div>"));
-        if (!row.seen().isEmpty()) {
-            say("row-seen", row.seen());
-        } else if (row.told() && row.state() == CheckState.OPEN) {
-            say("row-seen", unseen(row));
+        boolean lost = row.lost() > 0;
+        String expected = lost && row.question().isEmpty() ? "<span class=\"row-label\">Expected: </span>" : "";
+        add(new Html("<div class=\"row-title\">" + expected + row.title() + "</div>"));
+        String seen = row.seen().isEmpty() && row.told() && row.state() == CheckState.OPEN ? unseen(row) : row.seen();
+        if (!seen.isEmpty() && !row.isSelfAssessed()) {
+            Paragraph observed = lost ? labeled("Observed", seen) : new Paragraph(seen);
+            observed.addClassName("row-seen");
+            add(observed);
         }
         row.question()
                 .filter(asked -> asked.answered().isGiven())
                 .ifPresent(asked -> answer(row, asked.question(), asked));
-        Paragraph why = new Paragraph(row.why());
+        Paragraph why = lost && !row.why().isEmpty() ? labeled("Why it matters", row.why()) : new Paragraph(row.why());
         why.addClassName("row-why");
         if (!row.read().isEmpty()) {
             Anchor read = new ReadMore(row.read(), row.name());
@@ -34,6 +38,12 @@ final class RowWords extends Div {
         if (!row.why().isEmpty() || !row.read().isEmpty()) {
             add(why);
         }
+    }
+
+    static Paragraph labeled(String label, String text) {
+        Span name = new Span(label + ": ");
+        name.addClassName("row-label");
+        return new Paragraph(name, new Span(text));
     }
 
     private static String unseen(Row row) {
@@ -55,7 +65,7 @@ final class RowWords extends Div {
             case TEXT -> {
                 say("row-text", asked.answered().given());
                 if (!row.rubric().isEmpty()) {
-                    add(new Rubric(row.rubric()));
+                    add(new Rubric(row.rubric(), row.practice()));
                 }
             }
         }

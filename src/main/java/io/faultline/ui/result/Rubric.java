@@ -11,14 +11,19 @@ import java.util.List;
 /// What a person looks for in a text, to be held against one's own. What is ticked here counts for nobody.
 final class Rubric extends Div {
     private final List<RubricItem> items;
+    private final boolean practice;
     private final List<Checkbox> boxes = new ArrayList<>();
     private final Paragraph sum = new Paragraph();
 
-    Rubric(List<RubricItem> items) {
+    Rubric(List<RubricItem> items, boolean practice) {
         this.items = items;
+        this.practice = practice;
         addClassName("rubric");
         getElement().setAttribute("role", "group").setAttribute("aria-label", "Self-assessment");
-        Paragraph lead = new Paragraph("Your instructor uses these criteria. Select the ones that your answer meets.");
+        Paragraph lead = new Paragraph(
+                practice
+                        ? "Select the criteria that your answer meets."
+                        : "Your instructor uses these criteria. Select the ones that your answer meets.");
         lead.addClassName("rubric-lead");
         add(lead);
         for (RubricItem item : items) {
@@ -38,6 +43,7 @@ final class Rubric extends Div {
             own += boxes.get(i).getValue() ? items.get(i).points() : 0;
         }
         int possible = items.stream().mapToInt(RubricItem::points).sum();
-        sum.setText("Self-assessment: " + own + " of " + possible + ". Your instructor assigns the final score.");
+        sum.setText("Self-assessment: " + own + " of " + possible + ". "
+                + (practice ? "It is not added to your score." : "Your instructor assigns the final score."));
     }
 }

@@ -21,14 +21,20 @@ final class StepRows extends Section {
         points.addClassNames("num", "dim");
         getElement().setAttribute("tabindex", "-1").setAttribute("aria-label", title);
         OrderedList list = new OrderedList();
-        rows.forEach(row -> list.add(new ListItem(line(row))));
+        for (Row row : rows) {
+            ListItem item = new ListItem(line(row));
+            item.setClassName("lost", row.lost() > 0);
+            list.add(item);
+        }
         add(new Header(heading, points));
         situation.ifPresent(this::add);
         add(list);
     }
 
     private static Div line(Row row) {
-        Div state = new Div(row.state().sign());
+        Span sign = row.state().glyph();
+        sign.add(new Span(row.isSelfAssessed() ? "Self-assessment" : row.state().word()));
+        Div state = new Div(sign);
         state.addClassName("row-state");
         Span points = new Span((row.isCounted() ? row.points() : "–") + " of " + row.possible());
         points.addClassNames("row-points", "num");

@@ -90,7 +90,9 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
         separator.addClassName("sep");
         bar.add(new Brand(), head, navigation, separator, new Keys(), new Lamp());
         visitor.person()
-                .ifPresentOrElse(person -> bar.add(identity(person), signOut(visitor)), () -> bar.add(signIn()));
+                .ifPresentOrElse(
+                        person -> bar.add(identity(person), person.isGuest() ? keepWork() : signOut(visitor)),
+                        () -> bar.add(signIn()));
         bar.add(act);
         return bar;
     }
@@ -100,7 +102,7 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
         name.addClassName("who");
         var role = new Span(person.isInstructor() ? "instructor" : "learner");
         role.addClassName("role");
-        role.setVisible(!role.getText().equals(person.name()));
+        role.setVisible(!person.isGuest() && !role.getText().equals(person.name()));
         var both = new Anchor("/" + AccountView.ROUTE, name, role);
         both.setTitle("Account");
         both.addClassName("identity");
@@ -111,6 +113,13 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
         var button = new NativeButton("Sign out", _ -> visitor.signOut());
         button.addClassNames("btn", "sign-out");
         return button;
+    }
+
+    /// Replaces Sign out for a guest, who would lose their work by it.
+    private static Anchor keepWork() {
+        var link = new Anchor("/" + AccountView.ROUTE, "Keep my work");
+        link.addClassNames("btn", "sign-out");
+        return link;
     }
 
     private static Anchor signIn() {

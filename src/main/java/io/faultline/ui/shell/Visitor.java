@@ -28,6 +28,10 @@ public final class Visitor {
         return session.hasAnyRole(Role.LEARNERS, Role.INSTRUCTORS);
     }
 
+    public boolean isGuest() {
+        return person().filter(Person::isGuest).isPresent();
+    }
+
     public boolean teaches() {
         return session.hasRole(Role.INSTRUCTORS);
     }

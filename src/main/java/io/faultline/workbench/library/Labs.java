@@ -32,6 +32,16 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         return library.offered().stream().flatMap(id -> readable(id).stream()).toList();
     }
 
+    /// Returns the labs of [#offered] with their catalog entries.
+    public LearningPath path() {
+        LabLibrary catalog = library;
+        List<String> offered = catalog.offered();
+        return new LearningPath(catalog.entries().stream()
+                .filter(entry -> offered.contains(entry.id()))
+                .flatMap(entry -> readable(entry.id()).map(lab -> new LearningPath.Item(lab, entry)).stream())
+                .toList());
+    }
+
     /// As it is offered now, if it can be read.
     Optional<Lab> readable(String id) {
         try {

@@ -2,14 +2,18 @@ package io.faultline.ui.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.vaadin.flow.component.Html;
 import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.NativeButton;
+import io.faultline.grading.Score;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.verdict.CheckState;
+import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Receipt;
@@ -41,7 +45,7 @@ class ResultPageTest {
         Row essay = Row.of(result(done.handIn(), Mode.ASSISTED), done.check("essay"));
         assertThat(essay.state()).isEqualTo(CheckState.WAITING);
         assertThat(essay.waiting()).isEqualTo(10);
-        Rubric rubric = new Rubric(essay.rubric());
+        Rubric rubric = new Rubric(essay.rubric(), true);
         Screens.all(rubric, Checkbox.class).getFirst().setValue(true);
         assertThat(Screens.text(rubric)).contains("Self-assessment: 6 of 10.");
     }
@@ -101,7 +105,8 @@ class ResultPageTest {
     @Test
     void everyTimeLeadsToTheBenchAtThatSecondAndAgainBeginsANewAttempt() {
         List<String> begun = new ArrayList<>();
-        ResultPage page = new ResultPage(result(done.handIn(), Mode.ASSISTED), () -> begun.add("again"));
+        ResultPage page = new ResultPage(
+                result(done.handIn(), Mode.ASSISTED), () -> begun.add("again"), Optional.empty(), false);
         assertThat(Screens.all(page, Anchor.class))
                 .filteredOn(link -> link.hasClassName("moment"))
                 .hasSizeGreaterThan(6)
@@ -112,8 +117,48 @@ class ResultPageTest {
         assertThat(begun).containsExactly("again");
     }
 
+    @Test
+    void practiceSaysSoAndWaitsForNoInstructor() {
+        PlayedLab submitted = done.handIn();
+
+        assertThat(text(result(submitted, Mode.ASSISTED)))
+                .contains("Practice, not graded", "which you assess yourself")
+                .doesNotContain("instructor");
+        assertThat(text(result(submitted, Mode.ASSISTED, Purpose.UNRELEASED)))
+                .contains("Counts for an assignment", "still to be graded by your instructor")
+                .doesNotContain("Practice", "Start again");
+    }
+
+    @Test
+    void lostPointsAreExplainedAndAddUp() {
+        PlayedLab early = PlayedLab.in(Mode.ASSISTED).hint("pause", 1).throughThePause().handIn();
+        Score score = early.sheet().score();
+        int inChecks = score.possible() - score.earned() - score.waiting() - 2;
+
+        assertThat(text(result(early, Mode.ASSISTED)))
+                .contains("Points lost: " + inChecks + " in tasks and questions, 2 for hints.")
+                .contains("Observed:", "Hints cost points in Assisted mode");
+        Row missed = Row.of(result(PlayedLab.in(Mode.GUIDED).handIn(), Mode.GUIDED), early.check("paused-first"));
+        assertThat(Screens.all(new RowWords(missed), Html.class))
+                .anyMatch(title -> title.getInnerHtml().contains("Expected: "));
+    }
+
+    @Test
+    void practiceOfAnAssignedLabLinksToTheAssignmentAndTheNextLab() {
+        LabLibrary library = LabLibrary.shipped();
+        var next = new LearningPath.Item(
+                library.lab(library.ids().getFirst()), library.entries().getFirst());
+        var page = new ResultPage(result(done.handIn(), Mode.ASSISTED), () -> {}, Optional.of(next), true);
+
+        assertThat(Screens.all(page, Anchor.class))
+                .extracting(link -> link.getText() + " " + link.getHref())
+                .contains(
+                        "Go to the assignment /?lab=everything",
+                        "Next lab: " + next.title() + " /?lab=" + next.lab().id());
+    }
+
     private static String text(Result result) {
-        return Screens.text(new ResultPage(result, () -> {}));
+        return Screens.text(new ResultPage(result, () -> {}, Optional.empty(), false));
     }
 
     @Test
@@ -135,7 +180,7 @@ class ResultPageTest {
         assertThat(Row.of(kept, exam.check("paused-first")).seen()).isEmpty();
         assertThat(text(kept))
                 .contains("when your instructor releases the grades")
-                .doesNotContain("to pass");
+                .doesNotContain("to pass", "Met.", "Points lost", "Observed", "victim host");
         assertThat(Row.of(result(exam, Mode.EXAM), exam.check("paused-first")).points())
                 .isEqualTo(10);
     }

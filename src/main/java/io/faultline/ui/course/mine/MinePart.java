@@ -2,14 +2,18 @@ package io.faultline.ui.course.mine;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.spring.annotation.SpringComponent;
+import io.faultline.course.assignments.MyAssignment;
+import io.faultline.ui.shell.AssignedLabs;
 import io.faultline.ui.shell.FirstPagePart;
 import io.faultline.ui.shell.LocalTimes;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Puts a learner's assignments on the first page.
 @SpringComponent
-class MinePart implements FirstPagePart {
+class MinePart implements FirstPagePart, AssignedLabs {
 
     private final MineServices services;
     private final InstantSource clock;
@@ -25,5 +29,22 @@ class MinePart implements FirstPagePart {
         return mine.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new YourAssignments(mine, services, LocalTimes.ofBrowser(), clock.instant()));
+    }
+
+    @Override
+    public Set<String> open() {
+        var times = LocalTimes.ofBrowser();
+        return services.assignments().mine().stream()
+                .filter(given -> MineState.of(given, times, clock.instant()).act().isPresent())
+                .map(MyAssignment::lab)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Component assignmentsOf(String labId) {
+        var mine = services.assignments().mine().stream()
+                .filter(given -> given.lab().equals(labId))
+                .toList();
+        return new YourAssignments(mine, services, LocalTimes.ofBrowser(), clock.instant());
     }
 }

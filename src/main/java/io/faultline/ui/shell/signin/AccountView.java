@@ -28,16 +28,47 @@ public class AccountView extends Div implements BeforeEnterObserver {
     private final Accounts accounts;
     private final Arrival arrival;
     private final Visitor visitor;
+    private final GuestEntry guests;
 
-    AccountView(Accounts accounts, Arrival arrival, Visitor visitor) {
+    AccountView(Accounts accounts, Arrival arrival, Visitor visitor, GuestEntry guests) {
         this.accounts = accounts;
         this.arrival = arrival;
         this.visitor = visitor;
+        this.guests = guests;
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        show(arrival.isRemembered(), "");
+        guests.expiryNotice().ifPresentOrElse(this::showGuest, () -> show(arrival.isRemembered(), ""));
+    }
+
+    private void showGuest(String expiry) {
+        var parts = new Div(
+                part(
+                        "Keep your work",
+                        "Join a class, and your attempts move to the new account as practice.",
+                        link("Join a class", JoinView.ROUTE)),
+                part(
+                        "Already in a class?",
+                        "Sign in with your recovery phrase, and your attempts move to that account.",
+                        link("Sign in", JoinView.ROUTE + "?way=back")),
+                part(
+                        "Instructors",
+                        "Sign in with your password.",
+                        link("Instructor sign-in", SignInView.WITH_PASSWORD.substring(1))),
+                part(
+                        "End the guest session",
+                        "Do this before you leave a shared computer. You cannot return to your work afterward.",
+                        button("End session", visitor::signOut)));
+        parts.addClassName("sign-ins");
+        removeAll();
+        add(new Doorway("You are a guest").say(expiry).put(parts));
+    }
+
+    private static Anchor link(String text, String route) {
+        var link = new Anchor("/" + route, text);
+        link.addClassName("btn");
+        return link;
     }
 
     private void show(boolean remembered, String done) {

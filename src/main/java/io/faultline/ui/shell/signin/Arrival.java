@@ -8,6 +8,8 @@ import com.vaadin.flow.spring.annotation.SpringComponent;
 import io.faultline.account.Admission;
 import io.faultline.account.Door;
 import io.faultline.account.Role;
+import io.faultline.course.GuestAccess;
+import io.faultline.ui.shell.Visitor;
 import java.net.URI;
 import java.util.Optional;
 import org.springframework.security.web.savedrequest.HttpSessionRequestCache;
@@ -17,9 +19,13 @@ import org.springframework.security.web.savedrequest.HttpSessionRequestCache;
 class Arrival {
 
     private final Door door;
+    private final Visitor visitor;
+    private final GuestAccess guests;
 
-    Arrival(Door door) {
+    Arrival(Door door, Visitor visitor, GuestAccess guests) {
         this.door = door;
+        this.visitor = visitor;
+        this.guests = guests;
     }
 
     /// @param wished a path that the page itself knows of; else the one at which the visitor was turned away
@@ -28,6 +34,10 @@ class Arrival {
     void enter(Admission admission, Optional<String> wished, boolean remember) {
         var request = VaadinServletRequest.getCurrent();
         var response = VaadinServletResponse.getCurrent();
+        if (visitor.isGuest()) {
+            guests.transferWork(admission);
+            door.forgetComputer(request, response);
+        }
         door.enter(admission, request, response);
         if (remember) {
             door.remember(admission, request, response);

@@ -32,13 +32,15 @@ public class JoinView extends Div implements BeforeEnterObserver {
     private final Joining joining;
     private final Arrival arrival;
     private final Visitor visitor;
+    private final GuestEntry guests;
     private String code = "";
     private Optional<Wish> wish = Optional.empty();
 
-    JoinView(Joining joining, Arrival arrival, Visitor visitor) {
+    JoinView(Joining joining, Arrival arrival, Visitor visitor, GuestEntry guests) {
         this.joining = joining;
         this.arrival = arrival;
         this.visitor = visitor;
+        this.guests = guests;
         addClassName("join-page");
     }
 
@@ -49,7 +51,7 @@ public class JoinView extends Div implements BeforeEnterObserver {
         wish = Wish.of(asked);
         if (visitor.owesPassword()) {
             event.forwardTo(ChangePasswordView.class);
-        } else if (visitor.person().isPresent()) {
+        } else if (visitor.person().isPresent() && !visitor.isGuest()) {
             show(alreadyIn(visitor.person().get()));
         } else if (wantsBack(asked)) {
             askKey(code, "");
@@ -65,13 +67,30 @@ public class JoinView extends Div implements BeforeEnterObserver {
     private void askName() {
         show(new Doorway("Join a class")
                 .say("Enter the class code from your instructor, and the name that your instructor will see.")
-                .put(ways(false), new JoinForm(joining, code, this::joined, this::askKey)));
+                .put(ways(false), new JoinForm(joining, code, this::joined, this::askKey), guestOption()));
     }
 
     private void askKey(String typedCode, String typedName) {
         show(new Doorway("Welcome back")
                 .say("Sign in with your four-word recovery phrase to continue where you left off.")
-                .put(ways(true), new ComeBackForm(joining, typedCode, typedName, this::enter), teachers()));
+                .put(ways(true), new ComeBackForm(joining, typedCode, typedName, this::enter), guestOption(), teachers()));
+    }
+
+    /// Offers guest access to a visitor without an account, and tells a guest what happens to their work.
+    private Div guestOption() {
+        var option = new Div();
+        option.addClassName("guest-option");
+        if (visitor.isGuest()) {
+            option.add(new GuestTransferNote());
+        } else if (guests.isOffered()) {
+            var start = new NativeButton(
+                    "Continue as a guest", _ -> guests.start(wished().orElse("/")));
+            start.addClassNames("btn", "big");
+            var note = new Paragraph("No class code? Practice as a guest, and keep your work if you join later.");
+            note.addClassName("small-print");
+            option.add(note, start);
+        }
+        return option;
     }
 
     private void joined(JoinResult.Joined joined) {

@@ -47,16 +47,17 @@ class SignInView extends Div implements BeforeEnterObserver {
         var back = new Anchor("/" + JoinView.ROUTE + "?way=back", "sign in with your recovery phrase");
         var learners = new Paragraph(new Span("Are you a learner? "), join, new Span(" or "), back, new Span("."));
         learners.addClassName("small-print");
-        add(new Doorway("Sign in")
+        var page = new Doorway("Sign in")
                 .say("For instructors. Learners do not need a password.")
-                .put(Doorway.form(new NativeButton("Sign in", _ -> signIn()), name, password, remember), learners));
+                .put(Doorway.form(new NativeButton("Sign in", _ -> signIn()), name, password, remember), learners);
+        add(visitor.isGuest() ? page.put(new GuestTransferNote()) : page);
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         if (visitor.owesPassword()) {
             event.forwardTo(ChangePasswordView.class);
-        } else if (visitor.isIn()) {
+        } else if (visitor.isIn() && !visitor.isGuest()) {
             event.forwardTo(StartView.class);
         } else if (!asksForPassword(event) && arrival.isForKeys()) {
             event.forwardTo(JoinView.class, QueryParameters.of("way", "back"));

@@ -40,6 +40,7 @@ final class AttemptList extends Section {
         return new ListItem(
                 link,
                 dim(row.task() instanceof Task.OfLab ? row.mode().shown() : ""),
+                new Span(row.given() ? "Assignment" : "Practice"),
                 state(row),
                 dim("started " + Ago.words(row.since(), now)),
                 dim("last active " + Ago.words(row.lastSeen(), now)));

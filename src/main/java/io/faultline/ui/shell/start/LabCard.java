@@ -1,18 +1,21 @@
 package io.faultline.ui.shell.start;
 
+import com.vaadin.flow.component.Html;
 import com.vaadin.flow.component.Svg;
-import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Article;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Footer;
-import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.H4;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.lab.Lab;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.shell.signin.JoinView;
+import io.faultline.workbench.library.LearningPath;
+import java.util.List;
 import java.util.stream.Collectors;
+import org.jsoup.nodes.Element;
 
 /// A lab as it lies on the shelf. The title is the link, and the sheet stretches it over the whole card: it
 /// goes on where one is, shows what came of it, or begins. Below are the other ways in.
@@ -20,21 +23,49 @@ final class LabCard extends Article {
 
     private static final int LEVELS = 5;
 
-    /// @param begin begins a new attempt
-    LabCard(Lab lab, LabProgress progress, boolean signedIn, LabWays.Begin begin) {
+    LabCard(LearningPath.Item item, List<LearningPath.Item> prerequisites, CatalogVisitor visitor) {
+        Lab lab = item.lab();
+        LabProgress progress = visitor.progress().apply(lab);
+        boolean assigned = visitor.assigned().contains(lab.id());
         addClassName("lab");
         setClassName("go", progress.open().isPresent());
-        var link = new Anchor(way(lab, progress, signedIn), title(lab));
+        var link = visitor.opener(title(lab), way(lab, progress, assigned), "/" + JoinView.ROUTE + "?lab=" + lab.id());
+        var heading = new Div(new H4(link));
+        heading.addClassName("heading");
+        if (!item.entry().feature().isEmpty()) {
+            var feature = new Span(item.entry().feature());
+            feature.addClassName("feature");
+            heading.add(feature);
+        }
         var about = new Paragraph(about(lab));
         var picture = new Svg(Pictures.of(lab));
         picture.addClassName("picture");
         picture.getElement().setAttribute("aria-hidden", "true");
         var minutes = new Span(lab.minutes() + " min");
         minutes.addClassName("num");
-        add(new H3(link), about, picture, new Footer(minutes, level(lab.level()), state(lab, progress, signedIn)));
-        if (signedIn) {
-            add(new LabWays(lab, progress, begin));
+        var state = assigned ? st("isolated", Mark.OPEN, "Assigned to you") : state(progress, visitor);
+        add(heading, about, picture, outline(item, prerequisites, visitor));
+        add(new Footer(minutes, level(lab.level()), state));
+        if (visitor.signedIn()) {
+            add(new LabWays(lab, progress, visitor.begin()));
         }
+    }
+
+    /// Returns the objectives and prerequisites as one element, which is much less to send than a component for each.
+    private static Html outline(LearningPath.Item item, List<LearningPath.Item> prerequisites, CatalogVisitor visitor) {
+        var details = new Element("details");
+        details.appendElement("summary").text(prerequisites.isEmpty() ? "Objectives" : "Objectives and prerequisites");
+        var list = details.appendElement("ul");
+        item.entry().objectives().forEach(objective -> list.appendElement("li").text(objective));
+        for (var prerequisite : prerequisites) {
+            boolean passed = visitor.progress().apply(prerequisite.lab()).passed();
+            list.appendElement("li")
+                    .addClass("prerequisite")
+                    .text("Prerequisite: " + prerequisite.title() + (passed ? " (passed)" : ""));
+        }
+        var outline = new Html(details.outerHtml());
+        outline.setVisible(list.childrenSize() > 0);
+        return outline;
     }
 
     /// A title may hold a drawn value; here it stands as in everybody's first attempt.
@@ -48,9 +79,9 @@ final class LabCard extends Article {
                 : lab.about();
     }
 
-    private static String way(Lab lab, LabProgress progress, boolean signedIn) {
-        if (!signedIn) {
-            return "/" + JoinView.ROUTE + "?lab=" + lab.id();
+    private static String way(Lab lab, LabProgress progress, boolean assigned) {
+        if (assigned) {
+            return "/?lab=" + lab.id();
         }
         return progress.open()
                 .map(row -> "/bench/" + row.id())
@@ -71,7 +102,7 @@ final class LabCard extends Article {
         return marks;
     }
 
-    private static Span state(Lab lab, LabProgress progress, boolean signedIn) {
+    private static Span state(LabProgress progress, CatalogVisitor visitor) {
         if (progress.open().isPresent()) {
             return st("isolated", Mark.BOOTING, progress.soFar());
         } else if (progress.best().isPresent()) {
@@ -80,7 +111,10 @@ final class LabCard extends Article {
         } else if (progress.closed()) {
             return st("paused", Mark.SAVED, "Closed");
         }
-        var state = new Span(signedIn ? "Not started" : "Join to start");
+        var state = new Span(
+                visitor.signedIn()
+                        ? "Not started"
+                        : visitor.startAsGuest().isPresent() ? "Start as a guest" : "Join to start");
         state.addClassNames("st", "dim");
         return state;
     }

@@ -1,9 +1,10 @@
 package io.faultline.ui.shell.start;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Svg;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Article;
-import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.H4;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.RouteConfiguration;
 import io.faultline.ui.shell.signin.JoinView;
@@ -13,18 +14,17 @@ import java.util.stream.Stream;
 /// Somewhere to go without a task: beside the labs, and drawn as less than one.
 final class PlaceCard extends Article {
 
-    private PlaceCard(String path, String title, String text, String picture) {
+    private PlaceCard(Component link, String text, String picture) {
         addClassNames("lab", "place");
         var drawn = new Svg(Pictures.of(picture));
         drawn.addClassName("picture");
         drawn.getElement().setAttribute("aria-hidden", "true");
-        add(new H3(new Anchor(path, title)), new Paragraph(text), drawn);
+        add(new H4(link), new Paragraph(text), drawn);
     }
 
-    static List<PlaceCard> all(boolean signedIn) {
+    static List<PlaceCard> all(CatalogVisitor visitor) {
         var bench = new PlaceCard(
-                signedIn ? "/?free" : "/" + JoinView.ROUTE,
-                "Sandbox",
+                visitor.opener("Sandbox", "/?free", "/" + JoinView.ROUTE),
                 "Four hosts, one SAN and ten VMs, with no tasks or grading. Inject any fault and watch the result.",
                 "bench");
         return Stream.of(
@@ -46,6 +46,6 @@ final class PlaceCard extends Article {
     private static Stream<PlaceCard> place(String route, String title, String text, String picture) {
         boolean exists =
                 RouteConfiguration.forApplicationScope().getRoute(route).isPresent();
-        return exists ? Stream.of(new PlaceCard("/" + route, title, text, picture)) : Stream.empty();
+        return exists ? Stream.of(new PlaceCard(new Anchor("/" + route, title), text, picture)) : Stream.empty();
     }
 }

@@ -1,7 +1,10 @@
 package io.faultline.ui.shell.start;
 
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
@@ -12,11 +15,13 @@ import io.faultline.account.Person;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.fabric.FaultHero;
+import io.faultline.ui.shell.AssignedLabs;
 import io.faultline.ui.shell.FirstPagePart;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.ui.shell.Wish;
 import io.faultline.ui.shell.signin.ChangePasswordView;
+import io.faultline.ui.shell.signin.GuestEntry;
 import io.faultline.ui.shell.signin.JoinView;
 import io.faultline.workbench.Standings;
 import io.faultline.workbench.Workbench;
@@ -27,16 +32,18 @@ import io.faultline.workbench.model.Task;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// The first page: what this is, the way in, and the labs. `?lab=ID` goes on in that lab, or begins it, with
-/// `&mode=MODE` in that mode; `?free` does so at a bench without a lab.
+/// `&mode=MODE` in that mode; `?free` does so at a bench without a lab, and `?intro` in the introduction.
 @Route(value = "", layout = MainLayout.class)
 @PageTitle("Hyper-V high availability labs · Faultline")
 @AnonymousAllowed
 public class StartView extends Div implements BeforeEnterObserver {
 
     private static final Task FREE = new Task.FreeBench("four-nodes-san");
+    private static final Task INTRODUCTION = new Task.FreeBench("introduction");
     private static final Task LOCAL = new Task.FreeBench("four-nodes-no-san");
     private static final Task SECOND = new Task.FreeBench("second-site");
 
@@ -45,6 +52,8 @@ public class StartView extends Div implements BeforeEnterObserver {
     private final Labs labs;
     private final Standings standings;
     private final List<FirstPagePart> parts;
+    private final AssignedLabs assigned;
+    private final GuestEntry guests;
     private final InstantSource clock;
 
     StartView(
@@ -53,12 +62,16 @@ public class StartView extends Div implements BeforeEnterObserver {
             Labs labs,
             Standings standings,
             List<FirstPagePart> parts,
+            AssignedLabs assigned,
+            GuestEntry guests,
             InstantSource clock) {
         this.visitor = visitor;
         this.workbench = workbench;
         this.labs = labs;
         this.standings = standings;
         this.parts = parts;
+        this.assigned = assigned;
+        this.guests = guests;
         this.clock = clock;
         addClassName("start");
     }
@@ -69,12 +82,15 @@ public class StartView extends Div implements BeforeEnterObserver {
             event.forwardTo(ChangePasswordView.class);
             return;
         }
-        if (event.getLocation().getQueryParameters().getSingleParameter("free").isPresent() && visitor.isIn()) {
-            AttemptId free = open(FREE, Optional.empty()).orElseGet(() -> workbench.open(FREE));
+        var parameters = event.getLocation().getQueryParameters();
+        boolean introduction = parameters.getSingleParameter("intro").isPresent();
+        if ((introduction || parameters.getSingleParameter("free").isPresent()) && visitor.isIn()) {
+            Task sandbox = introduction ? INTRODUCTION : FREE;
+            AttemptId free = open(sandbox, Optional.empty()).orElseGet(() -> workbench.open(sandbox));
             event.forwardTo("bench/" + free, QueryParameters.empty());
             return;
         }
-        var wish = Wish.of(event.getLocation().getQueryParameters()).filter(this::isOffered);
+        var wish = Wish.of(parameters).filter(this::isOffered);
         if (wish.isPresent()) {
             if (visitor.isIn()) {
                 enter(event, wish.get());
@@ -89,8 +105,10 @@ public class StartView extends Div implements BeforeEnterObserver {
     private void show() {
         removeAll();
         var mine = visitor.isIn() ? workbench.mine() : List.<AttemptRow>of();
-        var top = new Div(words(mine), new FaultHero());
+        Optional<Consumer<String>> startAsGuest = guests.isOffered() ? Optional.of(guests::start) : Optional.empty();
+        var top = new Div(words(mine, startAsGuest), new FaultHero());
         top.addClassName("top");
+        guests.expiryNotice().map(StartView::guestBanner).ifPresent(this::add);
         add(top);
         if (visitor.isIn()) {
             parts.stream().flatMap(part -> part.forVisitor().stream()).forEach(this::add);
@@ -102,20 +120,35 @@ public class StartView extends Div implements BeforeEnterObserver {
                 .filter(row -> row.handedIn().isPresent())
                 .map(AttemptRow::id)
                 .toList());
-        add(new LabShelf(
-                labs.offered(), lab -> LabProgress.of(lab, practice, stand, checks), visitor.isIn(), this::startAgain));
+        var viewer = new CatalogVisitor(
+                visitor.isIn(),
+                lab -> LabProgress.of(lab, practice, stand, checks),
+                visitor.isIn() ? assigned.open() : Set.of(),
+                this::startAgain,
+                startAsGuest);
+        add(new LabShelf(labs.path(), viewer, PlaceCard.all(viewer)));
         if (!mine.isEmpty()) {
             add(new AttemptList(mine, clock.instant()));
         }
     }
 
-    private Welcome words(List<AttemptRow> mine) {
+    private static Paragraph guestBanner(String expiry) {
+        var banner = new Paragraph(
+                new Span("You are a guest. " + expiry + " "),
+                new Anchor("/" + JoinView.ROUTE, "Join a class to keep it"));
+        banner.addClassName("guest-banner");
+        return banner;
+    }
+
+    private Welcome words(List<AttemptRow> attempts, Optional<Consumer<String>> startAsGuest) {
+        // After the introduction, the next thing to do is the first lab.
+        var mine = attempts.stream().filter(row -> !row.task().equals(INTRODUCTION)).toList();
         Optional<Person> person = visitor.person();
         Optional<Lab> first = mine.isEmpty() ? labs.offered().stream().findFirst() : Optional.empty();
         return person.isPresent()
                 ? Welcome.back(
                         latestOpen(mine), first, () -> openBench(FREE), () -> openBench(LOCAL), () -> openBench(SECOND))
-                : Welcome.stranger();
+                : Welcome.stranger(startAsGuest);
     }
 
     private void openBench(Task free) {
@@ -123,18 +156,35 @@ public class StartView extends Div implements BeforeEnterObserver {
     }
 
     private void startAgain(Lab lab, Mode mode) {
-        begin(lab, mode, UI.getCurrent()::navigate);
+        Runnable practice = () -> begin(lab, mode, UI.getCurrent()::navigate);
+        if (assigned.open().contains(lab.id())) {
+            offerAssignment(lab, practice);
+        } else {
+            practice.run();
+        }
     }
 
     private void enter(BeforeEnterEvent event, Wish wish) {
         Lab lab = labs.lab(wish.lab());
-        Optional<Mode> wanted = wish.modeOf(lab);
-        Optional<AttemptId> open = open(new Task.OfLab(lab.id()), wanted);
-        if (open.isPresent()) {
-            event.forwardTo("bench/" + open.get(), QueryParameters.empty());
+        if (assigned.open().contains(lab.id())) {
+            offerAssignment(lab, () -> practice(lab, wish, UI.getCurrent()::navigate));
         } else {
-            begin(lab, wanted.orElse(lab.modes().getFirst()), path -> event.forwardTo(path, QueryParameters.empty()));
+            practice(lab, wish, path -> event.forwardTo(path, QueryParameters.empty()));
         }
+    }
+
+    private void offerAssignment(Lab lab, Runnable practice) {
+        removeAll();
+        add(new AssignmentChoice(lab, assigned.assignmentsOf(lab.id()), practice));
+    }
+
+    /// Continues the open practice attempt, or starts one.
+    private void practice(Lab lab, Wish wish, Consumer<String> go) {
+        Optional<Mode> wanted = wish.modeOf(lab);
+        open(new Task.OfLab(lab.id()), wanted)
+                .ifPresentOrElse(
+                        id -> go.accept("bench/" + id),
+                        () -> begin(lab, wanted.orElse(lab.modes().getFirst()), go));
     }
 
     /// An exam asks first.

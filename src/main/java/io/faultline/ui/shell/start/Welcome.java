@@ -16,9 +16,12 @@ import io.faultline.ui.shell.signin.JoinView;
 import io.faultline.workbench.model.AttemptRow;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The words on the first page and the one thing to do next: for a stranger to join, for others to go on.
 final class Welcome extends Div {
+
+    private static final String INTRODUCTION = "Try it in one minute";
 
     private Welcome() {
         addClassName("words");
@@ -31,11 +34,26 @@ final class Welcome extends Div {
                         + "and Hyper-V Replica, and inject faults to see how they respond."));
     }
 
-    static Welcome stranger() {
+    /// @param startAsGuest opens a path as a new guest; empty if guest access is off
+    static Welcome stranger(Optional<Consumer<String>> startAsGuest) {
         var words = new Welcome();
-        words.add(words.join());
+        startAsGuest.ifPresent(start -> {
+            var introduction = new NativeButton(INTRODUCTION, _ -> start.accept("/?intro"));
+            introduction.addClassNames("btn", "primary", "big");
+            var sandbox = new NativeButton("Open the sandbox", _ -> start.accept("/?free"));
+            sandbox.addClassNames("btn", "big");
+            var act = new Div(introduction, sandbox);
+            act.addClassNames("act", "as-guest");
+            words.add(act);
+        });
+        words.add(words.join(startAsGuest.isEmpty()));
         var back = new Anchor("/" + JoinView.ROUTE + "?way=back", "I have a recovery phrase");
-        var note = new Paragraph(new Span("All you need is a class code from your instructor and your name. "), back);
+        var note = new Paragraph(
+                new Span(
+                        startAsGuest.isPresent()
+                                ? "You can start any lab as a guest, without a class code. "
+                                : "All you need is a class code from your instructor and your name. "),
+                back);
         note.addClassName("small-print");
         words.add(note);
         return words;
@@ -62,7 +80,9 @@ final class Welcome extends Div {
         }
         var second = new NativeButton("Sandbox with two sites", _ -> onSites.run());
         second.addClassNames("btn", "big");
-        act.add(free, local, second);
+        var introduction = new Anchor("/?intro", INTRODUCTION);
+        introduction.addClassNames("btn", "big");
+        act.add(free, local, second, introduction);
         words.add(act);
         return words;
     }
@@ -76,7 +96,7 @@ final class Welcome extends Div {
         return link;
     }
 
-    private Div join() {
+    private Div join(boolean primary) {
         var code = new TextField("Join a class");
         code.addClassName("code");
         code.setPlaceholder("___-___");
@@ -90,7 +110,8 @@ final class Welcome extends Div {
                                 JoinView.class,
                                 QueryParameters.simple(
                                         Map.of("code", code.getValue().strip()))));
-        go.addClassNames("btn", "primary", "big");
+        go.addClassNames("btn", "big");
+        go.setClassName("primary", primary);
         go.addClickShortcut(Key.ENTER).listenOn(code);
         var row = new Div(code, go);
         row.addClassName("join");

@@ -42,6 +42,6 @@ class LabCardTest {
 
     private static String card(Lab lab) {
         LabProgress fresh = LabProgress.of(lab, List.of(), List.of(), List.of());
-        return Screens.text(new LabCard(lab, fresh, true, (_, _) -> {}));
+        return Screens.text(LabShelfTest.card(lab, fresh, (_, _) -> {}));
     }
 }

@@ -47,7 +47,7 @@ class LabProgressTest {
     void withEverythingHandedInTheCardShowsTheResultAndOffersToStartAgain() {
         List<String> begun = new ArrayList<>();
         LabProgress progress = LabProgress.of(lab, List.of(row(1, true)), List.of(stands(1, 80, true)), List.of());
-        LabCard card = new LabCard(lab, progress, true, (which, mode) -> begun.add(which.id() + " " + mode));
+        LabCard card = LabShelfTest.card(lab, progress, (which, mode) -> begun.add(which.id() + " " + mode));
         assertThat(progress.open()).isEmpty();
         assertThat(Screens.text(card)).contains("Submitted, 80%", "Result", "Start again");
         assertThat(href(progress, lab.title())).isEqualTo("/result/1");
@@ -59,7 +59,7 @@ class LabProgressTest {
     void aLabThatNobodyBeganBeginsByItsTitle() {
         LabProgress progress = LabProgress.of(lab, List.of(), List.of(), List.of());
         assertThat(href(progress, lab.title())).isEqualTo("/?lab=everything");
-        assertThat(Screens.text(new LabCard(lab, progress, true, (_, _) -> {}))).contains("Not started");
+        assertThat(Screens.text(LabShelfTest.card(lab, progress, (_, _) -> {}))).contains("Not started");
     }
 
     @Test
@@ -72,7 +72,7 @@ class LabProgressTest {
     }
 
     private String href(LabProgress progress, String title) {
-        return Screens.all(new LabCard(lab, progress, true, (_, _) -> {}), Anchor.class).stream()
+        return Screens.all(LabShelfTest.card(lab, progress, (_, _) -> {}), Anchor.class).stream()
                 .filter(link -> link.getText().equals(title))
                 .map(Anchor::getHref)
                 .findFirst()

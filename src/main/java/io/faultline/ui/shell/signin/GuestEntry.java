@@ -1,0 +1,77 @@
+package io.faultline.ui.shell.signin;
+
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.dialog.Dialog;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.spring.annotation.SpringComponent;
+import io.faultline.course.GuestAccess;
+import io.faultline.course.classes.GuestResult;
+import io.faultline.ui.shell.LocalTimes;
+import io.faultline.ui.shell.Visitor;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/// Starts a guest session. It is called only by click listeners, so loading a page never creates an account.
+@SpringComponent
+public final class GuestEntry {
+
+    private final GuestAccess guests;
+    private final Arrival arrival;
+    private final Visitor visitor;
+    private final InstantSource clock;
+
+    GuestEntry(GuestAccess guests, Arrival arrival, Visitor visitor, InstantSource clock) {
+        this.guests = guests;
+        this.arrival = arrival;
+        this.visitor = visitor;
+        this.clock = clock;
+    }
+
+    /// Returns whether the visitor has no account and can become a guest.
+    public boolean isOffered() {
+        return visitor.person().isEmpty() && guests.isEnabled();
+    }
+
+    /// Loads the page at the given path, as a new guest unless the visitor has signed in meanwhile.
+    public void start(String path) {
+        if (visitor.person().isPresent()) {
+            UI.getCurrent().getPage().setLocation(path);
+            return;
+        }
+        switch (guests.start(Arrival.address())) {
+            // The browser is always remembered, because a guest has no other way to return.
+            case GuestResult.Started(var admission) -> arrival.enter(admission, Optional.of(path), true);
+            case GuestResult.Disabled _ -> refuse("Guest access is turned off on this server.");
+            case GuestResult.Full _ -> refuse("This server has reached its limit of guests. Try again later.");
+            case GuestResult.TooSoon(int seconds) ->
+                refuse("Too many guests have started from your network. Try again in " + Math.ceilDiv(seconds, 60)
+                        + " min.");
+        }
+    }
+
+    /// Returns the sentences that tell a guest how long their work is kept; empty for anyone else.
+    public Optional<String> expiryNotice() {
+        if (!visitor.isGuest()) {
+            return Optional.empty();
+        }
+        return guests.expiry()
+                .map(time -> "Your work is available only in this browser. It will be deleted on "
+                        + LocalTimes.ofBrowser().words(time, clock.instant()) + ", or "
+                        + GuestAccess.RETENTION.toDays() + " days after you next work in a lab.");
+    }
+
+    private static void refuse(String reason) {
+        var dialog = new Dialog(new Paragraph(reason + " With a class code, you can join a class instead."));
+        dialog.setHeaderTitle("Cannot start as a guest");
+        var join = new NativeButton("Join a class", _ -> {
+            dialog.close();
+            UI.getCurrent().navigate(JoinView.class);
+        });
+        join.addClassNames("btn", "primary");
+        var close = new NativeButton("Close", _ -> dialog.close());
+        close.addClassName("btn");
+        dialog.getFooter().add(close, join);
+        dialog.open();
+    }
+}

@@ -1,0 +1,33 @@
+package io.faultline.ui.shell.start;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.NativeButton;
+import io.faultline.lab.Lab;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// What the catalog needs to know about the visitor.
+///
+/// @param progress their progress in practice attempts at a lab
+/// @param assigned IDs of the labs that they have as open assignments
+/// @param begin starts a new practice attempt
+/// @param startAsGuest opens a path as a new guest; empty if they are signed in or guest access is off
+record CatalogVisitor(
+        boolean signedIn,
+        Function<Lab, LabProgress> progress,
+        Set<String> assigned,
+        LabWays.Begin begin,
+        Optional<Consumer<String>> startAsGuest) {
+
+    /// Returns a link to a page that needs an account, or a button if the click creates a guest.
+    ///
+    /// @param joinPath where a visitor goes who must join a class first
+    Component opener(String text, String path, String joinPath) {
+        return startAsGuest
+                .<Component>map(start -> new NativeButton(text, _ -> start.accept(path)))
+                .orElseGet(() -> new Anchor(signedIn ? path : joinPath, text));
+    }
+}

@@ -1,0 +1,119 @@
+package io.faultline.ui.shell.start;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.vaadin.flow.component.Html;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.lab.Lab;
+import io.faultline.lab.reader.CatalogEntry;
+import io.faultline.lab.reader.LabLibrary;
+import io.faultline.testing.Screens;
+import io.faultline.workbench.library.LearningPath;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LabShelfTest {
+
+    private static final LabLibrary LIBRARY = LabLibrary.shipped();
+    private static final LearningPath PATH = new LearningPath(LIBRARY.entries().stream()
+            .map(entry -> new LearningPath.Item(LIBRARY.lab(entry.id()), entry))
+            .toList());
+
+    private final List<String> started = new ArrayList<>();
+
+    /// Returns the card of a lab from a catalog without the optional keys, for a learner.
+    static LabCard card(Lab lab, LabProgress progress, LabWays.Begin begin) {
+        var entry = new CatalogEntry(lab.id(), CatalogEntry.Status.ACTIVE, 1, "", "", List.of(), List.of());
+        return new LabCard(
+                new LearningPath.Item(lab, entry),
+                List.of(),
+                new CatalogVisitor(true, _ -> progress, Set.of(), begin, Optional.empty()));
+    }
+
+    @Test
+    void everyShippedLabHasASectionAFeatureAndObjectives() {
+        assertThat(LIBRARY.entries())
+                .noneMatch(entry -> entry.section().isEmpty()
+                        || entry.feature().isEmpty()
+                        || entry.objectives().isEmpty());
+        LabShelf shelf = shelf(true, Set.of());
+        assertThat(Screens.text(shelf)).contains("0 of " + PATH.items().size() + " labs passed");
+        assertThat(Screens.all(shelf, Html.class))
+                .anyMatch(outline -> outline.getInnerHtml().contains("Prerequisite: Deploy Storage Spaces Direct"));
+    }
+
+    @Test
+    void aPrerequisiteMustBeListedEarlier(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("catalog.yaml"), "labs:\n  - { id: a, status: active, prerequisites: [b] }\n");
+
+        assertThatThrownBy(() -> LabLibrary.in(folder)).hasMessageContaining("The prerequisite 'b' is not listed");
+    }
+
+    @Test
+    void searchFindsTheLabsWithEveryWordInAnyCase() {
+        LabShelf shelf = shelf(true, Set.of());
+        TextField search = Screens.all(shelf, TextField.class).getFirst();
+
+        search.setValue(" KERBEROS credssp ");
+        assertThat(Screens.text(shelf)).contains("1 lab found");
+        assertThat(visibleCards(shelf)).singleElement().asString().contains("0x8009030E");
+        search.setValue("mainframe");
+        assertThat(visibleCards(shelf)).isEmpty();
+        search.clear();
+        assertThat(visibleCards(shelf)).hasSameSizeAs(PATH.items());
+    }
+
+    private static List<String> visibleCards(LabShelf shelf) {
+        return Screens.all(shelf, LabCard.class).stream()
+                .filter(card -> card.getParent().orElseThrow().isVisible())
+                .map(Screens::text)
+                .toList();
+    }
+
+    @Test
+    void aVisitorStartsALabAsAGuestWithAButtonAndNotALink() {
+        LabShelf shelf = shelf(false, Set.of());
+
+        assertThat(Screens.all(shelf, Anchor.class)).noneMatch(link -> link.getHref().contains("lab="));
+        Screens.click(Screens.all(shelf, NativeButton.class).getFirst());
+        assertThat(started).containsExactly("/?lab=" + LIBRARY.ids().getFirst());
+    }
+
+    @Test
+    void anAssignedLabIsMarked() {
+        assertThat(Screens.text(shelf(true, Set.of("no-san")))).containsOnlyOnce("Assigned to you");
+    }
+
+    @Test
+    void theNextLabSkipsCompletedOnesAndWrapsAround() {
+        List<String> ids = PATH.items().stream().map(item -> item.lab().id()).toList();
+
+        assertThat(PATH.next(ids.get(0), Set.of(ids.get(1)))).contains(PATH.items().get(2));
+        assertThat(PATH.next(ids.getLast(), Set.of())).contains(PATH.items().getFirst());
+        assertThat(PATH.next(ids.getFirst(), Set.copyOf(ids))).isEmpty();
+    }
+
+    private LabShelf shelf(boolean signedIn, Set<String> assigned) {
+        Optional<Consumer<String>> asGuest = signedIn ? Optional.empty() : Optional.of(started::add);
+        return new LabShelf(
+                PATH,
+                new CatalogVisitor(
+                        signedIn,
+                        lab -> LabProgress.of(lab, List.of(), List.of(), List.of()),
+                        assigned,
+                        (_, _) -> {},
+                        asGuest),
+                List.of());
+    }
+}
