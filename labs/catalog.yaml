@@ -64,6 +64,15 @@ labs:
       - Count the votes after each node failure
       - Compare sequential and simultaneous failures
 
+  - id: compare-quorum-designs
+    status: active
+    section: Quorum
+    feature: Quorum witness, stretch cluster
+    prerequisites: [two-nodes-one-missing-vote]
+    objectives:
+      - Predict the outcome of a site failure with and without a witness
+      - Retry the failure and compare the downtime
+
   - id: the-split-that-was-not
     status: active
     section: Quorum
@@ -173,10 +182,21 @@ labs:
       - Move running VMs and their storage into a cluster
       - Make the moved VMs highly available
 
+  - id: set-up-hyper-v-replica
+    status: active
+    section: Hyper-V Replica
+    feature: Hyper-V Replica Broker, test failover
+    prerequisites: [build-it-and-prove-it]
+    objectives:
+      - Prepare a cluster as a Replica server, with a Replica Broker and firewall rules
+      - Enable replication and complete the initial replication
+      - Run a test failover
+
   - id: the-site-is-gone
     status: active
     section: Hyper-V Replica
     feature: Hyper-V Replica planned and unplanned failover
+    prerequisites: [set-up-hyper-v-replica]
     objectives:
       - Enable replication and run an unplanned failover
       - Fail back with reverse replication and a planned failover

@@ -15,6 +15,7 @@ public final class Blueprints {
     private static final List<String> NAMES = List.of(
             "four-nodes-san",
             "four-nodes-no-san",
+            "introduction",
             "two-nodes-san",
             "two-sites",
             "two-sites-two-clusters",

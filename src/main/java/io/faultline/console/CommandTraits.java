@@ -31,7 +31,8 @@ public final class CommandTraits {
     }
 
     /// Returns whether a command certainly changes nothing: it consists of pipelines whose cmdlets, including those in
-    /// arguments and script blocks, only query or filter. Assignments, method calls and control statements do not count.
+    /// arguments and script blocks, only query or filter. Assignments, method calls and control statements do not
+    /// count.
     public static boolean isReadOnly(String command) {
         try {
             return reads(Syntax.read(command));

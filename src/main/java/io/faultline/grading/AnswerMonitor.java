@@ -110,7 +110,15 @@ final class AnswerMonitor implements Monitor {
 
     CarriedAnswer toCarried() {
         return new CarriedAnswer(
-                check.id(), given, tries, missed, locked != null, ruling.state(), ruling.points(), ruling.said(), truth);
+                check.id(),
+                given,
+                tries,
+                missed,
+                locked != null,
+                ruling.state(),
+                ruling.points(),
+                ruling.said(),
+                truth);
     }
 
     /// Takes over the state of an earlier try.

@@ -332,7 +332,9 @@ public final class Grader {
     /// Returns when the required actions of a step got their final results. Only by the third rules, and only in a
     /// step that has such actions, can that be before [#doneAt].
     public Optional<SimTime> actionsFinishedAt(String step) {
-        return of(step, found -> found.actionsFinished().filter(_ -> found.hasActions()).or(found::done));
+        return of(
+                step,
+                found -> found.actionsFinished().filter(_ -> found.hasActions()).or(found::done));
     }
 
     public Sheet sheet() {

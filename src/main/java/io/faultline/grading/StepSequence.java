@@ -127,7 +127,8 @@ final class StepSequence {
     private void startWhatCan(FabricState state, Moment moment) {
         for (StepWatch step : steps.values()) {
             if (!step.hasBegun()) {
-                if (allNeeded(step, need -> need.actionsFinished().or(need::done).isPresent())) {
+                if (allNeeded(
+                        step, need -> need.actionsFinished().or(need::done).isPresent())) {
                     step.begin(state, moment.quietIn(state), lastLine, moments);
                 } else if (rules.creditsEarlyWork() && allNeeded(step, this::isReachedOrSkippable)) {
                     step.becomeNext(state, moment.at(), moments);
@@ -147,6 +148,7 @@ final class StepSequence {
     }
 
     private boolean allNeeded(StepWatch step, Predicate<StepWatch> condition) {
-        return step.step.needs().stream().allMatch(id -> find(id).filter(condition).isPresent());
+        return step.step.needs().stream()
+                .allMatch(id -> find(id).filter(condition).isPresent());
     }
 }

@@ -306,7 +306,6 @@ final class StepWatch {
                 .map(Monitor::ruling)
                 .toList();
         return deeds.stream().allMatch(Ruling::holds)
-                || rules != MarkingRules.FIRST
-                        && deeds.stream().anyMatch(deed -> deed.state() == Verdict.State.PASSED);
+                || rules != MarkingRules.FIRST && deeds.stream().anyMatch(deed -> deed.state() == Verdict.State.PASSED);
     }
 }

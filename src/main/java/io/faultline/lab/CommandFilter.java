@@ -76,8 +76,8 @@ final class CommandFilter {
         PARAMETER
                 .matcher(arguments)
                 .results()
-                .forEach(found ->
-                        syntax.append(' ').append(found.group(1)).append(found.group(2) == null ? "" : VALUE));
+                .forEach(
+                        found -> syntax.append(' ').append(found.group(1)).append(found.group(2) == null ? "" : VALUE));
         return new TextBlock.Run(syntax.toString(), List.of());
     }
 

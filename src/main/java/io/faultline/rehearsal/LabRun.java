@@ -68,9 +68,10 @@ final class LabRun {
 
     /// Returns whether it completed any step later than another run did.
     boolean completesAStepAfter(LabRun other) {
-        return play.lab().steps().stream().anyMatch(step -> grader().doneAt(step.id())
-                .flatMap(done -> other.grader().doneAt(step.id()).map(done::isAfter))
-                .orElse(false));
+        return play.lab().steps().stream()
+                .anyMatch(step -> grader().doneAt(step.id())
+                        .flatMap(done -> other.grader().doneAt(step.id()).map(done::isAfter))
+                        .orElse(false));
     }
 
     Play play() {

@@ -86,7 +86,10 @@ final class LearnerRun {
         return played.stepsDone().containsAll(following)
                 || lab.faults().stream()
                         .anyMatch(fault -> fault.anchor() == Fault.Anchor.STEP_OPENED
-                                && played.stepsDone().containsAll(lab.step(fault.step()).orElseThrow().needs())
+                                && played.stepsDone()
+                                        .containsAll(lab.step(fault.step())
+                                                .orElseThrow()
+                                                .needs())
                                 && run.grader().openedAt(fault.step()).isEmpty());
     }
 

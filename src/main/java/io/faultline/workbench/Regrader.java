@@ -71,7 +71,8 @@ public final class Regrader {
     /// whose try does not replay under the revision keeps its result.
     ///
     /// @param graded the answers of each try that has been replayed, by its ID
-    private Written regradeCarried(Opening opening, Lab revised, Written written, Map<Long, List<CarriedAnswer>> graded) {
+    private Written regradeCarried(
+            Opening opening, Lab revised, Written written, Map<Long, List<CarriedAnswer>> graded) {
         List<JournalLine> lines = new ArrayList<>();
         for (JournalLine line : written.lines()) {
             if (line.kind() != JournalLine.Kind.CARRIED) {
@@ -89,12 +90,14 @@ public final class Regrader {
         return written.with(lines);
     }
 
-    private List<CarriedAnswer> answersOf(long id, Opening opening, Lab revised, Map<Long, List<CarriedAnswer>> graded) {
+    private List<CarriedAnswer> answersOf(
+            long id, Opening opening, Lab revised, Map<Long, List<CarriedAnswer>> graded) {
         List<CarriedAnswer> answers = graded.get(id);
         if (answers == null) {
             AttemptId source = new AttemptId(id);
             Written written = regradeCarried(opening, revised, around.lines().written(source), graded);
-            answers = around.replay().of(around.tasks().of(opening, revised), written) instanceof Replay.Result.Equal(var run)
+            answers = around.replay().of(around.tasks().of(opening, revised), written)
+                            instanceof Replay.Result.Equal(var run)
                     ? Branch.Knowledge.of(source, run).answers()
                     : List.of();
             graded.put(id, answers);

@@ -64,7 +64,9 @@ final class Retries {
         Optional<String> refusal = refusal(tries);
         Optional<LiveAttempt> current = attempts.find(tries.getLast().id());
         // Loading the source brings its journal up to the current simulator.
-        if (refusal.isPresent() || current.isEmpty() || attempts.find(source.id()).isEmpty()) {
+        if (refusal.isPresent()
+                || current.isEmpty()
+                || attempts.find(source.id()).isEmpty()) {
             return CompletableFuture.failedFuture(new RetryRefusedException(refusal.orElse("This attempt is closed.")));
         }
         LiveAttempt live = current.get();
@@ -95,7 +97,9 @@ final class Retries {
                         .toList();
         return new SeededAttempt(beginning, branch.run(), branch.lines(), branch.stretches(), typed)
                 .open(source.owner(), source.openedAt(), attempts, around, retry -> {
-                    around.attempts().retries().add(tries, source.id(), retry, branch.run().now());
+                    around.attempts()
+                            .retries()
+                            .add(tries, source.id(), retry, branch.run().now());
                     givens.replace(tries.getLast().id(), retry);
                 });
     }

@@ -88,7 +88,8 @@ final class Sandboxes {
         Written written = around.lines().written(sandbox.id());
         List<ScriptFile.TimedCommand> commands = written.lines().stream()
                 .filter(line -> line.kind() == JournalLine.Kind.COMMAND && !line.isSpoiled())
-                .filter(line -> new CommandLine(0, line.at(), line.text(), false).task().isEmpty())
+                .filter(line ->
+                        new CommandLine(0, line.at(), line.text(), false).task().isEmpty())
                 .map(line -> new ScriptFile.TimedCommand(line.at(), line.text()))
                 .toList();
         return ScriptFile.write(sandbox.blueprint(), sandbox.seed(), commands, written.end());

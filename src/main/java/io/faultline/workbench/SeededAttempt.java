@@ -30,7 +30,11 @@ record SeededAttempt(
     ///
     /// @param alsoStore runs in that transaction
     AttemptId open(
-            PersonId owner, Instant openedAt, OpenAttempts attempts, Surroundings around, Consumer<AttemptId> alsoStore) {
+            PersonId owner,
+            Instant openedAt,
+            OpenAttempts attempts,
+            Surroundings around,
+            Consumer<AttemptId> alsoStore) {
         Instant now = around.wall().instant();
         Mark mark = run.mark(1, lines.size(), Pace.START.paused(), Mark.Why.PACE, now);
         AttemptId id = around.journal().inTransaction(() -> {
@@ -54,8 +58,8 @@ record SeededAttempt(
         writes.add(new Write.AddMark(id, mark));
         beginning
                 .play()
-                .ifPresent(play ->
-                        writes.add(new Write.SaveSheet(id, play.lab(), run.sheet().orElseThrow(), run.now(), now)));
+                .ifPresent(play -> writes.add(
+                        new Write.SaveSheet(id, play.lab(), run.sheet().orElseThrow(), run.now(), now)));
         return writes;
     }
 }

@@ -170,7 +170,10 @@ public class Workbench {
         }
         return CompletableFuture.supplyAsync(
                 () -> attempts.find(id)
-                        .map(live -> TryMeter.summarize(around.replay(), live.beginning(), around.lines().written(id))),
+                        .map(live -> TryMeter.summarize(
+                                around.replay(),
+                                live.beginning(),
+                                around.lines().written(id))),
                 Thread::startVirtualThread);
     }
 

@@ -17,7 +17,8 @@ class WhereTest {
 
     @Test
     void aPipeInsideAnArgumentStartsNoCommand() {
-        assertThat(Where.of("", "Start-VM -Name 'it''s | (' -VM (Get-VM | Sort-Object)").cmdlet())
+        assertThat(Where.of("", "Start-VM -Name 'it''s | (' -VM (Get-VM | Sort-Object)")
+                        .cmdlet())
                 .isEqualTo("Start-VM");
     }
 }

@@ -142,14 +142,17 @@ class GuestAccessTest {
                         join information_schema.table_constraints child on child.constraint_name = r.constraint_name
                         join information_schema.table_constraints parent
                           on parent.constraint_name = r.unique_constraint_name
-                        where lower(parent.table_name) = 'attempt' and r.delete_rule not in ('CASCADE', 'SET NULL')""")
-                .query(String.class)
-                .list();
+                        where lower(parent.table_name) = 'attempt' and r.delete_rule not in ('CASCADE', 'SET NULL')""").query(String.class).list();
 
         assertThat(referring)
                 .filteredOn(table -> !GuestTables.ATTEMPT_DETAILS.contains(table))
                 .containsExactlyInAnyOrder(
-                        "attempt", "assigned_attempt", "grade_override", "manual_mark", "regrade_result", "regrade_row");
+                        "attempt",
+                        "assigned_attempt",
+                        "grade_override",
+                        "manual_mark",
+                        "regrade_result",
+                        "regrade_row");
     }
 
     private Admission becomeGuest() {

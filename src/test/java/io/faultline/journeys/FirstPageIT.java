@@ -20,6 +20,18 @@ class FirstPageIT extends Journey {
         assertThat(errors).isEmpty();
     }
 
+    @Test
+    void aVisitorMigratesAVmWithTwoClicksAndNoTyping() {
+        open("/");
+        JoinIT.button(page, "Try it in one minute").click();
+        JoinIT.button(page, "Live migrate WEB01").click();
+
+        page.getByText("WEB01 moved from HV01 to HV02").first().waitFor();
+        assertThat(page.locator(".identity").textContent()).contains("Guest");
+        assertThat(JoinIT.button(page, "Cut power to HV02").isEnabled()).isTrue();
+        picture("introduction");
+    }
+
     /// 382 kB for the start page, and 765 kB with all that comes until the first lab is open.
     @Test
     void aFirstVisitIsLightAndSoIsTheWayIntoALab() {

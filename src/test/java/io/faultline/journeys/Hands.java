@@ -64,7 +64,8 @@ final class Hands {
     /// @param look before each thing that is done, once what it needs is open
     void follow(Way way, Runnable look) {
         if (way.lab().hasFabric()) {
-            assertThat(page.locator(".bench-map :is(fabric-map, .list-twin, storage-pool, replica-grounds):visible").first())
+            assertThat(page.locator(".bench-map :is(fabric-map, .list-twin, storage-pool, replica-grounds):visible")
+                            .first())
                     .containsText("HV01");
             stopTheClock();
         }

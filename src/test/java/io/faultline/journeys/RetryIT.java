@@ -25,27 +25,32 @@ class RetryIT extends Journey {
         JoinIT.join(page, "Rita Retry");
         JoinIT.button(page, "Open the sandbox").click();
         Path file = Files.writeString(folder.resolve("outage.yaml"), OUTAGE, StandardCharsets.UTF_16);
-        page.waitForFileChooser(() -> JoinIT.button(page, "Open blueprint").click()).setFiles(file);
+        page.waitForFileChooser(() -> JoinIT.button(page, "Open blueprint").click())
+                .setFiles(file);
         assertThat(page.locator("command-line")).containsText("Invoke-Fault -PowerLoss HV01");
         String first = page.url();
 
         JoinIT.button(page, "Repair all").click();
         assertThat(page.locator("command-line")).containsText("Repair-Fault");
         picture("sandbox-tools");
-        Path saved = page.waitForDownload(() -> link("Save with script").click()).path();
+        Path saved =
+                page.waitForDownload(() -> link("Save with script").click()).path();
         org.assertj.core.api.Assertions.assertThat(saved).content().contains("at 60s Invoke-Fault -PowerLoss HV01");
 
         page.navigate(first + "?at=30");
         JoinIT.button(page, "Try again from here").click();
         picture("retry-dialog");
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Try again").setExact(true))
+        page.getByRole(
+                        AriaRole.BUTTON,
+                        new Page.GetByRoleOptions().setName("Try again").setExact(true))
                 .click();
         link("Compare tries").click();
 
         assertThat(page.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText("SQL01")))
                 .containsText(Pattern.compile("Offline for 295 s, 1 move.*No downtime"));
         picture("tries");
-        org.assertj.core.api.Assertions.assertThat(Axe.serious(page, "two tries")).isEmpty();
+        org.assertj.core.api.Assertions.assertThat(Axe.serious(page, "two tries"))
+                .isEmpty();
     }
 
     private Locator link(String name) {

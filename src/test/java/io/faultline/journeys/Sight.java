@@ -5,6 +5,7 @@ import java.util.List;
 
 /// What of the open task somebody at a bench does not see. A pane may scroll, but never by hand for what is to be done
 /// now: its task, its question with all that answers it, the line that it suggests, and the way to the next step.
+/// A question may be out of sight while the page offers the button that scrolls to it.
 final class Sight {
     /// The page, and all that holds the panes, shows itself whole.
     static final String STILL = """
@@ -59,7 +60,11 @@ final class Sight {
                 if (over) return `${words(over)} lies over ${name} ${words(part)}`;
                 return isCut(part) ? `the text of ${name} ${words(part)} is cut` : '';
               };
+              const excused = name => name === 'the line'
+                ? document.querySelector('.task.now > .asked-card')
+                : name !== 'the way on' && document.querySelector('.to-question[data-offered]');
               const look = () => Object.entries(parts)
+                .filter(([name]) => !excused(name))
                 .flatMap(([name, where]) => [...document.querySelectorAll(where)]
                   .filter(part => part.checkVisibility({visibilityProperty: true}))
                   .map(part => wrong(name, part)))

@@ -36,8 +36,7 @@ class LabLintLearnersTest {
 
     @Test
     void aPenaltyForAHarmlessErrorFailsTheRepeatingLearner() {
-        DraftLab draft = draft(3)
-                .with("lab.yaml", "event: QuorumLost", "event: CommandRefused")
+        DraftLab draft = draft(3).with("lab.yaml", "event: QuorumLost", "event: CommandRefused")
                 .with("lab.yaml", "{{seen.votes}} of {{seen.needed}} votes.", "A command failed at {{seen.at}}.");
         assertThat(findings(draft)).singleElement().asString().contains("repeats each command", "'quorum'");
     }
@@ -73,7 +72,11 @@ class LabLintLearnersTest {
 
     @Test
     void workAheadOfAnOpenQuestionIsLostOnlyByOlderRules() {
-        assertThat(findings(withQuestion(2))).singleElement().asString().startsWith("W023 ").contains("a step ahead");
+        assertThat(findings(withQuestion(2)))
+                .singleElement()
+                .asString()
+                .startsWith("W023 ")
+                .contains("a step ahead");
         assertThat(findings(withQuestion(3))).isEmpty();
     }
 

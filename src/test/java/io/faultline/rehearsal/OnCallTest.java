@@ -50,11 +50,13 @@ class OnCallTest {
     void everyCodeInADebriefIsLoggedAtTheStartAndCanBeLookedUp() {
         List<String> codes = new ArrayList<>();
         for (Play play : PLAYS.values()) {
-            Matcher found = Pattern.compile("0x\\p{XDigit}{8}").matcher(play.variant().text("{{incident.evidence}}"));
+            Matcher found =
+                    Pattern.compile("0x\\p{XDigit}{8}").matcher(play.variant().text("{{incident.evidence}}"));
             if (found.find()) {
                 codes.add(found.group());
                 assertThat(errorsAtTheStart(play)).anyMatch(text -> text.contains(found.group()));
-                assertThat(Shell.interpret(Rehearsal.of(play).state(), SimTime.ZERO, "certutil -error " + found.group()))
+                assertThat(Shell.interpret(
+                                Rehearsal.of(play).state(), SimTime.ZERO, "certutil -error " + found.group()))
                         .isNotInstanceOf(Reply.Failed.class);
             }
         }

@@ -12,10 +12,10 @@ import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.JournalLine;
+import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
-import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.model.Written;
 import io.faultline.workbench.replay.Replay;
@@ -57,7 +57,8 @@ public final class AttemptLoad {
         System.exit(0);
     }
 
-    /// Prints the milliseconds and the allocated bytes of reopening 30 minutes of work, and of retrying it from its end.
+    /// Prints the milliseconds and the allocated bytes of reopening 30 minutes of work, and of retrying it from its
+    /// end.
     private static void retry() {
         var threads = (com.sun.management.ThreadMXBean) java.lang.management.ManagementFactory.getThreadMXBean();
         try (TestBench bench = TestBench.inMemory()) {
@@ -65,9 +66,11 @@ public final class AttemptLoad {
             double[][] samples = new double[4][200];
             for (int round = 0; round < samples[0].length; round++) {
                 AttemptId id = bench.open(LAB);
-                bench.around.lines().write(halfAnHour().stream()
-                        .<Write>map(line -> new Write.AddLine(id, line))
-                        .toList());
+                bench.around
+                        .lines()
+                        .write(halfAnHour().stream()
+                                .<Write>map(line -> new Write.AddLine(id, line))
+                                .toList());
                 List<Runnable> sides = List.of(() -> bench.attempt(id), () -> {
                     var started = new Retries(bench.attempts, bench.around, Givens.NONE, Runnable::run)
                             .start(bench.attempt(id).opening(), new RetryPoint.At(SimTime.ofSeconds(30 * 60)));

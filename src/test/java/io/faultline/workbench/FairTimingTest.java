@@ -46,7 +46,8 @@ class FairTimingTest {
 
     @Test
     void thereIsNoWarningOnceThePredictionIsEntered() {
-        assertThat(atSecondStep().answer("guess", "1").run(POWER_LOSS).journal()).endsWith(POWER_LOSS);
+        assertThat(atSecondStep().answer("guess", "1").run(POWER_LOSS).journal())
+                .endsWith(POWER_LOSS);
     }
 
     @Test
@@ -67,7 +68,9 @@ class FairTimingTest {
         }
 
         assertThat(session.notices()).containsExactly(Notice.Kind.DEADLINE);
-        assertThat(session.run("Repair-Fault -PowerLoss HV02").verdict("repaired").state())
+        assertThat(session.run("Repair-Fault -PowerLoss HV02")
+                        .verdict("repaired")
+                        .state())
                 .isEqualTo(Verdict.State.PASSED);
     }
 

@@ -72,13 +72,16 @@ class RetriesTest {
         assertThat(second.sheet().score().penalty()).isEqualTo(3);
         assertThat(second.sheet().answer("guess").orElseThrow().given()).isEqualTo("5");
         assertThat(second.verdict("guess").points()).as("half, for making it").isEqualTo(10);
-        assertThat(second.verdict("nodes").points()).as("half, on the second try").isEqualTo(10);
+        assertThat(second.verdict("nodes").points())
+                .as("half, on the second try")
+                .isEqualTo(10);
         assertThat(second.sheet().done()).containsExactly("move", "fail");
     }
 
     @Test
     void aMissedPredictionDoesNotEarnFullPointsInARetry() {
-        LabSession first = open(LAB, Mode.GUIDED).moveVm().run(POWER_LOSS).run(POWER_LOSS).fastForward(5);
+        LabSession first =
+                open(LAB, Mode.GUIDED).moveVm().run(POWER_LOSS).run(POWER_LOSS).fastForward(5);
 
         LabSession second = retry(first, SECOND_STEP);
         second.answer("guess", "250").answer("nodes", "4").run(POWER_LOSS).fastForward(5);
@@ -161,7 +164,8 @@ class RetriesTest {
         LabSession first = open(new Task.FreeBench("four-nodes-san"), Mode.GUIDED);
         first.fastForward(1).run("Invoke-Fault -PowerLoss HV01").fastForward(10);
         LabSession second = retry(first, new RetryPoint.At(SimTime.ofSeconds(30)));
-        second.run("(Get-Cluster).ResiliencyDefaultPeriod = 40", "Invoke-Fault -PowerLoss HV01").fastForward(10);
+        second.run("(Get-Cluster).ResiliencyDefaultPeriod = 40", "Invoke-Fault -PowerLoss HV01")
+                .fastForward(10);
 
         assertThat(sql01(first).downtime().minus(sql01(second).downtime())).isEqualTo(Duration.ofSeconds(200));
         assertThat(sql01(second).moves()).isEqualTo(1);

@@ -59,8 +59,8 @@ public final class DurationField extends TypedField<BigDecimal> {
             total = total.add(amount.get().multiply(seconds.get()));
         }
         return end > 0 && end == text.length()
-                ? Optional.of(
-                        total.divide(unitSeconds, decimals, RoundingMode.HALF_UP).stripTrailingZeros())
+                ? Optional.of(total.divide(unitSeconds, decimals, RoundingMode.HALF_UP)
+                        .stripTrailingZeros())
                 : Optional.empty();
     }
 

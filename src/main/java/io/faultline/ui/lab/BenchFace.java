@@ -2,10 +2,10 @@ package io.faultline.ui.lab;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
+import io.faultline.lab.Step;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
-import io.faultline.lab.Step;
 import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.ui.lab.tries.RetryStepButton;
 import io.faultline.workbench.Attempt;

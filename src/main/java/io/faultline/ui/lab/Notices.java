@@ -75,7 +75,9 @@ final class Notices extends Div implements Pane {
 
     /// Of no more interest where the clock has stopped for good.
     private static boolean isAboutTime(Notice notice) {
-        return notice.kind() == Notice.Kind.PAUSED_UNWATCHED || notice.kind() == Notice.Kind.NOTHING_DUE || notice.kind() == Notice.Kind.DEADLINE;
+        return notice.kind() == Notice.Kind.PAUSED_UNWATCHED
+                || notice.kind() == Notice.Kind.NOTHING_DUE
+                || notice.kind() == Notice.Kind.DEADLINE;
     }
 
     private Div handedIn() {

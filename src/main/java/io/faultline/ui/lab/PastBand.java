@@ -5,8 +5,8 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.kernel.SimTime;
-import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.tries.RetryDialogs;
+import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.Attempt;
 import java.util.Optional;
 

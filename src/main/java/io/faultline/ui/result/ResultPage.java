@@ -36,7 +36,8 @@ final class ResultPage extends Div {
                 && sections.keySet().stream()
                         .flatMap(step -> result.rows(step).stream())
                         .anyMatch(row -> row.lost() > 0)) {
-            rows.add(new Checkbox("Show only lost points", change -> rows.setClassName("only-lost", change.getValue())));
+            rows.add(
+                    new Checkbox("Show only lost points", change -> rows.setClassName("only-lost", change.getValue())));
         }
         sections.values().forEach(rows::add);
         Aside side = new Aside(new Costs(result), new VariantCard(result));
@@ -56,7 +57,8 @@ final class ResultPage extends Div {
             return ways;
         }
         if (result.isPractice() && assigned) {
-            ways.add(new Paragraph("This lab is also assigned to you. This attempt does not count for the assignment."));
+            ways.add(
+                    new Paragraph("This lab is also assigned to you. This attempt does not count for the assignment."));
         }
         if (assigned && (result.isPractice() || result.isOver())) {
             ways.add(back("/?lab=" + result.lab().id(), "Go to the assignment"));

@@ -125,7 +125,12 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         boolean withheld = attempt.purpose() == Purpose.WITHHELD && !attempt.isReadOnly();
         List<AttemptId> one = withheld ? List.of() : List.of(attempt.id());
         return new ClosedResult(
-                attempt.id(), attempt.title(), attempt.purpose(), closed.why(), standings.of(one), standings.checks(one));
+                attempt.id(),
+                attempt.title(),
+                attempt.purpose(),
+                closed.why(),
+                standings.of(one),
+                standings.checks(one));
     }
 
     @Override

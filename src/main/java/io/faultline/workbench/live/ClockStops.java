@@ -33,8 +33,9 @@ final class ClockStops {
 
     /// Advances to the next event, but not past the announced timer or a deadline.
     void step(Run run) {
-        Optional<SimTime> deadline =
-                nextStop(run, stoppedStepping).filter(stop -> stop.isAfter(run.now())).or(() -> deadline(run).map(end -> end.plusMicros(-1)));
+        Optional<SimTime> deadline = nextStop(run, stoppedStepping)
+                .filter(stop -> stop.isAfter(run.now()))
+                .or(() -> deadline(run).map(end -> end.plusMicros(-1)));
         Optional<SimTime> timer = NotableTimers.first(run.pending()).map(pending -> new SimTime(pending.dueAt()));
         SimTime longest = run.now().plus(LONGEST_STEP);
         SimTime limit = Stream.concat(deadline.stream(), timer.stream())
@@ -93,7 +94,8 @@ final class ClockStops {
                 Kind.DEADLINE,
                 run.now(),
                 "Paused before a deadline: an open task must be completed within "
-                        + Units.elapsed(end.microsSince(run.now()) / 1e6) + " of simulated time. Select Play to continue.");
+                        + Units.elapsed(end.microsSince(run.now()) / 1e6)
+                        + " of simulated time. Select Play to continue.");
         return end;
     }
 }

@@ -27,7 +27,8 @@ final class PredictionGuard {
     /// @return the warning, if they must not be run this time
     Optional<String> check(Run run, List<Command> commands) {
         Optional<Grader> grader = run.stage().grader();
-        List<Check> atRisk = new ArrayList<>(grader.map(Grader::predictionsAtRisk).orElse(List.of()));
+        List<Check> atRisk =
+                new ArrayList<>(grader.map(Grader::predictionsAtRisk).orElse(List.of()));
         atRisk.removeIf(prediction -> warned.contains(prediction.id()));
         if (atRisk.isEmpty()) {
             return Optional.empty();

@@ -146,7 +146,10 @@ public final class Turns {
 
     void setReplaced(boolean replaced) {
         run.setReplaced(replaced);
-        notices.set(Kind.REPLACED, Optional.of(new Notice(Kind.REPLACED, run.now(), Notices.REPLACED)).filter(_ -> replaced));
+        notices.set(
+                Kind.REPLACED,
+                Optional.of(new Notice(Kind.REPLACED, run.now(), Notices.REPLACED))
+                        .filter(_ -> replaced));
         showing.changed();
     }
 

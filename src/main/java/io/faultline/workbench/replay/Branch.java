@@ -65,7 +65,8 @@ public final class Branch {
                 }
             }
         }
-        if (branch.stretches.size() < source.stretches().size() && beginning.play().isPresent()) {
+        if (branch.stretches.size() < source.stretches().size()
+                && beginning.play().isPresent()) {
             throw new RetryRefusedException("This moment is from before a simulator update, and retrying it would lose "
                     + "the points that you kept. Choose a later moment.");
         }
@@ -86,7 +87,15 @@ public final class Branch {
     public List<Stretch> stretches() {
         return stretches.stream()
                 .map(s -> new Stretch(
-                        s.number(), s.parent(), s.leftAt(), s.leftLine(), 1, s.model(), s.begunAt(), s.kept(), s.before()))
+                        s.number(),
+                        s.parent(),
+                        s.leftAt(),
+                        s.leftLine(),
+                        1,
+                        s.model(),
+                        s.begunAt(),
+                        s.kept(),
+                        s.before()))
                 .toList();
     }
 
@@ -110,7 +119,8 @@ public final class Branch {
                 .filter(Objects::nonNull)
                 .min(Comparator.naturalOrder())
                 .flatMap(failed -> lines.reversed().stream()
-                        .filter(line -> line.kind() == JournalLine.Kind.COMMAND && !line.at().isAfter(failed))
+                        .filter(line -> line.kind() == JournalLine.Kind.COMMAND
+                                && !line.at().isAfter(failed))
                         .findFirst());
     }
 
@@ -156,7 +166,9 @@ public final class Branch {
         }
         for (CarriedAnswer answer : knowledge.answers()) {
             if (!known.answers().contains(answer)) {
-                append(JournalLine.Kind.CARRIED, new CarriedLine(knowledge.source().value(), answer).text());
+                append(
+                        JournalLine.Kind.CARRIED,
+                        new CarriedLine(knowledge.source().value(), answer).text());
             }
         }
     }

@@ -160,7 +160,10 @@ public final class Run {
             case ANSWER -> stage.answer(before(text, '='), text.substring(text.indexOf('=') + 1));
             case HINT -> stage.replayHint(before(text, '#'), Integer.parseInt(text.substring(text.indexOf('#') + 1)));
             case HAND_IN -> stage.handIn();
-            case CARRIED -> stage.grader().ifPresent(grader -> grader.restore(CarriedLine.parse(text).answer()));
+            case CARRIED ->
+                stage.grader()
+                        .ifPresent(
+                                grader -> grader.restore(CarriedLine.parse(text).answer()));
             case PASS -> stage.grader().ifPresent(grader -> grader.pass(text));
         }
     }

@@ -72,7 +72,8 @@ public final class TryMeter implements Witness {
     }
 
     private static void update(Map<String, Track> tracks, Map<String, List<String>> onlineOn, SimTime now) {
-        onlineOn.forEach((name, hosts) -> tracks.computeIfAbsent(name, _ -> new Track()).update(hosts, now));
+        onlineOn.forEach(
+                (name, hosts) -> tracks.computeIfAbsent(name, _ -> new Track()).update(hosts, now));
         tracks.forEach((name, track) -> {
             if (!onlineOn.containsKey(name)) {
                 track.endOutage(now); // it was removed

@@ -50,7 +50,9 @@ public final class RetryTable {
                         earlier.size() + 1,
                         branchedAt.micros())
                 .update();
-        sql.sql("update attempt set replaced = true where id = ?").param(current).update();
+        sql.sql("update attempt set replaced = true where id = ?")
+                .param(current)
+                .update();
         sql.sql("update answer_draft set attempt_id = ? where attempt_id = ?")
                 .params(retry.value(), current)
                 .update();

@@ -76,7 +76,8 @@ class BenchPageTest extends BrowserlessTest {
     private static Component part(Component root, String className) {
         return all(root)
                 .filter(c -> !c.getElement().isTextNode() && c.hasClassName(className))
-                .findFirst().orElseThrow();
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Stream<Component> all(Component root) {

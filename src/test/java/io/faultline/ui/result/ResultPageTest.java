@@ -105,8 +105,8 @@ class ResultPageTest {
     @Test
     void everyTimeLeadsToTheBenchAtThatSecondAndAgainBeginsANewAttempt() {
         List<String> begun = new ArrayList<>();
-        ResultPage page = new ResultPage(
-                result(done.handIn(), Mode.ASSISTED), () -> begun.add("again"), Optional.empty(), false);
+        ResultPage page =
+                new ResultPage(result(done.handIn(), Mode.ASSISTED), () -> begun.add("again"), Optional.empty(), false);
         assertThat(Screens.all(page, Anchor.class))
                 .filteredOn(link -> link.hasClassName("moment"))
                 .hasSizeGreaterThan(6)
@@ -131,7 +131,8 @@ class ResultPageTest {
 
     @Test
     void lostPointsAreExplainedAndAddUp() {
-        PlayedLab early = PlayedLab.in(Mode.ASSISTED).hint("pause", 1).throughThePause().handIn();
+        PlayedLab early =
+                PlayedLab.in(Mode.ASSISTED).hint("pause", 1).throughThePause().handIn();
         Score score = early.sheet().score();
         int inChecks = score.possible() - score.earned() - score.waiting() - 2;
 

@@ -58,7 +58,8 @@ public final class ErrorLookupCmdlets {
 
     private static Listing net(Call call) {
         String typed = argumentOf(call, "helpmsg", "helpmsg");
-        int code = parse(call, typed, "\\d{1,5}", "Specify a decimal code. For a hexadecimal one, run certutil -error.");
+        int code =
+                parse(call, typed, "\\d{1,5}", "Specify a decimal code. For a hexadecimal one, run certutil -error.");
         return lines("", find(call, code, typed).message(), "");
     }
 

@@ -35,7 +35,8 @@ class MinePart implements FirstPagePart, AssignedLabs {
     public Set<String> open() {
         var times = LocalTimes.ofBrowser();
         return services.assignments().mine().stream()
-                .filter(given -> MineState.of(given, times, clock.instant()).act().isPresent())
+                .filter(given ->
+                        MineState.of(given, times, clock.instant()).act().isPresent())
                 .map(MyAssignment::lab)
                 .collect(Collectors.toSet());
     }

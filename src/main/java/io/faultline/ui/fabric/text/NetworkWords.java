@@ -25,8 +25,7 @@ final class NetworkWords {
             case NetworkEvent.LineChanged(var network, int loss, int latency) ->
                 loss == 0 && latency == 0
                         ? names.network(network) + " no longer has packet loss or added latency"
-                        : names.network(network) + " has " + loss + "% packet loss and a latency of " + latency
-                                + " ms";
+                        : names.network(network) + " has " + loss + "% packet loss and a latency of " + latency + " ms";
             case NetworkEvent.SiteLineLost(var site, var other) ->
                 "The WAN link between " + site + " and " + other + " is down";
             case NetworkEvent.SiteLineReturned(var site, var other) ->

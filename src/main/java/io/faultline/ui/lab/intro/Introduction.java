@@ -33,9 +33,12 @@ public final class Introduction extends Article implements Pane {
         this.bench = bench;
         addClassNames("step-text", "introduction");
         getElement().setAttribute("tabindex", "0").setAttribute("aria-label", "Introduction");
-        migrate = new IntroductionStep("1. Live migrate a VM", "Move " + VM + " to the other host while it runs.", bench);
+        migrate =
+                new IntroductionStep("1. Live migrate a VM", "Move " + VM + " to the other host while it runs.", bench);
         cutPower = new IntroductionStep(
-                "2. Cut a host's power", "Fail the host of " + VM + ". This command exists only in the simulator.", bench);
+                "2. Cut a host's power",
+                "Fail the host of " + VM + ". This command exists only in the simulator.",
+                bench);
         recover = new IntroductionStep(
                 "3. See why it recovered",
                 "Watch the cluster respond. It takes about 20 seconds here, and over 4 minutes with the default settings.",
@@ -68,13 +71,16 @@ public final class Introduction extends Article implements Pane {
         offerCommands(glance.view().state(), migrated);
         boolean paused = !glance.view().pace().running() && !bench.isReadOnly();
         notice.setText(
-                paused ? "The clock is paused. Select Play to continue." : "This failover cluster has two hosts and one VM.");
+                paused
+                        ? "The clock is paused. Select Play to continue."
+                        : "This failover cluster has two hosts and one VM.");
     }
 
     private void offerCommands(FabricState state, boolean migrated) {
         Optional<Vm> vm = state.vmsCalled(VM).findFirst();
         boolean ready = !bench.isReadOnly()
-                && vm.filter(found -> found.isRunning() && state.migrationOf(found.id()).isEmpty())
+                && vm.filter(found -> found.isRunning()
+                                && state.migrationOf(found.id()).isEmpty())
                         .isPresent();
         List<String> stopped = state.hosts().stream()
                 .filter(host -> !host.isRunning())

@@ -37,11 +37,12 @@ record IntroductionProgress(String migration, String powerLoss, List<String> rec
         for (Recorded<Event> entry : events) {
             Event event = entry.event();
             if (event instanceof LiveMigrationCompleted moved && isOurs(moved.vm()) && migration.isEmpty()) {
-                migration = VM + " moved from " + moved.from().name() + " to " + moved.to().name()
-                        + " and was paused for only " + moved.blackoutMillis() + " ms.";
+                migration = VM + " moved from " + moved.from().name() + " to "
+                        + moved.to().name() + " and was paused for only " + moved.blackoutMillis() + " ms.";
             } else if (recovered && failedOver) {
                 continue;
-            } else if (event instanceof HostPowerLost lost && lost.vms().stream().anyMatch(IntroductionProgress::isOurs)) {
+            } else if (event instanceof HostPowerLost lost
+                    && lost.vms().stream().anyMatch(IntroductionProgress::isOurs)) {
                 powerLoss = lost.host().name() + " lost power, and " + VM + " stopped with it.";
                 lostAt = entry.at();
                 recovery.clear();
@@ -59,10 +60,11 @@ record IntroductionProgress(String migration, String powerLoss, List<String> rec
 
     private static Optional<String> explain(Event event) {
         if (event instanceof NodeIsolated isolated) {
-            return Optional.of("the cluster had missed the heartbeats of " + isolated.node().name()
-                    + " and marked it Isolated, in case it came back.");
+            return Optional.of("the cluster had missed the heartbeats of "
+                    + isolated.node().name() + " and marked it Isolated, in case it came back.");
         } else if (event instanceof NodeDown down && down.reason() == DownReason.RESILIENCY_PERIOD_ENDED) {
-            return Optional.of("the resiliency period expired, and " + down.node().name() + " was marked Down.");
+            return Optional.of(
+                    "the resiliency period expired, and " + down.node().name() + " was marked Down.");
         } else if (event instanceof RoleFailedOver role && isOurs(role.vm())) {
             return Optional.of(VM + " failed over to " + role.to().name()
                     + ", which had quorum and access to its disk on shared storage.");

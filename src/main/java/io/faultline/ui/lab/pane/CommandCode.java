@@ -30,7 +30,8 @@ public final class CommandCode extends Code {
     /// Gives the `code` elements of sanitized HTML the same wrapping and mark.
     public static String format(String html) {
         return CODE.matcher(html).replaceAll(code -> {
-            String words = WORD.matcher(code.group(1)).replaceAll(word -> word.group().contains("-") ? UNBROKEN : "$0");
+            String words =
+                    WORD.matcher(code.group(1)).replaceAll(word -> word.group().contains("-") ? UNBROKEN : "$0");
             String tag = SimulatorOnly.isUsedIn(code.group(1)) ? "<code class=\"simulator-only\">" : "<code>";
             return Matcher.quoteReplacement(tag + words + "</code>");
         });

@@ -10,10 +10,10 @@ import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.fabric.command.StorageCommand;
 import io.faultline.fabric.host.Host;
+import io.faultline.fabric.host.HostCertificate;
 import io.faultline.fabric.host.HostPower;
 import io.faultline.fabric.network.Line;
 import io.faultline.fabric.network.Network;
-import io.faultline.fabric.host.HostCertificate;
 import io.faultline.fabric.replica.ReplicaGround;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.DriveCondition;
@@ -59,7 +59,9 @@ final class FaultRepairs {
         if (witness != null && !cluster.rules().offline().contains(CoreResource.WITNESS)) {
             addIf(!witness.unreachedBy().isEmpty(), new Incident.CutWitness(cluster.id(), List.of()));
             var failure = cluster.quorum().failure();
-            addIf(!witness.online() && (failure == null || !failure.repaired()), new Incident.RepairWitness(cluster.id()));
+            addIf(
+                    !witness.online() && (failure == null || !failure.repaired()),
+                    new Incident.RepairWitness(cluster.id()));
         }
     }
 
@@ -99,7 +101,8 @@ final class FaultRepairs {
                     new ReplicationCommand.SetCertificate(certificate.host(), HostCertificate.Flaw.NONE));
         }
         ground.brokers()
-                .forEach(broker -> addIf(!broker.online(), new ReplicationCommand.SetBrokerAccount(broker.cluster(), true)));
+                .forEach(broker ->
+                        addIf(!broker.online(), new ReplicationCommand.SetBrokerAccount(broker.cluster(), true)));
     }
 
     private void addIf(boolean faulty, Command repair) {

@@ -62,7 +62,10 @@ public final class SandboxTools extends Div implements Pane {
                 DownloadHandler.fromInputStream(_ -> {
                     byte[] file = content.get().getBytes(StandardCharsets.UTF_8);
                     return new DownloadResponse(
-                            new ByteArrayInputStream(file), "sandbox.yaml", "application/yaml;charset=utf-8", file.length);
+                            new ByteArrayInputStream(file),
+                            "sandbox.yaml",
+                            "application/yaml;charset=utf-8",
+                            file.length);
                 }),
                 "Save with script");
         link.addClassNames("btn", "small");
@@ -99,7 +102,8 @@ public final class SandboxTools extends Div implements Pane {
             }
             if (failure.getCause() instanceof ProblemException invalid) {
                 return () -> tell(
-                        "error", invalid.problems().stream().map(Problem::toString).toList());
+                        "error",
+                        invalid.problems().stream().map(Problem::toString).toList());
             }
             throw new CompletionException(failure);
         });

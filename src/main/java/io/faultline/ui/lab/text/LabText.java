@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
+import io.faultline.ui.lab.intro.Introduction;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
@@ -54,6 +55,7 @@ public final class LabText extends Div implements Pane {
     private final Map<Integer, StepText> texts = new TreeMap<>();
     private final Optional<HintBar> hint;
     private Optional<Lab> lab;
+    private final Optional<Introduction> introduction;
     private @Nullable StepText text;
     private @Nullable Glance last;
     private int shown = -1;
@@ -62,6 +64,7 @@ public final class LabText extends Div implements Pane {
         this.bench = bench;
         this.attempt = attempt;
         this.lab = attempt.lab();
+        this.introduction = Introduction.of(bench, attempt.task());
         addClassName("lab-text");
         article.getElement().setAttribute("tabindex", "-1");
         tabs = new StepTabs(lab.map(Lab::steps).orElse(List.of()), this::turnTo);
@@ -73,7 +76,7 @@ public final class LabText extends Div implements Pane {
             article.getElement().executeJs("this.focus({preventScroll: true})");
         });
         if (lab.isEmpty()) {
-            add(new FreeBench(bench, attempt.task()));
+            introduction.ifPresentOrElse(this::add, () -> add(new FreeBench(bench, attempt.task())));
             return;
         }
         Span gap = new Span();
@@ -90,6 +93,7 @@ public final class LabText extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         last = glance;
+        introduction.ifPresent(pane -> pane.show(glance));
         glance.view().newConsole().forEach(entry -> typed.add(entry.typed().strip()));
         showSheet(glance);
     }
@@ -158,7 +162,9 @@ public final class LabText extends Div implements Pane {
                 texts.computeIfAbsent(index, _ -> new StepText(step, of, attempt.mode(), bench, attempt.startsAt()));
         text = turnedTo;
         article.removeAll();
-        article.add(turnedTo, rules);
+        article.add(turnedTo);
+        bench.stepAction(step).ifPresent(article::add);
+        article.add(rules);
         article.getElement().setAttribute("aria-labelledby", StepTabs.id(index));
         tabs.choose(index);
         bench.turned(step);

@@ -29,7 +29,11 @@ public final class PastText extends Div {
         Article article = new Article(new H2(attempt.lab().isPresent() ? "Grading history" : "History"));
         article.addClassNames("step-text", "past-text");
         if (decisions.isEmpty()) {
-            article.add(new Paragraph(attempt.lab().isPresent() ? "No results are available for this attempt yet." : "This is the sandbox at an earlier time. Try again from here to see what a different action would have changed."));
+            article.add(
+                    new Paragraph(
+                            attempt.lab().isPresent()
+                                    ? "No results are available for this attempt yet."
+                                    : "This is the sandbox at an earlier time. Try again from here to see what a different action would have changed."));
         }
         OrderedList list = new OrderedList();
         list.addClassName("decisions");

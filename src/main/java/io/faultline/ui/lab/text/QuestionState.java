@@ -44,7 +44,12 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
     }
 
     static QuestionState of(
-            Check check, Question question, MarkingRules rules, Sheet sheet, Telling telling, Optional<LocalTime> startsAt) {
+            Check check,
+            Question question,
+            MarkingRules rules,
+            Sheet sheet,
+            Telling telling,
+            Optional<LocalTime> startsAt) {
         Answered answered =
                 sheet.answer(check.id()).orElse(new Answered(check.id(), "", null, null, question.tries(), ""));
         Verdict verdict = sheet.verdict(check.id()).orElse(null);

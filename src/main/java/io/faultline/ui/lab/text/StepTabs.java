@@ -83,7 +83,8 @@ final class StepTabs extends Div {
             tick.setVisible(done && !failed);
             cross.setVisible(failed);
             number.setVisible(!done);
-            setAriaLabel(number.getText() + " " + title + (done ? ", complete" : "") + (failed ? ", with failed tasks" : ""));
+            setAriaLabel(number.getText() + " " + title + (done ? ", complete" : "")
+                    + (failed ? ", with failed tasks" : ""));
         }
     }
 }

@@ -102,8 +102,7 @@ final class StepText extends Div {
                 yield line;
             }
             case TextBlock.Run run -> line(run);
-            case TextBlock.Note note ->
-                new NoteBlock(note, terms);
+            case TextBlock.Note note -> new NoteBlock(note, terms);
         };
     }
 
@@ -144,8 +143,8 @@ final class StepText extends Div {
                 .flatMap(above -> above.text().stream())
                 .toList();
         long above = Stream.concat(read.stream(), step.text().stream().takeWhile(block -> block != run))
-                .filter(block -> block instanceof TextBlock.Run other
-                        && other.line().equals(run.line()))
+                .filter(block ->
+                        block instanceof TextBlock.Run other && other.line().equals(run.line()))
                 .count();
         return (int) above + 1;
     }

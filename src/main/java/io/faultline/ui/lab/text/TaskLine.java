@@ -67,7 +67,8 @@ final class TaskLine extends ListItem {
         add(details, passes);
         for (Check check : checks()) {
             check.question().ifPresent(question -> {
-                QuestionCard card = new QuestionCard(check, question, lab.scoring().rules(), bench, startsAt);
+                QuestionCard card =
+                        new QuestionCard(check, question, lab.scoring().rules(), bench, startsAt);
                 questions.add(card);
                 add(card);
             });

@@ -41,7 +41,8 @@ public final class RetryStepButton extends NativeButton implements Pane {
         Step shown = step;
         setVisible(shown != null
                 && lab.checksOf(shown).stream().anyMatch(check -> check.tense().isDeed())
-                && sheet.filter(now -> now.open().contains(shown.id()) || now.done().contains(shown.id()))
+                && sheet.filter(now ->
+                                now.open().contains(shown.id()) || now.done().contains(shown.id()))
                         .filter(now -> !now.handedIn() || dialogs.survivesSubmission())
                         .isPresent());
     }

@@ -72,7 +72,10 @@ class TriesView extends Div implements BeforeEnterObserver {
     }
 
     private static AttemptTry selected(BeforeEnterEvent event, String name, List<AttemptTry> tries, int otherwise) {
-        String wanted = event.getLocation().getQueryParameters().getSingleParameter(name).orElse("");
+        String wanted = event.getLocation()
+                .getQueryParameters()
+                .getSingleParameter(name)
+                .orElse("");
         return tries.stream()
                 .filter(one -> Integer.toString(one.number()).equals(wanted))
                 .findFirst()
@@ -82,24 +85,29 @@ class TriesView extends Div implements BeforeEnterObserver {
     private void compare(UI ui, Attempt attempt, AttemptTry first, AttemptTry second) {
         var place = new Div(new Paragraph("Replaying both tries…"));
         add(new H2("Try " + first.number() + " compared with try " + second.number()), place);
-        var summaries = workbench
-                .summarize(first.id())
-                .thenCombine(workbench.summarize(second.id()), (a, b) -> List.of(a, b));
+        var summaries =
+                workbench.summarize(first.id()).thenCombine(workbench.summarize(second.id()), (a, b) -> List.of(a, b));
         Later.show(ui, summaries, both -> {
             place.removeAll();
             place.add(
                     both.stream().allMatch(Optional::isPresent)
                             ? new TryComparison(
-                                    new TryComparison.Side(first.number(), both.getFirst().orElseThrow()),
-                                    new TryComparison.Side(second.number(), both.getLast().orElseThrow()),
+                                    new TryComparison.Side(
+                                            first.number(), both.getFirst().orElseThrow()),
+                                    new TryComparison.Side(
+                                            second.number(), both.getLast().orElseThrow()),
                                     attempt.startsAt())
-                            : new Paragraph("These tries cannot be replayed, because their lab is no longer available."));
+                            : new Paragraph(
+                                    "These tries cannot be replayed, because their lab is no longer available."));
         });
     }
 
     private OrderedList list(Attempt attempt, List<AttemptTry> tries, AttemptTry first, AttemptTry second) {
-        Map<AttemptId, String> points = standings.of(tries.stream().map(AttemptTry::id).toList()).stream()
-                .collect(Collectors.toMap(Standing::attempt, s -> ", " + s.earned() + " of " + s.possible() + " points"));
+        Map<AttemptId, String> points = standings
+                .of(tries.stream().map(AttemptTry::id).toList())
+                .stream()
+                .collect(Collectors.toMap(
+                        Standing::attempt, s -> ", " + s.earned() + " of " + s.possible() + " points"));
         var list = new OrderedList();
         list.addClassName("try-list");
         for (AttemptTry one : tries) {

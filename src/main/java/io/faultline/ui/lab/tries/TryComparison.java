@@ -47,7 +47,9 @@ final class TryComparison extends Div {
     TryComparison(Side first, Side second, LocalTime startsAt) {
         this.sides = List.of(first, second);
         this.startsAt = startsAt;
-        this.longestMicros = Math.max(1, Math.max(first.summary().end().micros(), second.summary().end().micros()));
+        this.longestMicros = Math.max(
+                1,
+                Math.max(first.summary().end().micros(), second.summary().end().micros()));
         add(totals());
         if (sides.stream().flatMap(side -> side.summary().vms().stream()).anyMatch(Availability::isStillOffline)) {
             add(new Paragraph("Some VMs were still offline when a try ended. Their downtime counts only up to then."));
@@ -59,25 +61,40 @@ final class TryComparison extends Div {
     private NativeTable totals() {
         NativeTable table = table("Measure");
         addRow(table, "Longest VM downtime", summary -> text(longest(summary.vms(), Availability::downtime)));
-        addRow(table, "Downtime of all VMs", summary -> text(summary.vms().stream()
-                .map(Availability::downtime)
-                .reduce(Duration.ZERO, Duration::plus)));
-        addRow(table, "VMs offline at the end", summary -> count(summary.vms().stream()
-                .filter(Availability::isStillOffline)
-                .count()));
-        addRow(table, "Largest data loss in a replica failover", summary ->
-                text(longest(summary.vms(), Availability::dataLoss)));
-        addRow(table, "VM moves", summary ->
-                count(summary.vms().stream().mapToLong(Availability::moves).sum()));
+        addRow(
+                table,
+                "Downtime of all VMs",
+                summary ->
+                        text(summary.vms().stream().map(Availability::downtime).reduce(Duration.ZERO, Duration::plus)));
+        addRow(
+                table,
+                "VMs offline at the end",
+                summary -> count(summary.vms().stream()
+                        .filter(Availability::isStillOffline)
+                        .count()));
+        addRow(
+                table,
+                "Largest data loss in a replica failover",
+                summary -> text(longest(summary.vms(), Availability::dataLoss)));
+        addRow(
+                table,
+                "VM moves",
+                summary -> count(
+                        summary.vms().stream().mapToLong(Availability::moves).sum()));
         addRow(table, "Time without quorum", summary -> text(longest(summary.clusters(), Availability::downtime)));
-        addRow(table, "Simulated time", summary -> new Span(Units.elapsed(summary.end().micros() / 1e6)));
+        addRow(
+                table,
+                "Simulated time",
+                summary -> new Span(Units.elapsed(summary.end().micros() / 1e6)));
         return table;
     }
 
     private void addAvailability() {
         List<String> affected = sides.stream()
                 .flatMap(side -> side.summary().vms().stream())
-                .filter(vm -> !vm.outages().isEmpty() || vm.moves() > 0 || vm.dataLoss().isPositive())
+                .filter(vm -> !vm.outages().isEmpty()
+                        || vm.moves() > 0
+                        || vm.dataLoss().isPositive())
                 .sorted(Comparator.comparing(Availability::downtime).reversed().thenComparing(Availability::name))
                 .map(Availability::name)
                 .distinct()
@@ -106,7 +123,8 @@ final class TryComparison extends Div {
         bar.addClassName("try-bar");
         bar.getElement().setAttribute("aria-hidden", "true");
         bar.add(segment("observed", SimTime.ZERO, summary.end()));
-        for (Outage outage : vm.outages().subList(0, Math.min(MOST_ROWS, vm.outages().size()))) {
+        for (Outage outage :
+                vm.outages().subList(0, Math.min(MOST_ROWS, vm.outages().size()))) {
             bar.add(segment("offline", outage.from(), outage.to()));
         }
         String facts = Stream.of(
@@ -132,7 +150,8 @@ final class TryComparison extends Div {
         List<CommandLine> first = sides.getFirst().summary().commands();
         List<CommandLine> second = sides.getLast().summary().commands();
         int shared = 0;
-        while (shared < Math.min(first.size(), second.size()) && first.get(shared).equals(second.get(shared))) {
+        while (shared < Math.min(first.size(), second.size())
+                && first.get(shared).equals(second.get(shared))) {
             shared++;
         }
         var columns = new Div();
@@ -146,7 +165,8 @@ final class TryComparison extends Div {
                 time.addClassNames("num", "dim");
                 list.add(new ListItem(time, new CommandCode(command.text())));
             });
-            var column = new Div(new H3("Commands only in try " + side.number()), own.isEmpty() ? new Paragraph("None") : list);
+            var column = new Div(
+                    new H3("Commands only in try " + side.number()), own.isEmpty() ? new Paragraph("None") : list);
             addOmitted(column, own.size(), "commands");
             columns.add(column);
         }

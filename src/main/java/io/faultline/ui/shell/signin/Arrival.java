@@ -64,7 +64,7 @@ class Arrival {
         var request = VaadinServletRequest.getCurrent();
         var response = VaadinServletResponse.getCurrent();
         if (turnedAway(request, response)
-                .filter(page -> page.matches("/(bench|result)/\\d+.*"))
+                .filter(page -> page.matches("/(bench|result|tries)/\\d+.*"))
                 .isPresent()) {
             forgetTurnedAway(request, response);
         }
@@ -120,6 +120,6 @@ class Arrival {
     private static boolean isAPage(String path) {
         return path.startsWith("/")
                 && !path.startsWith("//")
-                && path.matches("/(account|authors|bench|result|advisor|teach|ledger)(/[\\w/-]*)?");
+                && path.matches("/(account|authors|bench|result|tries|advisor|teach|ledger)(/[\\w/-]*)?");
     }
 }

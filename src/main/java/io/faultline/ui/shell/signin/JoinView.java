@@ -73,7 +73,11 @@ public class JoinView extends Div implements BeforeEnterObserver {
     private void askKey(String typedCode, String typedName) {
         show(new Doorway("Welcome back")
                 .say("Sign in with your four-word recovery phrase to continue where you left off.")
-                .put(ways(true), new ComeBackForm(joining, typedCode, typedName, this::enter), guestOption(), teachers()));
+                .put(
+                        ways(true),
+                        new ComeBackForm(joining, typedCode, typedName, this::enter),
+                        guestOption(),
+                        teachers()));
     }
 
     /// Offers guest access to a visitor without an account, and tells a guest what happens to their work.
@@ -83,8 +87,7 @@ public class JoinView extends Div implements BeforeEnterObserver {
         if (visitor.isGuest()) {
             option.add(new GuestTransferNote());
         } else if (guests.isOffered()) {
-            var start = new NativeButton(
-                    "Continue as a guest", _ -> guests.start(wished().orElse("/")));
+            var start = new NativeButton("Continue as a guest", _ -> guests.start(wished().orElse("/")));
             start.addClassNames("btn", "big");
             var note = new Paragraph("No class code? Practice as a guest, and keep your work if you join later.");
             note.addClassName("small-print");

@@ -50,7 +50,8 @@ final class LabShelf extends Section {
                             new ListItem(new LabCard(item, path.prerequisites(item), visitor)), searchText(item)))
                     .toList();
             String heading = !name.isEmpty() ? name : path.sections().size() == 1 ? "All labs" : "Other labs";
-            var section = section(heading, progress(items, visitor), entries.stream().map(Entry::card));
+            var section =
+                    section(heading, progress(items, visitor), entries.stream().map(Entry::card));
             sections.put(section, entries);
             add(section);
         });

@@ -142,7 +142,9 @@ public class StartView extends Div implements BeforeEnterObserver {
 
     private Welcome words(List<AttemptRow> attempts, Optional<Consumer<String>> startAsGuest) {
         // After the introduction, the next thing to do is the first lab.
-        var mine = attempts.stream().filter(row -> !row.task().equals(INTRODUCTION)).toList();
+        var mine = attempts.stream()
+                .filter(row -> !row.task().equals(INTRODUCTION))
+                .toList();
         Optional<Person> person = visitor.person();
         Optional<Lab> first = mine.isEmpty() ? labs.offered().stream().findFirst() : Optional.empty();
         return person.isPresent()

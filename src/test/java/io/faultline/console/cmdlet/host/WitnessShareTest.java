@@ -25,7 +25,8 @@ class WitnessShareTest {
     @Test
     void onlyAListedShareIsAccepted() {
         FabricState unlisted = Transcript.of(CLUSTER).result().state();
-        FabricState state = unlisted.withDirectory(unlisted.directory().withWitnessShares(List.of("\\\\NAS1\\Witness")));
+        FabricState state =
+                unlisted.withDirectory(unlisted.directory().withWitnessShares(List.of("\\\\NAS1\\Witness")));
 
         assertThat(WitnessSharePreconditions.check(state, "\\\\nas1.contoso.com\\witness\\"))
                 .isEmpty();

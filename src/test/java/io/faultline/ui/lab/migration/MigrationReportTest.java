@@ -64,7 +64,8 @@ class MigrationReportTest {
                 """, "mstsc /v:OLD1", "Move-VM APP1 OLD2 -IncludeStorage -DestinationStoragePath OLD2-D", "settle");
         MigrationStory story =
                 MigrationStory.last(run.run().events(), Optional.empty()).orElseThrow();
-        SequencedMap<String, String> facts = MigrationReport.facts(story, run.run().state());
+        SequencedMap<String, String> facts =
+                MigrationReport.facts(story, run.run().state());
 
         assertThat(facts.keySet()).containsExactly("Duration", "Storage", "Memory", "Blackout", "Transport");
         assertThat(story.diskSeconds()).isBetween(200.0, 220.0);

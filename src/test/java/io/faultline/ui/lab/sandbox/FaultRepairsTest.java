@@ -36,7 +36,8 @@ class FaultRepairsTest {
         assertThat(FaultRepairs.of(broken.state())).isNotEmpty();
 
         FaultRepairs.of(broken.state())
-                .forEach(repair -> script.add(Shell.print(broken.state(), broken.run().now(), repair)));
+                .forEach(repair ->
+                        script.add(Shell.print(broken.state(), broken.run().now(), repair)));
         script.add("+30m");
         Scripted repaired = Scripted.of(blueprint, script.toArray(String[]::new));
 

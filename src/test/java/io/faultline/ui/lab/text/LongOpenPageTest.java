@@ -30,7 +30,8 @@ class LongOpenPageTest extends BrowserlessTest {
         List<QuestionCard> cards = new ArrayList<>();
         for (String id : List.of("guess", "why", "essay")) {
             var check = played.check(id);
-            var card = new QuestionCard(check, check.question().orElseThrow(), MarkingRules.SECOND, new QuietBench(), LocalTime.of(10, 0));
+            var card = new QuestionCard(
+                    check, check.question().orElseThrow(), MarkingRules.SECOND, new QuietBench(), LocalTime.of(10, 0));
             cards.add(card);
             turnedAway.add(card);
         }

@@ -85,7 +85,8 @@ class LabShelfTest {
     void aVisitorStartsALabAsAGuestWithAButtonAndNotALink() {
         LabShelf shelf = shelf(false, Set.of());
 
-        assertThat(Screens.all(shelf, Anchor.class)).noneMatch(link -> link.getHref().contains("lab="));
+        assertThat(Screens.all(shelf, Anchor.class))
+                .noneMatch(link -> link.getHref().contains("lab="));
         Screens.click(Screens.all(shelf, NativeButton.class).getFirst());
         assertThat(started).containsExactly("/?lab=" + LIBRARY.ids().getFirst());
     }
@@ -99,7 +100,8 @@ class LabShelfTest {
     void theNextLabSkipsCompletedOnesAndWrapsAround() {
         List<String> ids = PATH.items().stream().map(item -> item.lab().id()).toList();
 
-        assertThat(PATH.next(ids.get(0), Set.of(ids.get(1)))).contains(PATH.items().get(2));
+        assertThat(PATH.next(ids.get(0), Set.of(ids.get(1))))
+                .contains(PATH.items().get(2));
         assertThat(PATH.next(ids.getLast(), Set.of())).contains(PATH.items().getFirst());
         assertThat(PATH.next(ids.getFirst(), Set.copyOf(ids))).isEmpty();
     }
