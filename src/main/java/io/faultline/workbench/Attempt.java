@@ -103,8 +103,7 @@ public final class Attempt {
 
     /// The lab as it is read in this attempt; none on a free bench, and none of a closed attempt. An exam reveals its
     /// steps as the views of [#subscribe] and [#look] show progress, so ask again after each view. The instance
-    changes
-    /// only when its content does.
+    /// changes only when its content does.
     public Optional<Lab> lab() {
         return disclosed.map(DisclosedAttempt::lab);
     }

@@ -18,7 +18,7 @@ public enum CheckState {
     /// Its step is over, and what came of it is told later.
     DONE("Done", Mark.DONE, ""),
     FAILED("Failed", Mark.DOWN, "down"),
-    WAITING("Waiting for your instructor", Mark.UNMONITORED, "isolated"),
+    WAITING("Not graded automatically", Mark.UNMONITORED, "isolated"),
     NOT_GRADABLE("Internal error: no points lost", Mark.PAUSED, "paused"),
     NOT_MODELLED("Not simulated: no points lost", Mark.UNKNOWN, "absent");
 

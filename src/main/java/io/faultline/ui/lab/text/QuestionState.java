@@ -106,7 +106,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
 
     private static String until(Question question) {
         return question.kind() == Question.Kind.TEXT
-                ? "Your instructor grades this answer. You can change it until you submit the lab."
+                ? "In an assignment, your instructor grades this answer. You can change it until you submit the lab."
                 : "You can change your prediction until the event happens.";
     }
 
