@@ -178,7 +178,8 @@ final class Expressions {
 
     private String text(Expression part) {
         Object value = value(part);
-        return value instanceof Collection<?> && variables.get("OFS") instanceof Object separator
+        Object separator = value instanceof Collection<?> ? variables.get("OFS") : null;
+        return separator != null
                 ? Cells.joined(Objects.list(value), Cells.text(separator), Cells::expanded)
                 : Operation.text(value);
     }

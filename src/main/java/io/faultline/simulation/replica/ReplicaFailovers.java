@@ -40,9 +40,6 @@ public final class ReplicaFailovers {
     public static final List<Reaction> REACTIONS =
             List.of(onAny((e, turn) -> twice(((VmEvent) e).vm(), turn), VmStarted.class, VmRestored.class));
 
-    /// ERROR_CLUSTER_RESOURCE_IS_REPLICA_VIRTUAL_MACHINE
-    private static final String ROLE_IS_REPLICA = "0x80071754";
-
     private ReplicaFailovers() {}
 
     static void start(Replication r, StartFailover c, Turn<FabricState, Event, Timer> turn) {
@@ -202,28 +199,6 @@ public final class ReplicaFailovers {
                 && VmReplication.is(r, side, turn, ReplicationState.FAILED_OVER_WAITING_COMPLETION)) {
             turn.emit(new ReplicaFailoverCompleted(r.id(), r.primary(), side));
         }
-    }
-
-    /// What stands against starting a VM that is replicated.
-    public static Optional<Refusal> locked(FabricState state, VmId vm) {
-        return state.replicas().of(vm).flatMap(r -> {
-            boolean follows = r.isPrimary(vm)
-                    && r.failover() != null
-                    && r.ends().primary() == ReplicationState.WAITING_FOR_INITIAL_REPLICATION;
-            boolean waits = follows
-                    || !r.isPrimary(vm) && r.failover() == null && r.ends().replica() != ReplicationState.DISABLED;
-            boolean prepared = r.isPrimary(vm) && r.ends().primary() == ReplicationState.PREPARED_FOR_FAILOVER;
-            return waits || prepared
-                    ? Optional.of(
-                            new Refusal(
-                                    waits && state.vm(vm).isClustered() ? ROLE_IS_REPLICA : "32775",
-                                    waits ? "IsReplica" : "PreparedForFailover",
-                                    "'" + vm.title() + "' failed to start: "
-                                            + (waits
-                                                    ? "it is a Replica virtual machine. Run Start-VMFailover before you start it."
-                                                    : "it is prepared for a planned failover. To cancel the failover, run Stop-VMFailover.")))
-                    : Optional.empty();
-        });
     }
 
     /// The old primary and the replica that took over run at once, and grow apart.

@@ -12,7 +12,7 @@ import io.faultline.fabric.vm.VmHardware;
 import io.faultline.fabric.vm.VmSettings;
 import io.faultline.kernel.Turn;
 import io.faultline.precondition.VhdPreconditions;
-import io.faultline.simulation.replica.ReplicaFailovers;
+import io.faultline.replica.ReplicaStartCheck;
 import java.util.Objects;
 
 /// Decides what a VM does when its host shuts down or starts (ledger `vm.automatic-actions`).
@@ -56,7 +56,7 @@ public final class AutomaticActions {
             case NOTHING -> false;
             case START_IF_RUNNING -> vm.wanted();
             case START ->
-                ReplicaFailovers.locked(state, vm.id()).isEmpty()
+                ReplicaStartCheck.refusal(state, vm.id()).isEmpty()
                         && state.migrationOf(vm.id()).isEmpty()
                         && VhdPreconditions.mounted(state, vm).isEmpty();
         };

@@ -27,7 +27,7 @@ import io.faultline.precondition.HostRights;
 import io.faultline.precondition.PlacementRules;
 import io.faultline.processor.CpuCompatibility;
 import io.faultline.simulation.cluster.Membership;
-import io.faultline.simulation.replica.ReplicaFailovers;
+import io.faultline.replica.ReplicaStartCheck;
 import io.faultline.simulation.role.StartOrder;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class VmLife {
 
     public static void start(VmId id, Turn<FabricState, Event, Timer> turn) {
         Vm vm = turn.state().vm(id);
-        Optional<Refusal> locked = ReplicaFailovers.locked(turn.state(), id);
+        Optional<Refusal> locked = ReplicaStartCheck.refusal(turn.state(), id);
         if (locked.isPresent()) {
             refuse(turn, id, List.of(locked.get()));
         } else if (vm.isStalled() || vm.isPaused()) {

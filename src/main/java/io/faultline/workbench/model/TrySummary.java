@@ -10,6 +10,8 @@ import java.util.List;
 /// @param vms      availability of each VM; a primary and its replica count as one
 public record TrySummary(SimTime end, List<CommandLine> commands, List<Availability> clusters, List<Availability> vms) {
 
+    /// The availability of one cluster or VM.
+    ///
     /// @param outages  in order, from the first time that it was online; live migration blackouts do not count
     /// @param moves    how often it came online on another host
     /// @param dataLoss the writes that Hyper-V Replica failovers discarded
@@ -26,6 +28,8 @@ public record TrySummary(SimTime end, List<CommandLine> commands, List<Availabil
         }
     }
 
+    /// A period offline.
+    ///
     /// @param ongoing whether it lasts to the end of the try
     public record Outage(SimTime from, SimTime to, boolean ongoing) {}
 }

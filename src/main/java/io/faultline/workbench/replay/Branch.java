@@ -48,6 +48,8 @@ public final class Branch {
         this.source = source;
     }
 
+    /// Replays the source up to the point, and appends what carries over.
+    ///
     /// @throws RetryRefusedException if the journal does not reach the point, or was recorded by an older simulator
     ///     there
     public static Branch of(Replay replay, Beginning beginning, Written source, RetryPoint point, Knowledge knowledge) {
