@@ -200,7 +200,7 @@ class ScriptLimitsTest {
         console = new Variables();
 
         assertThat(run("$s = 'x' * 90000; 1..50 | % { [pscustomobject]@{ a = $s } }"))
-                .contains("3,000,000 characters");
+                .contains("4,000,000 characters");
         assertThat(run("1..900 | % { [pscustomobject]@{ a = $(if ($_ -eq 1) { $s }); b = 1 } }"))
                 .contains("16,000,000 characters");
     }

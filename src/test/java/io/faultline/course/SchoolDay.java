@@ -10,7 +10,10 @@ import io.faultline.course.marks.OverrideGiven;
 import io.faultline.course.regrades.RegradePolicy;
 import io.faultline.course.regrades.RegradeResult;
 import io.faultline.lab.Mode;
+import io.faultline.course.store.GuestTables;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.RetryPoint;
+import io.faultline.workbench.model.Task;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +41,7 @@ public final class SchoolDay {
         assignment = room.assign(taught.plan(Mode.ASSISTED, room));
         work(TaughtLab.ALL);
         room.bench.offer(taught.revised());
+        retry();
     }
 
     /// And again.
@@ -56,7 +60,7 @@ public final class SchoolDay {
     public void next() {
         room.atTheDesk();
         room.accounts.clock.pass(Duration.ofMinutes(1));
-        switch (random.nextInt(11)) {
+        switch (random.nextInt(12)) {
             case 0 -> room.courses.createClass(room.theClass().course(), name("Class"));
             case 1 ->
                 room.learners(IntStream.range(0, 1 + random.nextInt(40))
@@ -73,6 +77,7 @@ public final class SchoolDay {
                         assignment.id(), room.learners(name("Ill")).getFirst().id(), total());
             case 9 -> regrade();
             case 10 -> room.courses.renewCode(room.theClass().id());
+            case 11 -> retry();
             default -> throw new AssertionError();
         }
     }
@@ -89,6 +94,14 @@ public final class SchoolDay {
         handedIn.add(attempt);
         room.atTheDesk();
         room.assignments.allow(assignment.id(), new Allowance(pupil.id(), 10, Optional.empty(), name("Was ill")));
+    }
+
+    private void retry() {
+        new GuestTables(room.accounts.database.sql()).saveSetting(random.nextBoolean());
+        AttemptId sandbox = room.bench.workbench.open(new Task.FreeBench("two-nodes-san"));
+        var started = room.bench.workbench.retry(sandbox, new RetryPoint.Start());
+        room.bench.commit();
+        started.join();
     }
 
     /// To whichever revision is not in force, and there and then.

@@ -13,7 +13,7 @@ public final class ConsoleLog {
     /// Characters kept for pages that open later.
     static final long KEPT_CHARACTERS = 100_000;
     /// Characters kept while they have not been sent, as when nobody watches a running script.
-    private static final long UNSENT_CHARACTERS = 4_000_000;
+    private static final long UNSENT_CHARACTERS = 5_000_000;
 
     private static final Optional<Outcome> DISCARDED =
             Optional.of(new Outcome.Told("The output was too large to keep. Run the command again to see it."));
