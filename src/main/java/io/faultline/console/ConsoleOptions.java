@@ -22,8 +22,8 @@ public record ConsoleOptions(boolean blocking, boolean confirms, boolean strictN
         this(blocking, confirms, false, false);
     }
 
-    /// Returns options that resolve names in the same way, but neither block nor ask.
+    /// Returns options that resolve names in the same way, but give every command without blocking or asking.
     public ConsoleOptions namesOnly() {
-        return new ConsoleOptions(false, false, strictNames, false);
+        return new ConsoleOptions(false, false, strictNames, true);
     }
 }

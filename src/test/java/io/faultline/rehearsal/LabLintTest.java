@@ -78,7 +78,7 @@ class LabLintTest {
     @Test
     void aRightSolutionWithARefusedLineIsL021() {
         assertThat(codes(DraftLab.in(folder)
-                        .with("solutions/golden.yaml", "- settle\n- Susp", "- settle\n- Start-VM DC01\n- Susp")))
+                        .with("solutions/golden.yaml", "- settle\n- Susp", "- settle\n- Resume-VM DC01\n- Susp")))
                 .contains("L021");
     }
 
