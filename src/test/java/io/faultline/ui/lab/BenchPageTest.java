@@ -26,7 +26,7 @@ class BenchPageTest extends BrowserlessTest {
             assertThat(isExpanded(bench, "migration")).isTrue();
             assertThat(isExpanded(bench, "quorum")).isFalse();
 
-            bench.type("Invoke-Fault -PowerLoss HV03");
+            bench.type("Invoke-Fault -PowerLoss HV04");
             seat.pass(Duration.ofSeconds(1));
             assertThat(isExpanded(bench, "migration")).isFalse();
             assertThat(isExpanded(bench, "quorum")).isTrue();
@@ -39,7 +39,7 @@ class BenchPageTest extends BrowserlessTest {
             explains[0] = true;
             inspector.show(glance);
             assertThat(text(inspector, "why-tab"))
-                    .contains("HV03 lost power", "SQL01 live migrated")
+                    .contains("HV04 lost power", "SQL01 live migrated")
                     .doesNotContain("Hidden", "SQL01 started pass 1");
         }
     }
