@@ -52,8 +52,8 @@ record Namesakes(FabricState state, SimTime now) {
     }
 
     private boolean means(String line, Command command) {
-        var strict = new Variables(
-                ScriptHost.STANDALONE, ScriptLimits.STANDARD, ConsoleOptions.INTERACTIVE.namesOnly());
+        var strict =
+                new Variables(ScriptHost.STANDALONE, ScriptLimits.STANDARD, ConsoleOptions.INTERACTIVE.namesOnly());
         return new ScriptRun(strict, line)
                 .next(new Moment(state, now, List.of()))
                 .commands()

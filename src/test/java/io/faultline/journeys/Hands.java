@@ -148,7 +148,7 @@ final class Hands {
         throw new IllegalStateException("The prompt is still taken after " + MOST_STEPS + " events.");
     }
 
-    private void answer(Check check, String value) {
+    void answer(Check check, String value) {
         Question question = check.question().orElseThrow();
         Locator card = page.getByRole(AriaRole.GROUP, new GetByRoleOptions().setName(question.ask()))
                 .first();

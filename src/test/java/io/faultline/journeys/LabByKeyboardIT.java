@@ -9,6 +9,7 @@ import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions
 import com.microsoft.playwright.assertions.LocatorAssertions.IsFocusedOptions;
 import com.microsoft.playwright.assertions.LocatorAssertions.IsVisibleOptions;
 import com.microsoft.playwright.options.AriaRole;
+import io.faultline.rehearsal.Way;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -32,11 +33,13 @@ class LabByKeyboardIT extends Journey {
         assertThat(page.locator("command-line .table").first()).containsText("HV03");
         assertThat(JoinIT.button(page, "Run Get-ClusterNode")).isFocused();
 
+        predict();
         press("Shift+W");
         moveByTheList();
         tabTo(page.getByLabel("60 times real time"));
         press("Enter");
-        assertThat(page.locator(".task[data-state=passed]")).isVisible(new IsVisibleOptions().setTimeout(40_000));
+        assertThat(page.locator(".task[data-state=passed]").last())
+                .isVisible(new IsVisibleOptions().setTimeout(40_000));
 
         press("Shift+Tab");
         assertThat(page.getByLabel("10 times real time")).isFocused();
@@ -57,6 +60,7 @@ class LabByKeyboardIT extends Journey {
                 .click();
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
         String refuge = Told.refuge(page);
+        predict();
         page.getByLabel("10 times real time").click();
         press("Control+Backquote");
         page.keyboard().type("Move-ClusterVirtualMachineRole -Name SQL01 -Node " + refuge + " -MigrationType Live");
@@ -64,6 +68,12 @@ class LabByKeyboardIT extends Journey {
         page.locator("fabric-map [data-key='vm:SQL01']").focus();
         assertThat(page.locator("fabric-map [data-key='host:" + refuge + "'] [data-key='vm:SQL01']"))
                 .isFocused(new IsFocusedOptions().setTimeout(40_000));
+    }
+
+    /// Without the prediction, the migration would be stopped with a warning.
+    private void predict() {
+        var lab = Way.of("patch-a-host-without-downtime", "golden").lab();
+        Hands.byKeys(page).answer(lab.check("stand-still").orElseThrow(), "blink");
     }
 
     private void join() {

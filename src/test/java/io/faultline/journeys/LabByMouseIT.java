@@ -23,11 +23,9 @@ class LabByMouseIT extends Journey {
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
 
         String refuge = Told.refuge(page);
-        menu("^VM SQL01, Running");
-        entry("Live Migration…").click();
-        page.getByRole(AriaRole.RADIO, new GetByRoleOptions().setName(refuge)).check();
-        picture("lab-where-to");
-        JoinIT.button(page, "Live migrate SQL01").click();
+        liveMigrateTo(refuge);
+        assertThat(page.locator(".notices")).containsText("a prediction that you have not entered");
+        liveMigrateTo(refuge);
         assertThat(page.locator("command-line"))
                 .containsText("Move-ClusterVirtualMachineRole -Name SQL01 -Node " + refuge + " -MigrationType Live");
         assertThat(page.locator("migration-chart")).containsText("forecast");
@@ -36,19 +34,19 @@ class LabByMouseIT extends Journey {
         assertThat(page.locator(".task[data-state=passed]")).isVisible(PATIENT);
 
         page.getByLabel("10 times real time").click();
-        menu("^Host HV03, Up");
+        menu("^Host HV04, Up");
         entry("Power loss…").click();
         assertThat(JoinIT.button(page, "Cancel")).isFocused();
-        JoinIT.button(page, "Cut power to HV03").click();
-        assertThat(page.getByLabel(Pattern.compile("^Host HV03, Isolated"))).isVisible(PATIENT);
+        JoinIT.button(page, "Cut power to HV04").click();
+        assertThat(page.getByLabel(Pattern.compile("^Host HV04, Isolated"))).isVisible(PATIENT);
         assertThat(page.getByRole(AriaRole.TABPANEL, new GetByRoleOptions().setName("Why")))
-                .containsText("HV03 is Isolated");
+                .containsText("HV04 is Isolated");
         picture("lab-isolated");
 
-        menu("^Host HV03, Isolated");
+        menu("^Host HV04, Isolated");
         entry("Restore power").click();
         page.getByLabel("60 times real time").click();
-        assertThat(page.getByLabel(Pattern.compile("^Host HV03, Up"))).isVisible(PATIENT);
+        assertThat(page.getByLabel(Pattern.compile("^Host HV04, Up"))).isVisible(PATIENT);
 
         JoinIT.button(page, "List").click();
         page.locator("vaadin-grid")
@@ -63,6 +61,14 @@ class LabByMouseIT extends Journey {
         assertThat(page.locator(".past-band")).isVisible(PATIENT);
         assertThat(page.locator("command-line")).containsText("Move-ClusterVirtualMachineRole");
         assertThat(page.locator("command-line")).not().containsText("Invoke-Fault");
+    }
+
+    private void liveMigrateTo(String host) {
+        menu("^VM SQL01, Running");
+        entry("Live Migration…").click();
+        page.getByRole(AriaRole.RADIO, new GetByRoleOptions().setName(host)).check();
+        picture("lab-where-to");
+        JoinIT.button(page, "Live migrate SQL01").click();
     }
 
     /// Near the corner: the middle of a host is one of its VMs.

@@ -3,11 +3,9 @@ package io.faultline.journeys;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Page.GetByRoleOptions;
 import com.microsoft.playwright.Page.ScreenshotOptions;
 import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ReducedMotion;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
@@ -21,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// A lab from the first page to its result, as a stranger with a class code goes who does everything right. What is
+/// A lab from its link to its result, as a stranger with a class code goes who does everything right. What is
 /// not in sight on the way is kept, and so is every error of the page.
 public final class LabJourney {
     private static final int PATIENCE_MILLIS = 60_000;
@@ -84,10 +82,7 @@ public final class LabJourney {
     }
 
     void begin(String name) {
-        page.navigate(Journey.server().url() + "/");
-        hands.act(page.getByRole(
-                        AriaRole.LINK, new GetByRoleOptions().setName(way.lab().title()))
-                .first());
+        page.navigate(Journey.server().url() + "/?lab=" + way.lab().id());
         hands.fill(page.getByLabel("Class code"), JoinIT.classCode());
         hands.fill(page.getByLabel("Your name"), name);
         hands.act(JoinIT.button(page, "Join"));

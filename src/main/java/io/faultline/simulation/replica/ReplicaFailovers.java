@@ -5,7 +5,6 @@ import static io.faultline.simulation.support.Refusals.refuse;
 
 import io.faultline.connectivity.Connectivity;
 import io.faultline.fabric.HostId;
-import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.command.ReplicationCommand.SetTestSwitch;
 import io.faultline.fabric.command.ReplicationCommand.StartFailover;
@@ -31,7 +30,6 @@ import io.faultline.replica.ReplicaNames;
 import io.faultline.simulation.support.Reaction;
 import io.faultline.simulation.vm.Hardware;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A person decides that the replica takes over, for good or as a test (`05_replica/Failover kinds`). Nothing here

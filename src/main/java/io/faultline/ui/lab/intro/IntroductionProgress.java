@@ -39,7 +39,8 @@ record IntroductionProgress(String migration, String powerLoss, List<String> rec
             if (event instanceof LiveMigrationCompleted moved && isOurs(moved.vm()) && migration.isEmpty()) {
                 migration = VM + " moved from " + moved.from().name() + " to "
                         + moved.to().name() + " and was paused for only " + moved.blackoutMillis() + " ms.";
-            } else if (!(recovered && failedOver) && event instanceof HostPowerLost lost
+            } else if (!(recovered && failedOver)
+                    && event instanceof HostPowerLost lost
                     && lost.vms().stream().anyMatch(IntroductionProgress::isOurs)) {
                 powerLoss = lost.host().name() + " lost power, and " + VM + " stopped with it.";
                 lostAt = entry.at();
@@ -57,18 +58,24 @@ record IntroductionProgress(String migration, String powerLoss, List<String> rec
     }
 
     private static Optional<String> explain(Event event) {
-        return Optional.ofNullable(switch (event) {
-            case NodeIsolated isolated ->
-                "the cluster had missed the heartbeats of " + isolated.node().name() + " and marked it Isolated, in case it came back.";
-            case NodeDown down when down.reason() == DownReason.RESILIENCY_PERIOD_ENDED ->
-                "the resiliency period expired, and " + down.node().name() + " was marked Down.";
-            case RoleFailedOver role when isOurs(role.vm()) ->
-                VM + " failed over to " + role.to().name() + ", which had quorum and access to its disk on shared storage.";
-            case QuorumLost _ -> "the cluster lost quorum. It cannot start VMs until enough votes return.";
-            case VmHeartbeatOk online when isOurs(online.vm()) ->
-                VM + " had restarted and was online. The contents of its memory were lost.";
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (event) {
+                    case NodeIsolated isolated ->
+                        "the cluster had missed the heartbeats of "
+                                + isolated.node().name() + " and marked it Isolated, in case it came back.";
+                    case NodeDown down
+                    when down.reason() == DownReason.RESILIENCY_PERIOD_ENDED ->
+                        "the resiliency period expired, and " + down.node().name() + " was marked Down.";
+                    case RoleFailedOver role
+                    when isOurs(role.vm()) ->
+                        VM + " failed over to " + role.to().name()
+                                + ", which had quorum and access to its disk on shared storage.";
+                    case QuorumLost _ -> "the cluster lost quorum. It cannot start VMs until enough votes return.";
+                    case VmHeartbeatOk online
+                    when isOurs(online.vm()) ->
+                        VM + " had restarted and was online. The contents of its memory were lost.";
+                    default -> null;
+                });
     }
 
     private static boolean isOurs(VmId vm) {
