@@ -24,10 +24,13 @@ class RetryIT extends Journey {
     void aFileIsOpenedRetriedComparedRepairedAndSaved(@TempDir Path folder) throws Exception {
         JoinIT.join(page, "Rita Retry");
         JoinIT.button(page, "Open the sandbox").click();
+        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        String empty = page.url();
         Path file = Files.writeString(folder.resolve("outage.yaml"), OUTAGE, StandardCharsets.UTF_16);
         page.waitForFileChooser(() -> JoinIT.button(page, "Open blueprint").click())
                 .setFiles(file);
         assertThat(page.locator("command-line")).containsText("Invoke-Fault -PowerLoss HV01");
+        page.waitForURL(url -> !url.equals(empty));
         String first = page.url();
 
         JoinIT.button(page, "Repair all").click();
