@@ -175,7 +175,7 @@ public class Accounts {
 
     private SignInResult signIn(NameScope scope, String name, String secret, String address) {
         var key = name.length() > 400 ? "" : PersonName.keyOf(name);
-        var found = people.find(scope, key);
+        var found = people.find(scope, key).filter(account -> !account.secretHash().isEmpty());
         if (found.isEmpty() && guesses.begin(Guesses.Target.address(address)).isPresent()) {
             return new SignInResult.WrongNameOrSecret();
         }

@@ -10,6 +10,11 @@ public record Person(PersonId id, String name, Role role) implements Authenticat
         return role == Role.INSTRUCTOR;
     }
 
+    /// Returns whether this is the account that the first start created, which also manages the server's settings.
+    public boolean isAdministrator() {
+        return isInstructor() && name.equals(FirstInstructor.NAME);
+    }
+
     public boolean isGuest() {
         return role == Role.GUEST;
     }

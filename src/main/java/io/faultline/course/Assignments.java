@@ -1,10 +1,16 @@
 package io.faultline.course;
 
+import static io.faultline.course.classes.ClassPermission.MANAGE;
+import static io.faultline.course.classes.ClassPermission.VIEW;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
 import io.faultline.account.PersonId;
-import io.faultline.course.Audit.Note;
+import io.faultline.course.access.Audit.Note;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
@@ -77,7 +83,7 @@ public class Assignments {
     /// Gives a lab, as it is offered now, to a class.
     @ForInstructors
     public AssignmentResult create(ClassId id, AssignmentPlan plan) {
-        var into = teaching.own(id);
+        var into = teaching.own(id, MANAGE);
         if (!into.isOpen()) {
             return new AssignmentResult.Refused("This class is closed. You cannot add assignments to it.");
         }
@@ -111,7 +117,7 @@ public class Assignments {
     /// Grades are worked out anew for everybody, those who have handed in among them.
     @ForInstructors
     public AssignmentResult change(AssignmentId id, AssignmentTerms terms) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         var given = own.assignment();
         var title = terms.title().isBlank() ? given.title() : terms.title().strip();
         if (title.length() > LONGEST_TITLE) {
@@ -136,7 +142,7 @@ public class Assignments {
     /// @return why not; empty when it is done
     @ForInstructors
     public Optional<String> takeBack(AssignmentId id, String reason) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         var fault = Reason.fault(reason);
         if (fault.isEmpty()) {
             audit.change(own.course(), () -> {
@@ -163,13 +169,13 @@ public class Assignments {
 
     @ForInstructors
     public AssignmentResult changeDates(AssignmentId id, Dates dates) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         var fault = dates.fault();
         if (fault.isPresent()) {
             return new AssignmentResult.Refused(fault.get());
         }
         return changing(own.course(), () -> {
-            var before = teaching.own(id).assignment().dates();
+            var before = teaching.own(id, MANAGE).assignment().dates();
             tables.change(id, dates);
             audit.append(
                     own.course(),
@@ -181,7 +187,7 @@ public class Assignments {
     /// Says to which column of Canvas the grades go, by the number in the address of its assignment; empty for none.
     @ForInstructors
     public AssignmentResult linkCanvas(AssignmentId id, String canvasId) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         var number = canvasId.strip();
         if (!number.matches("[0-9]{0,20}")) {
             return new AssignmentResult.Refused(
@@ -204,7 +210,7 @@ public class Assignments {
     /// Allows one learner more than the others, in place of what they were allowed before.
     @ForInstructors
     public AssignmentResult allow(AssignmentId id, Allowance allowance) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         requireMember(own.assignment().classId(), allowance.learner());
         var fault = allowance.fault().or(() -> Reason.fault(allowance.reason()));
         if (fault.isPresent()) {
@@ -228,7 +234,7 @@ public class Assignments {
     /// From now on what holds for everybody holds for this learner as well.
     @ForInstructors
     public AssignmentResult withdraw(AssignmentId id, PersonId learner) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         return changing(own.course(), () -> {
             tables.allowance(id, learner).ifPresent(before -> {
                 tables.withdraw(id, learner);
@@ -243,18 +249,18 @@ public class Assignments {
     /// Of one class, in the order of their making.
     @ForInstructors
     public List<Assignment> of(ClassId id) {
-        return tables.of(teaching.own(id).id());
+        return tables.of(teaching.own(id, VIEW).id());
     }
 
     @ForInstructors
     public Assignment find(AssignmentId id) {
-        return teaching.own(id).assignment();
+        return teaching.own(id, VIEW).assignment();
     }
 
     /// All exceptions of one assignment.
     @ForInstructors
     public List<Allowance> allowances(AssignmentId id) {
-        return tables.allowances(teaching.own(id).assignment().id());
+        return tables.allowances(teaching.own(id, VIEW).assignment().id());
     }
 
     /// What the caller has been given, with the dates that hold for them.

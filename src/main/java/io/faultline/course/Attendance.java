@@ -1,5 +1,8 @@
 package io.faultline.course;
 
+import static io.faultline.course.classes.ClassPermission.VIEW;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.PersonId;
 import io.faultline.course.assignments.AssignedAttempt;
@@ -71,7 +74,7 @@ public class Attendance {
     /// All attempts at an assignment, whenever they were made.
     @ForInstructors
     public List<Presence> at(AssignmentId id) {
-        var assignment = teaching.own(id).assignment();
+        var assignment = teaching.own(id, VIEW).assignment();
         var members = members(assignment.classId());
         var ids = attempts.of(id).stream()
                 .filter(attempt -> members.contains(attempt.learner()))
@@ -89,7 +92,7 @@ public class Attendance {
     public Map<AssignmentId, Turnout> turnouts(ClassId id) {
         var members = members(id);
         var turnouts = new LinkedHashMap<AssignmentId, Turnout>();
-        for (var assignment : assignments.of(teaching.own(id).id())) {
+        for (var assignment : assignments.of(teaching.own(id, VIEW).id())) {
             var tried = attempts.of(assignment.id()).stream()
                     .filter(attempt -> members.contains(attempt.learner()))
                     .collect(Collectors.toMap(AssignedAttempt::id, AssignedAttempt::learner));
@@ -106,7 +109,7 @@ public class Attendance {
     }
 
     private Set<PersonId> members(ClassId id) {
-        return roll.of(teaching.own(id).id()).stream()
+        return roll.of(teaching.own(id, VIEW).id()).stream()
                 .filter(Member::isIn)
                 .map(member -> member.person().id())
                 .collect(Collectors.toSet());

@@ -1,13 +1,16 @@
 package io.faultline.course;
 
+import io.faultline.course.classes.ClassPermission;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.ForInstructors;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.audit.AuditEntry;
-import io.faultline.course.classes.CourseId;
+import io.faultline.course.classes.ClassId;
 import java.util.List;
 import org.springframework.stereotype.Service;
 
-/// Reads the audit of a course to the one who teaches it. What a learner may read of it: [Gradebook#history].
+/// Reads the audit log of a class to its instructors. What a learner may read of it: [Gradebook#history].
 @Service
 public class AuditTrail {
 
@@ -26,13 +29,13 @@ public class AuditTrail {
     /// @param from how many to pass over
     /// @param most how many to read, up to 500
     @ForInstructors
-    public List<AuditEntry> entries(CourseId id, int from, int most) {
-        return audit.latest(teaching.own(id), Math.max(0, from), Math.clamp(most, 1, MOST));
+    public List<AuditEntry> entries(ClassId id, int from, int most) {
+        return audit.latest(teaching.own(id, ClassPermission.EXPORT), Math.max(0, from), Math.clamp(most, 1, MOST));
     }
 
     /// Holds every entry against its hash, and names the first that is not what was written.
     @ForInstructors
-    public AuditCheck verify(CourseId id) {
-        return audit.verify(teaching.own(id));
+    public AuditCheck verify(ClassId id) {
+        return audit.verify(teaching.own(id, ClassPermission.EXPORT).course());
     }
 }

@@ -1,9 +1,14 @@
 package io.faultline.course;
 
+import static io.faultline.course.classes.ClassPermission.MANAGE;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.PersonId;
-import io.faultline.course.Audit.Note;
+import io.faultline.course.access.Audit.Note;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
@@ -46,7 +51,7 @@ public class Awards {
     /// Sets the grade of a whole assignment, whatever was or was not handed in.
     @ForInstructors
     public MarkResult give(AssignmentId id, PersonId learner, OverrideGiven given) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         requireMember(own, learner);
         return audit.change(own.course(), () -> {
             var fault = Points.fault(given.points(), own.assignment().lab().possible())
@@ -74,7 +79,7 @@ public class Awards {
     /// The best attempt counts again.
     @ForInstructors
     public MarkResult takeBack(AssignmentId id, PersonId learner, String reason) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         requireMember(own, learner);
         return audit.change(own.course(), () -> {
             var fault = Reason.fault(reason);

@@ -1,5 +1,7 @@
 package io.faultline.course;
 
+import io.faultline.course.access.PeriodicJob;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -9,31 +11,28 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.transaction.CannotCreateTransactionException;
 
-/// What this room does by itself: it goes on with regrades that a restart cut off, comes round to deadlines
-/// and deletes expired guests.
+/// Resumes the regrades that a restart interrupted, and runs every [PeriodicJob].
 final class CourseClock implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(CourseClock.class);
     private static final long EVERY_SECONDS = 15;
 
-    private final Deadlines deadlines;
+    private final List<PeriodicJob> jobs;
     private final RegradeRunner regrades;
-    private final GuestExpiry guests;
     private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("course-clock").factory());
     private volatile boolean running;
 
-    CourseClock(Deadlines deadlines, RegradeRunner regrades, GuestExpiry guests) {
-        this.deadlines = deadlines;
+    CourseClock(List<PeriodicJob> jobs, RegradeRunner regrades) {
+        this.jobs = jobs;
         this.regrades = regrades;
-        this.guests = guests;
     }
 
     @Override
     public void start() {
         running = true;
         regrades.resume();
-        rounds.scheduleWithFixedDelay(this::round, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
+        rounds.scheduleWithFixedDelay(() -> jobs.forEach(CourseClock::run), EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
@@ -47,14 +46,13 @@ final class CourseClock implements SmartLifecycle {
         return running;
     }
 
-    private void round() {
+    private static void run(PeriodicJob job) {
         try {
-            deadlines.collect();
-            guests.deleteExpired();
+            job.runPeriodically();
         } catch (DataAccessResourceFailureException | CannotCreateTransactionException outage) {
-            LOG.debug("Due dates will be checked again when the database is available", outage);
+            LOG.debug("{} will run again when the database is available", job.getClass().getSimpleName(), outage);
         } catch (Throwable fault) {
-            LOG.error("Checking due dates and guest expiry failed and will be retried", fault);
+            LOG.error("{} failed and will be retried", job.getClass().getSimpleName(), fault);
         }
     }
 }

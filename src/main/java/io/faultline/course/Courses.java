@@ -1,12 +1,18 @@
 package io.faultline.course;
 
+import io.faultline.course.classes.ClassAccess;
+import static io.faultline.course.classes.ClassPermission.MANAGE;
+import static io.faultline.course.classes.ClassPermission.VIEW;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.Accounts;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
 import io.faultline.account.PersonId;
 import io.faultline.account.ReturnKey;
-import io.faultline.course.Audit.Note;
+import io.faultline.course.access.Audit.Note;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassId;
@@ -69,7 +75,13 @@ public class Courses {
     @ForSignedIn
     public List<CourseClass> classes() {
         var caller = current.require();
-        return caller.isInstructor() ? tables.classesOwnedBy(caller.id()) : tables.classesWith(caller.id());
+        return caller.isInstructor() ? tables.classesTaughtBy(caller.id()) : tables.classesWith(caller.id());
+    }
+
+    /// Returns a class that the caller teaches, with the caller's role in it.
+    @ForInstructors
+    public ClassAccess access(ClassId id) {
+        return teaching.access(id);
     }
 
     @ForInstructors
@@ -95,21 +107,21 @@ public class Courses {
     /// Who is in a class, and since when; first come first. Whoever has left is still there, and marked.
     @ForInstructors
     public List<Member> roster(ClassId id) {
-        return roll.of(teaching.own(id).id());
+        return roll.of(teaching.own(id, VIEW).id());
     }
 
     /// A new join code; the old one opens nothing from now on.
     @ForInstructors
     public JoinCode renewCode(ClassId id) {
         var code = freshCode();
-        tables.newCode(teaching.own(id).id(), code);
+        tables.newCode(teaching.own(id, MANAGE).id(), code);
         return code;
     }
 
     /// Nobody new may join; whoever is in stays in.
     @ForInstructors
     public void close(ClassId id) {
-        tables.close(teaching.own(id).id(), clock.instant());
+        tables.close(teaching.own(id, MANAGE).id(), clock.instant());
     }
 
     /// Puts the name of a learner right, who signs in with the new one from then on.
@@ -117,14 +129,14 @@ public class Courses {
     /// @return why not; empty when it is done
     @ForInstructors
     public Optional<String> rename(ClassId id, PersonId learner, String name) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         var member = roll.find(id, learner).orElseThrow(() -> Teaching.noSuch("learner"));
         return audit.change(own.course(), () -> {
             var fault = accounts.rename(learner, name);
             if (fault.isEmpty()) {
                 var was = member.person().name();
                 audit.append(
-                        own.course(),
+                        own,
                         new Note(AuditKind.LEARNER_CHANGED, AuditSubject.of(learner), was, name.strip(), ""));
             }
             return fault;
@@ -134,12 +146,12 @@ public class Courses {
     /// A new return key for a learner who lost theirs, to be shown once; the old one opens nothing from now on.
     @ForInstructors
     public ReturnKey renewKey(ClassId id, PersonId learner) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         if (roll.find(id, learner).isEmpty()) {
             throw Teaching.noSuch("learner");
         }
         return audit.change(own.course(), () -> {
-            audit.append(own.course(), new Note(AuditKind.KEY_RENEWED, AuditSubject.of(learner), "", "", ""));
+            audit.append(own, new Note(AuditKind.KEY_RENEWED, AuditSubject.of(learner), "", "", ""));
             return accounts.renewKey(learner);
         });
     }

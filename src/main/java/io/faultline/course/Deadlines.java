@@ -1,5 +1,6 @@
 package io.faultline.course;
 
+import io.faultline.course.access.PeriodicJob;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.workbench.Collector;
 import io.faultline.workbench.Standings;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /// Hands in what is still open when its assignment closes, so that a learner who forgot the button loses
 /// nothing, and one who goes on gains nothing. It comes by a little later than the minute, and may be late
 /// after a restart: what counts is the time at which the assignment closed ([Grades]).
-final class Deadlines {
+final class Deadlines implements PeriodicJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(Deadlines.class);
     private static final int AT_ONCE = 500;
@@ -31,7 +32,8 @@ final class Deadlines {
     }
 
     /// To be called now and then. Returns at once; what is handed in is in the journal a moment later.
-    void collect() {
+    @Override
+    public void runPeriodically() {
         var now = clock.instant();
         var due = attempts.closing(now, AT_ONCE).stream()
                 .filter(closing -> !closing.at().isAfter(now))

@@ -1,8 +1,12 @@
 package io.faultline.course;
 
+import static io.faultline.course.classes.ClassPermission.EXPORT;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.PersonId;
-import io.faultline.course.Audit.Note;
+import io.faultline.course.access.Audit.Note;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditKind;
@@ -53,7 +57,7 @@ public class Exports {
     /// @param country of whoever opens it, for a spreadsheet
     @ForInstructors
     public GradeExport grades(ClassId id, ExportShape shape, Locale country) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, EXPORT);
         var columns = assignments.of(id);
         var export = GradeCsv.write(own.name(), table(roll.of(id), columns), shape, country);
         return audit.change(own.course(), () -> {

@@ -36,10 +36,10 @@ final class FirstClass implements ApplicationRunner {
     public void run(ApplicationArguments arguments) {
         var owner = instructor.id();
         if (tables.coursesOf(owner).isEmpty()) {
-            var course = tables.addCourse("High availability with Hyper-V", owner, clock.instant());
+            var course = tables.ensureCourse(owner, clock.instant());
             tables.addClass(course.id(), "First class", tables.freshCode(random), clock.instant());
         }
-        tables.classesOwnedBy(owner).stream()
+        tables.classesTaughtBy(owner).stream()
                 .filter(CourseClass::isOpen)
                 .findFirst()
                 .ifPresent(first -> LOG.info("Learners join “{}” with the class code {}", first.name(), first.code()));

@@ -1,10 +1,16 @@
 package io.faultline.course;
 
+import static io.faultline.course.classes.ClassPermission.MANAGE;
+import static io.faultline.course.classes.ClassPermission.VIEW;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
 import io.faultline.account.PersonId;
-import io.faultline.course.Audit.Note;
+import io.faultline.course.access.Audit.Note;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
@@ -73,14 +79,14 @@ public class Gradebook {
     /// they have something to show.
     @ForInstructors
     public List<GradeRow> rows(AssignmentId id) {
-        var assignment = teaching.own(id).assignment();
+        var assignment = teaching.own(id, VIEW).assignment();
         return GradeRows.of(assignment, roll.of(assignment.classId()), grades.of(assignment), awards.of(id));
     }
 
     /// A learner's attempts, in their order.
     @ForInstructors
     public List<AttemptGrade> attempts(AssignmentId id, PersonId learner) {
-        return grades.of(teaching.own(id).assignment(), learner).stream()
+        return grades.of(teaching.own(id, VIEW).assignment(), learner).stream()
                 .map(Grades.Basis::grade)
                 .toList();
     }
@@ -88,7 +94,7 @@ public class Gradebook {
     /// The sheet of one attempt with every line that can be told apart.
     @ForInstructors
     public AttemptGrade sheet(AttemptId id) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, VIEW);
         return details.of(own.assignment(), grades.of(own.assignment(), own.attempt()))
                 .grade();
     }
@@ -96,7 +102,7 @@ public class Gradebook {
     /// From now on learners see all of their grades, and why.
     @ForInstructors
     public ReleaseResult release(AssignmentId id) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         if (own.assignment().isReleased()) {
             return new ReleaseResult.Refused("The grades have already been released.");
         }
@@ -113,7 +119,7 @@ public class Gradebook {
     /// Learners see again what they saw before the release. Who has seen their grade has seen it.
     @ForInstructors
     public ReleaseResult takeBackRelease(AssignmentId id, String reason) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         var fault = Reason.fault(reason);
         if (fault.isPresent()) {
             return new ReleaseResult.Refused(fault.get());
@@ -131,7 +137,7 @@ public class Gradebook {
     /// The answers that people have to read, question by question, in the order of the lab.
     @ForInstructors
     public List<MarkingQueue> queues(AssignmentId id) {
-        var assignment = teaching.own(id).assignment();
+        var assignment = teaching.own(id, VIEW).assignment();
         var lab = labs.lab(assignment.lab().id(), assignment.lab().hash());
         var handedIn = grades.of(assignment).stream()
                 .filter(basis -> basis.standing().handedIn().isPresent())
@@ -170,7 +176,7 @@ public class Gradebook {
     @ForSignedIn
     public List<AuditEntry> history(AttemptId id) {
         boolean instructor = current.require().isInstructor();
-        var own = instructor ? teaching.own(id) : mineOnly(id);
+        var own = instructor ? teaching.own(id, VIEW) : mineOnly(id);
         if (!instructor && !own.assignment().isReleased()) {
             return List.of();
         }

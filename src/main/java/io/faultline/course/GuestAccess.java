@@ -1,5 +1,6 @@
 package io.faultline.course;
 
+import io.faultline.course.access.Audit;
 import io.faultline.account.Admission;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForAnyone;

@@ -1,5 +1,6 @@
 package io.faultline.course;
 
+import io.faultline.course.access.PeriodicJob;
 import io.faultline.account.GuestAccounts;
 import io.faultline.account.PersonId;
 import io.faultline.course.store.GuestTables;
@@ -7,7 +8,7 @@ import java.time.InstantSource;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Deletes inactive guests with all their work, one transaction for each.
-final class GuestExpiry {
+final class GuestExpiry implements PeriodicJob {
 
     private final GuestTables tables;
     private final GuestAccounts accounts;
@@ -21,7 +22,8 @@ final class GuestExpiry {
         this.clock = clock;
     }
 
-    void deleteExpired() {
+    @Override
+    public void runPeriodically() {
         for (PersonId guest : tables.inactiveSince(clock.instant().minus(GuestAccess.RETENTION))) {
             transactions.executeWithoutResult(_ -> {
                 tables.deleteAttempts(guest);

@@ -1,11 +1,12 @@
 package io.faultline.course;
 
+import io.faultline.course.access.Audit;
 import io.faultline.account.Accounts;
 import io.faultline.account.EnrolResult;
 import io.faultline.account.ForAnyone;
 import io.faultline.account.Guesses;
 import io.faultline.account.SignInResult;
-import io.faultline.course.Audit.Note;
+import io.faultline.course.access.Audit.Note;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.CourseClass;
@@ -93,7 +94,7 @@ public class Joining {
                 var learner = admission.person();
                 tables.enrol(into.id(), learner.id(), clock.instant());
                 audit.append(
-                        into.course(),
+                        into,
                         learner,
                         List.of(new Note(
                                 AuditKind.LEARNER_JOINED, AuditSubject.of(learner.id()), "", learner.name(), "")));

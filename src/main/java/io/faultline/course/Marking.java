@@ -1,8 +1,14 @@
 package io.faultline.course;
 
+import static io.faultline.course.classes.ClassPermission.GRADE;
+import static io.faultline.course.classes.ClassPermission.MANAGE;
+import static io.faultline.course.classes.ClassPermission.VIEW;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
-import io.faultline.course.Audit.Note;
+import io.faultline.course.access.Audit.Note;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
@@ -55,7 +61,7 @@ public class Marking {
     /// Marks a check by its rubric, or by points alone.
     @ForInstructors
     public MarkResult mark(AttemptId id, MarkGiven given) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, GRADE);
         return audit.change(own.course(), () -> {
             var result = result(own, given.check());
             var fault = result.map(known -> fault(given, known)).orElse(Optional.of("The check was not found."));
@@ -93,7 +99,7 @@ public class Marking {
     /// Puts points in the place of whatever else would count, of a check or of the whole attempt.
     @ForInstructors
     public MarkResult override(AttemptId id, OverrideGiven given) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         boolean total = given.check().equals(GradeOverride.TOTAL);
         return audit.change(own.course(), () -> {
             var possible = total
@@ -125,7 +131,7 @@ public class Marking {
     /// @param check [GradeOverride#TOTAL] for the whole attempt
     @ForInstructors
     public MarkResult takeBack(AttemptId id, String check, String reason) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         return audit.change(own.course(), () -> {
             var fault = Reason.fault(reason);
             if (fault.isPresent()) {
@@ -142,7 +148,7 @@ public class Marking {
     /// The comments that were last given for a check of this assignment's lab, each once, the latest first.
     @ForInstructors
     public List<String> comments(AssignmentId id, String check) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, VIEW);
         return marks.comments(current.require().id(), own.assignment().lab().id(), check, MOST_COMMENTS);
     }
 

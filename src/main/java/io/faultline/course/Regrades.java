@@ -1,8 +1,13 @@
 package io.faultline.course;
 
+import static io.faultline.course.classes.ClassPermission.MANAGE;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
-import io.faultline.course.Audit.Note;
+import io.faultline.course.access.Audit.Note;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.PinnedLab;
@@ -67,7 +72,7 @@ public class Regrades {
     /// Revisions of the assignment's lab, the newest first; the one that is offered now is among them.
     @ForInstructors
     public List<LabRevisions.Row> revisions(AssignmentId id) {
-        var lab = teaching.own(id).assignment().lab().id();
+        var lab = teaching.own(id, MANAGE).assignment().lab().id();
         labs.keep(lab);
         return labs.revisions(lab);
     }
@@ -77,7 +82,7 @@ public class Regrades {
     /// @param hash of one of [#revisions]
     @ForInstructors
     public RegradeResult dryRun(AssignmentId id, String hash) {
-        var own = teaching.own(id);
+        var own = teaching.own(id, MANAGE);
         var revised = revision(own.assignment(), hash);
         if (revised.isEmpty()) {
             return new RegradeResult.Refused("This revision of the lab does not exist or can no longer be read.");
@@ -112,7 +117,7 @@ public class Regrades {
     /// The latest first.
     @ForInstructors
     public List<RegradeJob> of(AssignmentId id) {
-        return tables.of(teaching.own(id).assignment().id());
+        return tables.of(teaching.own(id, MANAGE).assignment().id());
     }
 
     @ForInstructors
@@ -124,14 +129,14 @@ public class Regrades {
     @ForInstructors
     public List<RegradeRow> rows(RegradeId id, RegradePolicy policy) {
         var job = own(id);
-        var assignment = teaching.own(job.assignment()).assignment();
+        var assignment = teaching.own(job.assignment(), MANAGE).assignment();
         return new RegradeRows(policy, tables.replayed(id)).of(grades.of(assignment), roll.of(assignment.classId()));
     }
 
     /// Puts the new results in force. Attempts that are begun from now on are at the new revision.
     @ForInstructors
     public RegradeResult publish(RegradeId id, RegradePolicy policy, String reason) {
-        var own = teaching.own(own(id).assignment());
+        var own = teaching.own(own(id).assignment(), MANAGE);
         return Reason.fault(reason)
                 .<RegradeResult>map(RegradeResult.Refused::new)
                 .orElseGet(() -> publishing.publish(own, id, policy, reason));
@@ -140,7 +145,7 @@ public class Regrades {
     /// Throws away a regrade that was not published.
     @ForInstructors
     public RegradeResult discard(RegradeId id) {
-        var own = teaching.own(own(id).assignment());
+        var own = teaching.own(own(id).assignment(), MANAGE);
         return audit.change(own.course(), () -> {
             var job = tables.find(id).orElseThrow();
             if (job.state() != State.READY && job.state() != State.RUNNING) {
@@ -162,7 +167,7 @@ public class Regrades {
     /// Puts the results of before in force again.
     @ForInstructors
     public RegradeResult undo(RegradeId id, String reason) {
-        var own = teaching.own(own(id).assignment());
+        var own = teaching.own(own(id).assignment(), MANAGE);
         return Reason.fault(reason)
                 .<RegradeResult>map(RegradeResult.Refused::new)
                 .orElseGet(() -> publishing.undo(own, id, reason));
@@ -179,7 +184,7 @@ public class Regrades {
 
     private RegradeJob own(RegradeId id) {
         var job = tables.find(id).orElseThrow(() -> Teaching.noSuch("regrade"));
-        teaching.own(job.assignment());
+        teaching.own(job.assignment(), MANAGE);
         return job;
     }
 }

@@ -1,12 +1,13 @@
 package io.faultline.course;
 
+import io.faultline.course.access.Audit;
 import io.faultline.account.Accounts;
 import io.faultline.account.EnrolResult;
 import io.faultline.account.FreshKey;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.account.PersonName;
-import io.faultline.course.Audit.Note;
+import io.faultline.course.access.Audit.Note;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.CourseClass;
@@ -69,7 +70,7 @@ final class RosterWork {
         if (places.values().stream().filter(place -> place.leftAt().isEmpty()).count() > CourseClass.MOST_MEMBERS) {
             return new RosterResult.ClassFull(CourseClass.MOST_MEMBERS);
         }
-        audit.append(into.course(), notes);
+        audit.append(into, notes);
         return new RosterResult.Applied(
                 List.copyOf(enrolled), plan.changes().size(), plan.leaving().size());
     }

@@ -1,5 +1,9 @@
 package io.faultline.course;
 
+import static io.faultline.course.classes.ClassPermission.MANAGE;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.Teaching;
 import io.faultline.account.Accounts;
 import io.faultline.account.ForInstructors;
 import io.faultline.course.classes.ClassId;
@@ -53,14 +57,14 @@ public class Rosters {
     /// @param text plain names, one a line, or a table with a heading, as Moodle and Canvas write it
     @ForInstructors
     public RosterPreview preview(ClassId id, String text) {
-        teaching.own(id);
+        teaching.own(id, MANAGE);
         return previewed(id, text);
     }
 
     /// Does what the preview says, if it would still say so: a preview is applied once.
     @ForInstructors
     public RosterResult apply(RosterPreview preview, RosterChoices choices) {
-        var into = teaching.own(preview.of());
+        var into = teaching.own(preview.of(), MANAGE);
         return switch (RosterPlanner.plan(preview, choices)) {
             case RosterPlan.Bad(var line, var why) -> new RosterResult.BadChoice(line, why);
             case RosterPlan.Good plan -> {

@@ -1,5 +1,6 @@
 package io.faultline.course;
 
+import io.faultline.course.access.Teaching;
 import io.faultline.account.CurrentPerson;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;

@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.testing.Wiring;
 import java.util.Map;
 import java.util.Random;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -40,6 +41,13 @@ public final class AccountRoom {
         accounts = new Accounts(people, secrets, computers, guesses, current, random, clock);
         guests = new GuestAccounts(people, secrets, current, clock);
         firstInstructor = new FirstInstructor(people, secrets, random, clock);
+    }
+
+    /// Returns a new wiring that knows the objects of this module and the database.
+    public Wiring wiring() {
+        return new Wiring()
+                .with(database.sql(), database.batches(), database.transactions(), clock, random, guesses, current)
+                .with(people, computers, visits, secrets, remembrance, accounts, guests, firstInstructor);
     }
 
     /// From here on, this thread acts as the person admitted.

@@ -1,5 +1,6 @@
 package io.faultline.course;
 
+import io.faultline.course.access.Audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -3,6 +3,9 @@ package io.faultline.course;
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Admission;
 import io.faultline.account.Person;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentPlan;
@@ -26,9 +29,9 @@ import io.faultline.course.store.CourseTables;
 import io.faultline.course.store.EnrolmentTable;
 import io.faultline.course.store.MarkTables;
 import io.faultline.course.store.RegradeTables;
-import io.faultline.course.store.RegradedResults;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.testing.Wiring;
 import io.faultline.workbench.BenchRoom;
 import io.faultline.workbench.model.AttemptId;
 import java.math.BigDecimal;
@@ -41,126 +44,90 @@ import java.util.stream.Stream;
 import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
 
-/// This room wired by hand on an empty database, with a clock that stands still, the first class, and its instructor
+/// This module wired by [Wiring] on an empty database, with a clock that stands still, the first class, and its instructor
 /// signed in. Method rules are not in force here: [MethodRulesTest] proves that they are on the beans.
-final class CourseRoom {
+public final class CourseRoom {
 
-    static final String LAB = "patch-a-host-without-downtime";
+    public static final String LAB = "patch-a-host-without-downtime";
 
-    final AccountRoom accounts;
-    final CourseTables tables;
-    final EnrolmentTable enrolments;
-    final AuditTables auditTables;
-    final Audit audit;
-    final AssignmentTables assignmentTables;
-    final AssignedAttempts attempts;
-    final MarkTables marks;
-    final AwardTable awardTable;
-    final ClassRoll roll;
-    final Teaching teaching;
-    final Courses courses;
-    final Joining joining;
-    final Rosters rosters;
+    public final Wiring wiring;
+    public final AccountRoom accounts;
+    public final CourseTables tables;
+    public final EnrolmentTable enrolments;
+    public final AuditTables auditTables;
+    public final Audit audit;
+    public final AssignmentTables assignmentTables;
+    public final AssignedAttempts attempts;
+    public final MarkTables marks;
+    public final AwardTable awardTable;
+    public final ClassRoll roll;
+    public final Teaching teaching;
+    public final Courses courses;
+    public final Joining joining;
+    public final Rosters rosters;
 
-    final BenchRoom bench;
+    public final BenchRoom bench;
     final Starting starting;
-    final Assignments assignments;
+    public final Assignments assignments;
     final Grades grades;
-    final Marking marking;
-    final Gradebook gradebook;
-    final Exports exports;
+    public final Marking marking;
+    public final Gradebook gradebook;
+    public final Exports exports;
     final Deadlines deadlines;
-    final RegradeTables regradeTables;
-    final List<Runnable> background;
+    public final RegradeTables regradeTables;
+    public final List<Runnable> background;
     final RegradePublishing publishing;
-    final Regrades regrades;
-    final Awards awards;
+    public final Regrades regrades;
+    public final Awards awards;
 
-    CourseRoom() {
+    public CourseRoom() {
         this(LabLibrary.shipped());
     }
 
-    CourseRoom(LabLibrary library) {
+    public CourseRoom(LabLibrary library) {
         this(library, new AccountRoom());
     }
 
-    CourseRoom(LabLibrary library, AccountRoom accounts) {
+    public CourseRoom(LabLibrary library, AccountRoom accounts) {
         this.accounts = accounts;
-        tables = new CourseTables(accounts.database.sql());
-        enrolments = new EnrolmentTable(accounts.database.sql());
-        auditTables = new AuditTables(accounts.database.batches());
-        audit = new Audit(auditTables, accounts.current, accounts.database.transactions(), accounts.clock);
-        assignmentTables = new AssignmentTables(accounts.database.sql());
-        attempts = new AssignedAttempts(accounts.database.sql());
-        marks = new MarkTables(accounts.database.sql());
-        awardTable = new AwardTable(accounts.database.sql());
-        roll = new ClassRoll(enrolments, accounts.accounts);
-        teaching = new Teaching(tables, assignmentTables, attempts, accounts.current);
-        courses = new Courses(
-                tables, teaching, roll, accounts.accounts, audit, accounts.current, accounts.random, accounts.clock);
-        joining = new Joining(
-                tables, accounts.accounts, accounts.guesses, audit, accounts.database.transactions(), accounts.clock);
-        rosters = new Rosters(
-                teaching, roll, enrolments, accounts.accounts, audit, accounts.database.transactions(), accounts.clock);
+        wiring = accounts.wiring();
+        tables = wiring.get(CourseTables.class);
         bench = new BenchRoom(accounts, new ClassOversight(tables), library);
-        starting = new Starting(
-                assignmentTables, attempts, tables, bench.workbench, accounts.current, accounts.random, accounts.clock);
-        assignments = new Assignments(
-                assignmentTables,
-                tables,
-                teaching,
-                roll,
-                bench.labs,
-                starting,
-                audit,
-                accounts.current,
-                accounts.clock);
-        grades = new Grades(
-                attempts,
-                assignmentTables,
-                bench.standings,
-                new AutomaticResults(accounts.database.sql(), bench.standings),
-                marks);
-        marking = new Marking(marks, grades, teaching, audit, accounts.current, accounts.clock);
-        gradebook = new Gradebook(
-                teaching,
-                grades,
-                new Details(bench.labs, bench.regrader),
-                awardTable,
-                assignmentTables,
-                attempts,
-                roll,
-                bench.labs,
-                audit,
-                accounts.current,
-                accounts.clock);
-        exports = new Exports(teaching, assignmentTables, grades, awardTable, roll, audit);
-        deadlines = new Deadlines(attempts, bench.standings, bench.collector, accounts.clock);
-        regradeTables = new RegradeTables(accounts.database.batches());
+        wiring.with(bench.labs, bench.standings, bench.regrader, bench.collector, bench.workbench, bench.drafts);
         background = new ArrayList<>();
-        publishing = new RegradePublishing(
-                regradeTables,
-                new RegradedResults(accounts.database.batches()),
-                assignmentTables,
-                grades,
-                audit,
-                accounts.clock);
-        regrades = new Regrades(
-                teaching,
-                regradeTables,
-                new RegradeRunner(regradeTables, bench.regrader, bench.labs, background::add),
-                publishing,
-                grades,
-                roll,
-                bench.labs,
-                audit,
-                accounts.current,
-                accounts.clock);
-        awards = new Awards(awardTable, teaching, roll, audit, accounts.current, accounts.clock);
+        wiring.with(new RegradeRunner(wiring.get(RegradeTables.class), bench.regrader, bench.labs, background::add));
+        enrolments = wiring.get(EnrolmentTable.class);
+        auditTables = wiring.get(AuditTables.class);
+        audit = wiring.get(Audit.class);
+        assignmentTables = wiring.get(AssignmentTables.class);
+        attempts = wiring.get(AssignedAttempts.class);
+        marks = wiring.get(MarkTables.class);
+        awardTable = wiring.get(AwardTable.class);
+        roll = wiring.get(ClassRoll.class);
+        teaching = wiring.get(Teaching.class);
+        courses = wiring.get(Courses.class);
+        joining = wiring.get(Joining.class);
+        rosters = wiring.get(Rosters.class);
+        starting = wiring.get(Starting.class);
+        assignments = wiring.get(Assignments.class);
+        grades = wiring.get(Grades.class);
+        marking = wiring.get(Marking.class);
+        gradebook = wiring.get(Gradebook.class);
+        exports = wiring.get(Exports.class);
+        deadlines = wiring.get(Deadlines.class);
+        regradeTables = wiring.get(RegradeTables.class);
+        publishing = wiring.get(RegradePublishing.class);
+        regrades = wiring.get(Regrades.class);
+        awards = wiring.get(Awards.class);
+    }
+
+    /// Returns the one instance of a class, which is created with its dependencies if necessary.
+    public <T> T get(Class<T> type) {
+        return wiring.get(type);
     }
 
     /// As the first start leaves it, with the instructor at the desk.
-    CourseRoom started() {
+    public CourseRoom started() {
         accounts.firstInstructor.run(new DefaultApplicationArguments());
         new FirstClass(tables, accounts.firstInstructor, accounts.random, accounts.clock)
                 .run(new DefaultApplicationArguments());
@@ -169,16 +136,16 @@ final class CourseRoom {
     }
 
     /// From here on, this thread acts as the instructor of the first class.
-    void atTheDesk() {
+    public void atTheDesk() {
         accounts.firstInstructor();
     }
 
-    CourseClass theClass() {
-        return tables.classesOwnedBy(accounts.firstInstructor.id()).getFirst();
+    public CourseClass theClass() {
+        return tables.classesTaughtBy(accounts.firstInstructor.id()).getFirst();
     }
 
     /// New learners of the first class, by a list of their names.
-    List<Person> learners(String... names) {
+    public List<Person> learners(String... names) {
         var list = String.join("\n", names);
         var result = rosters.apply(rosters.preview(theClass().id(), list), RosterChoices.NONE);
         return ((RosterResult.Applied) result)
@@ -186,7 +153,7 @@ final class CourseRoom {
     }
 
     /// A learner who joined the first class, and acts on this thread from here on.
-    Admission learner(String name) {
+    public Admission learner(String name) {
         var code = theClass().code().printed();
         var admission = ((JoinResult.Joined) joining.join(code, name, "10.0.0.1")).admission();
         accounts.actAs(admission);
@@ -194,13 +161,13 @@ final class CourseRoom {
     }
 
     /// What waits in the background is done now.
-    void work() {
+    public void work() {
         List.copyOf(background).forEach(Runnable::run);
         background.clear();
     }
 
     /// The shipped lab, open from now on, due in a day and closed in a week, with three attempts.
-    AssignmentPlan plan() {
+    public AssignmentPlan plan() {
         var now = accounts.clock.instant();
         return new AssignmentPlan(
                 LAB,
@@ -213,7 +180,7 @@ final class CourseRoom {
                 BigDecimal.ONE);
     }
 
-    Assignment assign(AssignmentPlan plan) {
+    public Assignment assign(AssignmentPlan plan) {
         return switch (assignments.create(theClass().id(), plan)) {
             case AssignmentResult.Done(var assignment) -> assignment;
             case AssignmentResult.Refused(var why) -> throw new AssertionError(why);
@@ -221,7 +188,7 @@ final class CourseRoom {
     }
 
     /// An attempt at an assignment, handed in, as the workbench would leave it, written by hand.
-    AttemptId judged(Assignment assignment, Person learner, int number, List<CheckResult> results) {
+    public AttemptId judged(Assignment assignment, Person learner, int number, List<CheckResult> results) {
         var sql = accounts.database.sql();
         var keys = new GeneratedKeyHolder();
         sql.sql("""
@@ -259,13 +226,13 @@ final class CourseRoom {
         return id;
     }
 
-    List<AuditKind> audited() {
+    public List<AuditKind> audited() {
         return auditTables.entries(theClass().course()).stream()
                 .map(AuditEntry::what)
                 .toList();
     }
 
-    Stream<AuditEntry> audited(AuditKind kind) {
+    public Stream<AuditEntry> audited(AuditKind kind) {
         return auditTables.entries(theClass().course()).stream().filter(entry -> entry.what() == kind);
     }
 }

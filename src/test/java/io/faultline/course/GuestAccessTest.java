@@ -128,10 +128,10 @@ class GuestAccessTest {
         assertThat(guests.expiry()).contains(room.accounts.clock.instant().plus(GuestAccess.RETENTION));
 
         room.accounts.clock.pass(GuestAccess.RETENTION);
-        expiry.deleteExpired();
+        expiry.runPeriodically();
         assertThat(tables.all()).containsExactly(guest.id());
         room.accounts.clock.pass(Duration.ofSeconds(1));
-        expiry.deleteExpired();
+        expiry.runPeriodically();
 
         assertThat(tables.all()).isEmpty();
         assertThat(sql.sql("select id from attempt").query(Long.class).list()).containsExactly(kept.value());

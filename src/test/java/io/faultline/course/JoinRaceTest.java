@@ -65,7 +65,7 @@ class JoinRaceTest {
         var arguments = new DefaultApplicationArguments();
         room.firstInstructor.run(arguments);
         new FirstClass(tables, room.firstInstructor, room.random, room.clock).run(arguments);
-        return tables.classesOwnedBy(room.firstInstructor.id())
+        return tables.classesTaughtBy(room.firstInstructor.id())
                 .getFirst()
                 .code()
                 .printed();

@@ -98,11 +98,11 @@ class ReleasedTermTest {
 
     /// Its assignment closes on 8 January 2027; the others never close.
     private static void assertOnlyAttemptNineIsCollected(CourseRoom room) {
-        room.deadlines.collect();
+        room.deadlines.runPeriodically();
         room.bench.commit();
         assertThat(standing(room, 9).handedIn()).isEmpty();
         room.accounts.clock.set(Instant.parse("2027-01-10T08:00:00Z"));
-        room.deadlines.collect();
+        room.deadlines.runPeriodically();
         room.bench.commit();
         assertThat(standing(room, 9).handedIn()).isPresent();
         assertThat(List.of(2, 3, 5, 8))
@@ -110,7 +110,7 @@ class ReleasedTermTest {
     }
 
     private static CourseClass theClass(CourseRoom room) {
-        return room.tables.classesOwnedBy(room.accounts.firstInstructor.id()).stream()
+        return room.tables.classesTaughtBy(room.accounts.firstInstructor.id()).stream()
                 .filter(taught -> taught.code().printed().equals("HQ2-2FN"))
                 .findFirst()
                 .orElseThrow();

@@ -145,12 +145,12 @@ class StartingTest {
     @Test
     void whatIsOpenWhenItClosesIsHandedInAndCountsAsOfThen() {
         var attempt = at(start()).attempt();
-        room.deadlines.collect();
+        room.deadlines.runPeriodically();
         assertThat(handedIn(attempt)).isEmpty();
 
         room.accounts.clock.pass(
                 Duration.between(room.accounts.clock.instant(), closes()).plusSeconds(20));
-        room.deadlines.collect();
+        room.deadlines.runPeriodically();
         room.bench.commit();
         assertThat(handedIn(attempt)).contains(closes().plusSeconds(20));
         room.atTheDesk();
@@ -183,7 +183,7 @@ class StartingTest {
         room.assignments.allow(assignment.id(), new Allowance(zoe.person().id(), 60, Optional.empty(), "She was ill."));
         room.accounts.clock.pass(
                 Duration.between(room.accounts.clock.instant(), closes()).plusSeconds(20));
-        room.deadlines.collect();
+        room.deadlines.runPeriodically();
         room.bench.commit();
         assertThat(handedIn(attempt)).isEmpty();
     }

@@ -16,6 +16,9 @@ public record AuditSubject(
     public static final AuditSubject SERVER =
             new AuditSubject(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
+    /// The subject of a change to a class as a whole.
+    public static final AuditSubject NONE = SERVER;
+
     public static AuditSubject of(PersonId learner) {
         return new AuditSubject(Optional.empty(), Optional.of(learner), Optional.empty(), Optional.empty());
     }

@@ -1,5 +1,7 @@
 package io.faultline.course.store;
 
+import io.faultline.course.classes.CourseClass;
+import io.faultline.course.classes.ClassId;
 import io.faultline.account.PersonId;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditEntry;
@@ -58,11 +60,13 @@ public final class AuditTables {
                 .update();
     }
 
-    public void add(List<AuditEntry> entries) {
+    /// Adds entries about a class. If none is given, that of each entry's assignment is taken.
+    public void add(Optional<ClassId> classId, List<AuditEntry> entries) {
         batches.batchUpdate("""
                 insert into audit_entry (course_id, seq, made_at, who_id, who_name, what, assignment_id, learner_id,
-                attempt_id, check_id, was, became, reason, hash)
-                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""", entries.stream().map(AuditTables::row).toList());
+                attempt_id, check_id, was, became, reason, hash, class_id)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
+                    coalesce(cast(? as bigint), (select class_id from assignment where id = ?)))""", entries.stream().map(entry -> row(classId, entry)).toList());
     }
 
     public List<AuditEntry> entries(CourseId course) {
@@ -73,11 +77,14 @@ public final class AuditTables {
     }
 
     /// The latest come first.
-    public List<AuditEntry> latest(CourseId course, int from, int most) {
+    public List<AuditEntry> latest(CourseClass about, boolean withServer, int from, int most) {
         return sql.sql(COLUMNS + """
-                        where course_id = :course order by seq desc
+                        where course_id = :course and (class_id = :class or (class_id is null and :server))
+                        order by seq desc
                         offset :from rows fetch next :most rows only""")
-                .param("course", course.value())
+                .param("course", about.course().value())
+                .param("class", about.id().value())
+                .param("server", withServer)
                 .param("from", from)
                 .param("most", most)
                 .query(AuditTables::entry)
@@ -98,7 +105,7 @@ public final class AuditTables {
                 .list();
     }
 
-    private static Object[] row(AuditEntry entry) {
+    private static Object[] row(Optional<ClassId> classId, AuditEntry entry) {
         var about = entry.about();
         return new Object[] {
             entry.course().value(),
@@ -114,7 +121,9 @@ public final class AuditTables {
             entry.was(),
             entry.became(),
             entry.reason(),
-            entry.hash()
+            entry.hash(),
+            classId.map(ClassId::value).orElse(null),
+            about.assignment().map(AssignmentId::value).orElse(null)
         };
     }
 

@@ -1,5 +1,7 @@
 package io.faultline.course.store;
 
+import io.faultline.course.classes.StaffRole;
+import io.faultline.course.classes.ClassAccess;
 import io.faultline.account.PersonId;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.Course;
@@ -24,7 +26,8 @@ import org.springframework.jdbc.support.GeneratedKeyHolder;
 public final class CourseTables {
 
     private static final String CLASSES = """
-            select c.id, c.course_id, c.name, c.join_code, c.created_at, c.closed_at from course_class c
+            select c.id, c.course_id, c.name, c.join_code, c.created_at, c.closed_at, c.roster_only, c.archived_at
+            from course_class c
             """;
 
     private final JdbcClient sql;
@@ -72,28 +75,64 @@ public final class CourseTables {
                         .single());
     }
 
-    public List<CourseClass> classesOwnedBy(PersonId owner) {
-        return sql.sql(CLASSES + "join course o on o.id = c.course_id where o.owner_id = :owner order by c.id")
-                .param("owner", owner.value())
+    /// Returns the first course of an instructor, which is created if necessary.
+    public Course ensureCourse(PersonId owner, Instant now) {
+        return coursesOf(owner).stream()
+                .findFirst()
+                .orElseGet(() -> addCourse("High availability with Hyper-V", owner, now));
+    }
+
+    public Optional<CourseClass> findClass(ClassId id) {
+        return findClass(id, " and c.deleted_at is null");
+    }
+
+    public Optional<CourseClass> findClassEvenIfDeleted(ClassId id) {
+        return findClass(id, "");
+    }
+
+    private Optional<CourseClass> findClass(ClassId id, String condition) {
+        return sql.sql(CLASSES + "where c.id = :id" + condition)
+                .param("id", id.value())
+                .query(CourseTables::courseClass)
+                .optional();
+    }
+
+    /// Returns a class with the person's role in it; empty if the person is not on its staff.
+    public Optional<ClassAccess> findAccess(ClassId id, PersonId person) {
+        return sql.sql("""
+                        select c.*, s.role from course_class c join class_staff s on s.class_id = c.id
+                        where c.id = :id and s.person_id = :person and c.deleted_at is null""")
+                .param("id", id.value())
+                .param("person", person.value())
+                .query((row, number) ->
+                        new ClassAccess(courseClass(row, number), StaffRole.valueOf(row.getString("role"))))
+                .optional();
+    }
+
+    public List<CourseClass> classesTaughtBy(PersonId person) {
+        return sql.sql(CLASSES + """
+                        join class_staff s on s.class_id = c.id
+                        where s.person_id = :person and c.deleted_at is null order by c.id""")
+                .param("person", person.value())
                 .query(CourseTables::courseClass)
                 .list();
     }
 
     public List<CourseClass> classesWith(PersonId member) {
-        return sql.sql(CLASSES + "join enrolment e on e.class_id = c.id where e.person_id = :member order by c.id")
+        return sql.sql(CLASSES + "join enrolment e on e.class_id = c.id where e.person_id = :member and c.deleted_at is null order by c.id")
                 .param("member", member.value())
                 .query(CourseTables::courseClass)
                 .list();
     }
 
     public Optional<CourseClass> classBy(JoinCode code) {
-        return sql.sql(CLASSES + "where c.join_code = :code")
+        return sql.sql(CLASSES + "where c.join_code = :code and c.deleted_at is null")
                 .param("code", code.value())
                 .query(CourseTables::courseClass)
                 .optional();
     }
 
-    /// Throws Spring's `DuplicateKeyException` when the code or the name is in use.
+    /// Adds a class that the owner of the course owns. Throws Spring's `DuplicateKeyException` when the code or the name is in use.
     public CourseClass addClass(CourseId course, String name, JoinCode code, Instant now) {
         var keys = new GeneratedKeyHolder();
         sql.sql("""
@@ -104,7 +143,14 @@ public final class CourseTables {
                 .param("code", code.value())
                 .param("now", now.atOffset(ZoneOffset.UTC))
                 .update(keys, "id");
-        return new CourseClass(new ClassId(numberFrom(keys)), course, name, code, now, Optional.empty());
+        var id = new ClassId(numberFrom(keys));
+        sql.sql("""
+                        insert into class_staff (class_id, person_id, role)
+                        select :class, owner_id, 'OWNER' from course where id = :course""")
+                .param("class", id.value())
+                .param("course", course.value())
+                .update();
+        return new CourseClass(id, course, name, code, now, Optional.empty(), false, Optional.empty());
     }
 
     /// A code that no class has or had, as far as the table knows; the unique constraint has the last word.
@@ -148,13 +194,13 @@ public final class CourseTables {
                 .single();
     }
 
-    /// Those of these people who are or were in a class of this owner.
+    /// Those of these people who are or were in a class that this instructor teaches.
     public List<PersonId> taught(PersonId owner, Collection<PersonId> people) {
         return sql.sql("""
                         select distinct e.person_id from enrolment e
                         join course_class c on c.id = e.class_id
-                        join course o on o.id = c.course_id
-                        where o.owner_id = :owner and e.person_id in (:people)""")
+                        join class_staff s on s.class_id = c.id
+                        where s.person_id = :owner and c.deleted_at is null and e.person_id in (:people)""")
                 .param("owner", owner.value())
                 .param("people", people.stream().map(PersonId::value).toList())
                 .query((row, number) -> new PersonId(row.getLong(1)))
@@ -165,8 +211,8 @@ public final class CourseTables {
         return sql.sql("""
                         select count(*) from enrolment e
                         join course_class c on c.id = e.class_id
-                        join course o on o.id = c.course_id
-                        where o.owner_id = :owner and e.person_id = :member""")
+                        join class_staff s on s.class_id = c.id
+                        where s.person_id = :owner and c.deleted_at is null and e.person_id = :member""")
                         .param("owner", owner.value())
                         .param("member", member.value())
                         .query(Integer.class)
@@ -185,7 +231,9 @@ public final class CourseTables {
                 row.getString("name"),
                 new JoinCode(row.getString("join_code")),
                 instant(row, "created_at").orElseThrow(),
-                instant(row, "closed_at"));
+                instant(row, "closed_at"),
+                row.getBoolean("roster_only"),
+                instant(row, "archived_at"));
     }
 
     private static Optional<Instant> instant(ResultSet row, String column) throws SQLException {

@@ -34,6 +34,15 @@ public final class EnrolmentTable {
                 .list();
     }
 
+    /// Returns whether a person is in the class and has not left.
+    public boolean isEnrolled(ClassId id, PersonId person) {
+        return sql.sql("select count(*) from enrolment where class_id = ? and person_id = ? and left_at is null")
+                        .params(id.value(), person.value())
+                        .query(Integer.class)
+                        .single()
+                > 0;
+    }
+
     public void add(ClassId id, PersonId person, Identity identity, Instant now) {
         sql.sql("""
                         insert into enrolment (class_id, person_id, joined_at, student_id, login, email, section, canvas_id)

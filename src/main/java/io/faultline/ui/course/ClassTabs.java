@@ -16,9 +16,10 @@ final class ClassTabs extends Nav {
 
     private static final List<Tab> TABS = List.of(
             new Tab("", "Live", Set.of()),
-            new Tab("assignments", "Assignments", Set.of()),
+            new Tab("assignments", "Assignments", Set.of("exam")),
             new Tab("grades", "Gradebook", Set.of("marking", "regrade", "audit")),
-            new Tab("roster", "Roster", Set.of()));
+            new Tab("roster", "Roster", Set.of("learner")),
+            new Tab("settings", "Settings", Set.of("platform")));
 
     /// @param here the segment that names the page
     ClassTabs(CourseClass one, String here) {

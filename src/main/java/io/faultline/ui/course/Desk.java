@@ -1,5 +1,7 @@
 package io.faultline.ui.course;
 
+import io.faultline.course.classes.ClassPermission;
+import io.faultline.course.classes.ClassPermissionException;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.NotFoundException;
@@ -46,6 +48,20 @@ public final class Desk {
 
     public CourseClass classAt(BeforeEnterEvent event) {
         return find(event).orElseThrow(NotFoundException::new);
+    }
+
+    /// Returns whether the caller has a permission in a class. Pages hide the controls that would be refused.
+    public boolean allows(CourseClass one, ClassPermission permission) {
+        return courses.access(one.id()).allows(permission);
+    }
+
+    /// Refuses a page whose [RequiresPermission] the caller does not have in a class.
+    void requirePermission(CourseClass one, Class<?> page) {
+        var required = page.getAnnotation(RequiresPermission.class);
+        var access = courses.access(one.id());
+        if (required != null && !access.allows(required.value())) {
+            throw new ClassPermissionException(access, required.value());
+        }
     }
 
     /// The assignment that is named; empty when none is.

@@ -53,6 +53,7 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
     public void beforeEnter(BeforeEnterEvent event) {
         warnings.refresh();
         var chosen = desk.find(event);
+        chosen.ifPresent(one -> desk.requirePermission(one, event.getNavigationTarget()));
         setClassName("wide", Wide.class.isAssignableFrom(event.getNavigationTarget()));
         var around = new Around(courses.classes(), chosen, ClassTabs.segment(event.getLocation()));
         if (around.equals(drawn)) {

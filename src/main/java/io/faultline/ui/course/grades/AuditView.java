@@ -24,7 +24,7 @@ import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
 import java.util.function.UnaryOperator;
 
-/// Every change of a course, the latest first, and the proof that none of them was touched since.
+/// Every change of a class, the latest first, and the proof that none of them was touched since.
 @Route(value = Desk.OF_CLASS + "/audit", layout = DeskLayout.class)
 @PageTitle("Audit log · Faultline")
 @RolesAllowed(Role.INSTRUCTORS)
@@ -61,8 +61,8 @@ class AuditView extends Div implements BeforeEnterObserver {
         verify.addClassName("btn");
         var head = new Div(back, new H3("Audit log"), verify);
         head.addClassName("page-head");
-        var says = new Paragraph("This log covers all classes in the course. Entries are append-only, and each "
-                + "includes a hash of the previous one, so modified or missing entries can be detected.");
+        var says = new Paragraph("Each entry includes a hash of the previous one in the course, "
+                + "so modified or missing entries can be detected.");
         says.addClassNames("dim", "s");
         var list = new Div();
         var more = new NativeButton("Show earlier entries", click -> more(one, list, click.getSource()));
@@ -72,7 +72,7 @@ class AuditView extends Div implements BeforeEnterObserver {
     }
 
     private void more(CourseClass one, Div list, NativeButton button) {
-        var entries = trail.entries(one.course(), shown, AT_ONCE);
+        var entries = trail.entries(one.id(), shown, AT_ONCE);
         shown += entries.size();
         button.setVisible(entries.size() == AT_ONCE);
         if (shown == 0) {
@@ -85,7 +85,7 @@ class AuditView extends Div implements BeforeEnterObserver {
     }
 
     private void verify(CourseClass one) {
-        switch (trail.verify(one.course())) {
+        switch (trail.verify(one.id())) {
             case AuditCheck.Whole(long entries) ->
                 told.note("Verified: " + Count.of(entries, "entry is", "entries are") + " intact.", "");
             case AuditCheck.Broken(long seq, var why) -> told.refuse("Entry " + seq + " failed verification.", why);

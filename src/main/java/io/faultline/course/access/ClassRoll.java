@@ -1,4 +1,4 @@
-package io.faultline.course;
+package io.faultline.course.access;
 
 import io.faultline.account.Accounts;
 import io.faultline.account.Person;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The people of a class with their names.
-final class ClassRoll {
+public final class ClassRoll {
 
     private final EnrolmentTable enrolments;
     private final Accounts accounts;
@@ -24,7 +24,7 @@ final class ClassRoll {
     }
 
     /// First come first, those who have left as well.
-    List<Member> of(ClassId id) {
+    public List<Member> of(ClassId id) {
         var places = enrolments.places(id);
         var people = accounts
                 .people(places.stream().map(EnrolmentTable.Place::person).toList())
@@ -35,7 +35,7 @@ final class ClassRoll {
                 .toList();
     }
 
-    Optional<Member> find(ClassId id, PersonId person) {
+    public Optional<Member> find(ClassId id, PersonId person) {
         return of(id).stream()
                 .filter(member -> member.person().id().equals(person))
                 .findFirst();

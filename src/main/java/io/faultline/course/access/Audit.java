@@ -1,5 +1,8 @@
-package io.faultline.course;
+package io.faultline.course.access;
 
+import io.faultline.course.classes.CourseClass;
+import io.faultline.course.classes.ClassId;
+import java.util.Optional;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.Person;
 import io.faultline.course.audit.AuditCheck;
@@ -20,15 +23,15 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /// Writes down who changed what, in the transaction of the change: both are there, or neither is. Changes of
 /// one course come one after the other, so whoever calls [#lock] first may read, decide and write in peace.
-final class Audit {
+public final class Audit {
 
-    static final int LONGEST_VALUE = 4_000;
+    public static final int LONGEST_VALUE = 4_000;
 
     /// A change to be noted.
     ///
     /// @param was    empty where nothing was before
     /// @param became empty where nothing is left
-    record Note(AuditKind what, AuditSubject about, String was, String became, String reason) {}
+    public record Note(AuditKind what, AuditSubject about, String was, String became, String reason) {}
 
     private final AuditTables tables;
     private final CurrentPerson current;
@@ -43,7 +46,7 @@ final class Audit {
     }
 
     /// Does something to a course while nobody else does, in a transaction.
-    <T> T change(CourseId course, Supplier<T> change) {
+    public <T> T change(CourseId course, Supplier<T> change) {
         return Objects.requireNonNull(transactions.execute(_ -> {
             tables.lock(course);
             return change.get();
@@ -51,23 +54,40 @@ final class Audit {
     }
 
     /// Makes others who want to change this course wait until the transaction ends.
-    void lock(CourseId course) {
+    public void lock(CourseId course) {
         requireTransaction();
         tables.lock(course);
     }
 
+    /// Appends an entry about an assignment or the server.
+    ///
     /// @return the number of the entry, which is larger than that of every one before
-    long append(CourseId course, Note note) {
+    public long append(CourseId course, Note note) {
         append(course, List.of(note));
         return tables.last(course).seq();
     }
 
-    void append(CourseId course, List<Note> notes) {
-        append(course, current.require(), notes);
+    /// Appends entries about assignments, whose class is known, or about the server.
+    public void append(CourseId course, List<Note> notes) {
+        append(course, Optional.empty(), current.require(), notes);
     }
 
-    /// @param who did it, where nobody is signed in yet
-    void append(CourseId course, Person who, List<Note> notes) {
+    /// Appends an entry about a class or one of its learners.
+    public void append(CourseClass about, Note note) {
+        append(about, current.require(), List.of(note));
+    }
+
+    /// Appends entries about a class or its learners.
+    public void append(CourseClass about, List<Note> notes) {
+        append(about, current.require(), notes);
+    }
+
+    /// Appends entries in the name of somebody who is not signed in.
+    public void append(CourseClass about, Person who, List<Note> notes) {
+        append(about.course(), Optional.of(about.id()), who, notes);
+    }
+
+    private void append(CourseId course, Optional<ClassId> classId, Person who, List<Note> notes) {
         requireTransaction();
         if (notes.isEmpty()) {
             return;
@@ -94,22 +114,22 @@ final class Audit {
             before = AuditChain.hash(before, entry);
             entries.add(withHash(entry, before));
         }
-        tables.add(entries);
+        tables.add(classId, entries);
         tables.moveTo(course, new AuditTables.Last(seq, before));
     }
 
     /// What concerns one attempt: what was done to it, to its learner at its assignment, and to the whole assignment.
-    List<AuditEntry> about(Teaching.OwnAttempt own) {
+    public List<AuditEntry> about(Teaching.OwnAttempt own) {
         var attempt = own.attempt();
         return tables.about(own.course(), attempt.assignment(), attempt.learner(), attempt.id());
     }
 
-    /// The latest come first.
-    List<AuditEntry> latest(CourseId course, int from, int most) {
-        return tables.latest(course, from, most);
+    /// Returns the entries about a class, and for the administrator those about the server too; the latest first.
+    public List<AuditEntry> latest(CourseClass about, int from, int most) {
+        return tables.latest(about, current.require().isAdministrator(), from, most);
     }
 
-    AuditCheck verify(CourseId course) {
+    public AuditCheck verify(CourseId course) {
         var last = tables.last(course);
         var before = AuditChain.NOTHING;
         long seq = 0;

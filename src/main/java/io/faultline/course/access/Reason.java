@@ -1,16 +1,16 @@
-package io.faultline.course;
+package io.faultline.course.access;
 
 import java.util.Optional;
 
 /// Why somebody changed what others rely on. It is asked for, and it is read by those whom it concerns.
-final class Reason {
+public final class Reason {
 
-    static final int LONGEST = 2_000;
+    public static final int LONGEST = 2_000;
 
     private Reason() {}
 
     /// What is wrong with it, in a sentence.
-    static Optional<String> fault(String reason) {
+    public static Optional<String> fault(String reason) {
         if (reason.isBlank()) {
             return Optional.of("Enter a reason.");
         }
