@@ -36,6 +36,7 @@ import io.faultline.workbench.library.Labs;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -135,6 +136,52 @@ public class Assignments {
                             ""));
             return id;
         });
+    }
+
+    /// Changes the relative weights of assignments in a class, all or none. A weight of 0 means that the assignment
+    /// does not count toward the total.
+    ///
+    /// @param weights 0 to 1,000 with at most three decimal places; other assignments keep theirs
+    /// @return why not; empty on success
+    @ForInstructors
+    public Optional<String> changeWeights(ClassId id, Map<AssignmentId, BigDecimal> weights) {
+        var course = teaching.own(id, MANAGE).course();
+        return audit.change(course, () -> {
+            var named = tables.of(id).stream()
+                    .filter(given -> weights.containsKey(given.id()))
+                    .toList();
+            if (named.size() < weights.size()) {
+                return Optional.of("An assignment is no longer in this class. Reload the page.");
+            }
+            var fault = weights.values().stream()
+                    .flatMap(weight -> weightFault(weight).stream())
+                    .findFirst();
+            if (fault.isEmpty()) {
+                named.forEach(given -> changeWeight(course, given, weights.getOrDefault(given.id(), given.weight())));
+            }
+            return fault;
+        });
+    }
+
+    private void changeWeight(CourseId course, Assignment given, BigDecimal weight) {
+        if (weight.compareTo(given.weight()) != 0) {
+            tables.changeWeight(given.id(), weight);
+            var about = AuditSubject.of(given.id());
+            audit.append(course, new Note(AuditKind.TERMS_CHANGED, about, words(given.weight()), words(weight), ""));
+        }
+    }
+
+    private static String words(BigDecimal weight) {
+        return "weight " + weight.stripTrailingZeros().toPlainString();
+    }
+
+    private static Optional<String> weightFault(BigDecimal weight) {
+        if (weight.signum() < 0 || weight.compareTo(MOST_WEIGHT) > 0) {
+            return Optional.of("The weight must be between 0 and " + MOST_WEIGHT + ".");
+        }
+        return weight.stripTrailingZeros().scale() > 3
+                ? Optional.of("The weight can have at most three decimal places.")
+                : Optional.empty();
     }
 
     /// Nobody sees it from then on. Attempts at it stay with their learners, as practice.
@@ -299,10 +346,7 @@ public class Assignments {
         if (!lab.modes().contains(plan.mode())) {
             return Optional.of("This lab does not support the mode “" + plan.mode() + "”.");
         }
-        if (plan.weight().signum() < 0 || plan.weight().compareTo(MOST_WEIGHT) > 0) {
-            return Optional.of("The weight must be between 0 and " + MOST_WEIGHT + ".");
-        }
-        return plan.dates().fault();
+        return weightFault(plan.weight()).or(plan.dates()::fault);
     }
 
     private void requireMember(ClassId in, PersonId learner) {

@@ -13,6 +13,7 @@ import io.faultline.course.assignments.PinnedLab;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.classes.ClassId;
 import io.faultline.lab.Mode;
+import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -72,6 +73,33 @@ public final class AssignmentTables {
         return new AssignmentId(Objects.requireNonNull(keys.getKey()).longValue());
     }
 
+    /// Copies an assignment with its pinned lab, rubrics, terms and weight. The copy is not released and has no Canvas
+    /// ID, exceptions or attempts. The caller passes the returned ID to every `ClassCopier` in the same transaction.
+    public AssignmentId copy(AssignmentId source, ClassId into, String title, Dates dates, Instant now) {
+        var keys = new GeneratedKeyHolder();
+        sql.sql("""
+                        insert into assignment (class_id, title, lab_id, lab_revision, lab_hash, possible, mode,
+                        opens_at, attempts, factors, late_percent, seed_kind, weight, rubrics, canvas_id, created_at)
+                        select :class, :title, lab_id, lab_revision, lab_hash, possible, mode,
+                        opens_at, attempts, factors, late_percent, seed_kind, weight, rubrics, '', :now
+                        from assignment where id = :source""")
+                .param("source", source.value())
+                .param("class", into.value())
+                .param("title", title)
+                .param("now", utc(now))
+                .update(keys, "id");
+        var copy = new AssignmentId(Objects.requireNonNull(keys.getKey()).longValue());
+        change(copy, dates);
+        return copy;
+    }
+
+    public void changeWeight(AssignmentId id, BigDecimal weight) {
+        sql.sql("update assignment set weight = :weight where id = :id")
+                .param("id", id.value())
+                .param("weight", weight)
+                .update();
+    }
+
     public Optional<Assignment> find(AssignmentId id) {
         return sql.sql(COLUMNS + "where a.id = :id and a.taken_back_at is null")
                 .param("id", id.value())
@@ -87,10 +115,11 @@ public final class AssignmentTables {
                 .list();
     }
 
-    /// Those of the classes that a learner is in and has not left.
+    /// Those of the classes that a learner is in and has not left, without deleted classes.
     public List<Assignment> of(PersonId learner) {
         return sql.sql(COLUMNS + """
                         join enrolment e on e.class_id = a.class_id
+                        join course_class c on c.id = a.class_id and c.deleted_at is null
                         where e.person_id = :learner and e.left_at is null and a.taken_back_at is null
                         order by a.id""")
                 .param("learner", learner.value())
