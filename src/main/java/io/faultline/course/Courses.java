@@ -1,21 +1,23 @@
 package io.faultline.course;
 
-import io.faultline.course.classes.ClassAccess;
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
-import io.faultline.course.access.ClassRoll;
-import io.faultline.course.access.Audit;
-import io.faultline.course.access.Teaching;
+
 import io.faultline.account.Accounts;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
 import io.faultline.account.PersonId;
 import io.faultline.account.ReturnKey;
+import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Teaching;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.ClassName;
 import io.faultline.course.classes.ClassResult;
 import io.faultline.course.classes.Course;
 import io.faultline.course.classes.CourseClass;
@@ -34,8 +36,6 @@ import org.springframework.stereotype.Service;
 /// is not theirs is refused as if it did not exist.
 @Service
 public class Courses {
-
-    private static final int LONGEST_NAME = 60;
 
     private final CourseTables tables;
     private final Teaching teaching;
@@ -89,9 +89,9 @@ public class Courses {
         if (courses().stream().noneMatch(own -> own.id().equals(course))) {
             throw Teaching.noSuch("course");
         }
-        var name = typedName.replaceAll("(?U)\\s+", " ").strip();
-        if (name.isEmpty() || name.length() > LONGEST_NAME) {
-            return new ClassResult.BadName("The class name must have 1 to " + LONGEST_NAME + " characters.");
+        var name = ClassName.parse(typedName).orElse("");
+        if (name.isEmpty()) {
+            return new ClassResult.BadName(ClassName.RULE);
         }
         if (classes().stream()
                 .anyMatch(other -> other.course().equals(course) && other.name().equals(name))) {
@@ -118,10 +118,17 @@ public class Courses {
         return code;
     }
 
-    /// Nobody new may join; whoever is in stays in.
+    /// Nobody new may join, and no new attempts start; whoever is in stays in.
     @ForInstructors
     public void close(ClassId id) {
-        tables.close(teaching.own(id, MANAGE).id(), clock.instant());
+        var own = teaching.own(id, MANAGE);
+        if (own.isOpen()) {
+            audit.change(own.course(), () -> {
+                tables.close(id, clock.instant());
+                audit.append(own, new Note(AuditKind.CLASS_CHANGED, AuditSubject.NONE, "open", "closed", ""));
+                return id;
+            });
+        }
     }
 
     /// Puts the name of a learner right, who signs in with the new one from then on.

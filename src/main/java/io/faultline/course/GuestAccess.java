@@ -1,13 +1,13 @@
 package io.faultline.course;
 
-import io.faultline.course.access.Audit;
 import io.faultline.account.Admission;
 import io.faultline.account.CurrentPerson;
+import io.faultline.account.ForAdministrator;
 import io.faultline.account.ForAnyone;
-import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
 import io.faultline.account.Guesses;
 import io.faultline.account.GuestAccounts;
+import io.faultline.course.access.Audit;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.GuestResult;
@@ -102,13 +102,13 @@ public class GuestAccess {
         }
     }
 
-    @ForInstructors
+    @ForAdministrator
     public int count() {
         return tables.all().size();
     }
 
     /// Allows or refuses new guests, whatever address the server listens on. Existing guests are not affected.
-    @ForInstructors
+    @ForAdministrator
     public synchronized void setEnabled(boolean enabled) {
         transactions.executeWithoutResult(_ -> {
             log(AuditKind.GUEST_ACCESS_CHANGED, isEnabled() ? "on" : "off", enabled ? "on" : "off");
@@ -117,7 +117,7 @@ public class GuestAccess {
     }
 
     /// Signs out every guest for good. Their work is deleted when it expires.
-    @ForInstructors
+    @ForAdministrator
     public void signOutAll() {
         transactions.executeWithoutResult(_ -> {
             log(AuditKind.GUESTS_SIGNED_OUT, "", "");

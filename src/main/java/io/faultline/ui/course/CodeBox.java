@@ -4,8 +4,12 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.course.ClassLifecycle;
 import io.faultline.course.Courses;
+import io.faultline.course.classes.ClassAccess;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.classes.Member;
 
 /// The join code of a class, large enough for the room, and what can be done to it.
 final class CodeBox extends Div {
@@ -13,29 +17,37 @@ final class CodeBox extends Div {
     private final Courses courses;
     private final CourseClass one;
 
-    CodeBox(Courses courses, CourseClass one) {
+    CodeBox(Courses courses, ClassLifecycle lifecycle, ClassAccess access) {
         this.courses = courses;
-        this.one = one;
+        this.one = access.courseClass();
+        boolean manages = access.allows(ClassPermission.MANAGE);
         addClassName("code-box");
         if (!one.isOpen()) {
-            add(new Paragraph("This class is closed. Enrolled learners can still sign in and view their work."));
+            add(new Paragraph("Enrolled learners can still sign in and view their work."));
+            var reopen = new NativeButton("Reopen class", _ -> {
+                lifecycle.reopen(one.id());
+                Desk.again();
+            });
+            reopen.addClassName("btn");
+            reopen.setVisible(manages);
+            add(reopen);
             return;
         }
         var says = new Span("Class code");
         says.addClassNames("dim", "xs");
         var code = new Span(one.code().printed());
         code.addClassName("join-code");
-        add(says, code, acts());
+        add(says, code, acts(manages));
     }
 
-    private Div acts() {
+    private Div acts(boolean manages) {
         var project = new NativeButton("Show full screen", _ -> new Poster(one).open());
         project.addClassName("btn");
         var renew = new NativeButton("Reset code…", _ -> renewCode());
         renew.addClassName("btn");
         var close = new NativeButton("Close class…", _ -> close());
         close.addClassName("btn");
-        var acts = new Div(project, renew, close);
+        var acts = manages ? new Div(project, renew, close) : new Div(project);
         acts.addClassName("act");
         return acts;
     }
@@ -57,8 +69,7 @@ final class CodeBox extends Div {
     private void close() {
         new Question(
                         "Close “" + one.name() + "”?",
-                        "New learners will not be able to join, and the class cannot be reopened. Enrolled "
-                                + "learners keep their access and their work.",
+                        "Nobody can join, and its " + Count.learners(courses.roster(one.id()).stream().filter(Member::isIn).count()) + " cannot start new attempts at assignments. They can finish open attempts and view their work. You can reopen the class.",
                         "Cancel",
                         "Close class",
                         () -> {

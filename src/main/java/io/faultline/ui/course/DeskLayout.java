@@ -7,10 +7,14 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.ParentLayout;
 import com.vaadin.flow.router.RouterLayout;
+import io.faultline.account.Person;
 import io.faultline.account.Role;
+import io.faultline.course.ClassLifecycle;
 import io.faultline.course.Courses;
+import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.ui.shell.Visitor;
 import io.faultline.upkeep.ServerWarnings;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
@@ -27,6 +31,8 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
     public interface Wide {}
 
     private final Courses courses;
+    private final ClassLifecycle lifecycle;
+    private final Visitor visitor;
     private final Desk desk;
     private final ServerWarningBanner warnings;
     private final Div list = new Div();
@@ -34,10 +40,12 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
     private final Div page = new Div();
     private @Nullable Around drawn;
 
-    DeskLayout(Courses courses, Desk desk, Optional<ServerWarnings> server) {
+    DeskLayout(Courses courses, ClassLifecycle lifecycle, Visitor visitor, Desk desk, Optional<ServerWarnings> server) {
         warnings = new ServerWarningBanner(
                 () -> server.map(ServerWarnings::current).orElse(List.of()));
         this.courses = courses;
+        this.lifecycle = lifecycle;
+        this.visitor = visitor;
         this.desk = desk;
         addClassName("teach");
         list.addClassName("class-list-place");
@@ -55,19 +63,19 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
         var chosen = desk.find(event);
         chosen.ifPresent(one -> desk.requirePermission(one, event.getNavigationTarget()));
         setClassName("wide", Wide.class.isAssignableFrom(event.getNavigationTarget()));
-        var around = new Around(courses.classes(), chosen, ClassTabs.segment(event.getLocation()));
+        var around = new Around(courses.classes(), chosen.map(one -> courses.access(one.id())), ClassTabs.segment(event.getLocation()));
         if (around.equals(drawn)) {
             return;
         }
         drawn = around;
         list.removeAll();
-        list.add(new ClassList(courses, around.classes(), chosen.orElse(null)));
+        list.add(new ClassList(courses, around.classes(), chosen.orElse(null), visitor.person().filter(Person::isAdministrator).isPresent()));
         head.removeAll();
-        chosen.ifPresent(one -> head.add(new ClassHead(courses, one, around.tab())));
+        around.chosen().ifPresent(access -> head.add(new ClassHead(courses, lifecycle, access, around.tab())));
     }
 
     /// What the list and the head show; as long as it is the same they are left alone, and keep the focus.
-    private record Around(List<CourseClass> classes, Optional<CourseClass> chosen, String tab) {}
+    private record Around(List<CourseClass> classes, Optional<ClassAccess> chosen, String tab) {}
 
     @Override
     public void showRouterLayoutContent(HasElement content) {

@@ -6,6 +6,8 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.router.BeforeEnterEvent;
+import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import io.faultline.account.Role;
@@ -15,16 +17,17 @@ import io.faultline.ui.shell.signin.Doorway;
 import io.faultline.units.Units;
 import jakarta.annotation.security.RolesAllowed;
 
-/// The page on which an instructor turns guest access on or off.
+/// The page on which the administrator turns guest access on or off.
 @Route(value = GuestSettingsView.ROUTE, layout = MainLayout.class)
 @PageTitle("Guest access · Faultline")
 @RolesAllowed(Role.INSTRUCTORS)
-class GuestSettingsView extends Div {
+class GuestSettingsView extends Div implements BeforeEnterObserver {
 
     static final String ROUTE = Desk.TEACH + "/guests";
 
     private final GuestAccess guests;
     private final H2 state = new H2();
+    private final H2 count = new H2();
     private final NativeButton toggle = new NativeButton();
     private final Told told = new Told();
     private boolean enabled;
@@ -50,7 +53,7 @@ class GuestSettingsView extends Div {
                                 + "Turning it off does not affect existing guests."),
                         toggle),
                 new Section(
-                        new H2("Guests: " + guests.count() + " of at most " + Units.count(GuestAccess.MAX_GUESTS)),
+                        count,
                         new Paragraph("A guest and their work are deleted after " + GuestAccess.RETENTION.toDays()
                                 + " days without activity."),
                         signOut));
@@ -59,6 +62,11 @@ class GuestSettingsView extends Div {
         back.addClassName("small-print");
         add(new Doorway("Guest access").put(lead, parts, told, back));
         showState();
+    }
+
+    @Override
+    public void beforeEnter(BeforeEnterEvent event) {
+        count.setText("Guests: " + guests.count() + " of at most " + Units.count(GuestAccess.MAX_GUESTS));
     }
 
     private void showState() {

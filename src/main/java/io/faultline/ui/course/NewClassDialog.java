@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.course.Courses;
+import io.faultline.course.classes.ClassName;
 import io.faultline.course.classes.ClassResult;
 import io.faultline.course.classes.Course;
 
@@ -42,7 +43,7 @@ final class NewClassDialog extends Dialog {
                 close();
                 Desk.go(Desk.path(created, ""));
             }
-            case ClassResult.NameTaken _ -> wrong("This course already has a class with this name.");
+            case ClassResult.NameTaken _ -> wrong(ClassName.TAKEN);
             case ClassResult.BadName(var reason) -> wrong(reason);
         }
     }

@@ -9,6 +9,7 @@ import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.server.ErrorEvent;
 import com.vaadin.flow.server.ErrorHandler;
 import io.faultline.account.GuestLimitException;
+import io.faultline.course.classes.ClassPermissionException;
 import io.faultline.database.DatabaseUnavailableException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -24,6 +25,10 @@ final class Faults implements ErrorHandler {
 
     @Override
     public void error(ErrorEvent event) {
+        if (event.getThrowable() instanceof ClassPermissionException refusal) {
+            show("error", "Nothing was changed.", String.valueOf(refusal.getMessage()));
+            return;
+        }
         if (event.getThrowable() instanceof AccessDeniedException) {
             show("error", "You do not have permission to do this.", "Nothing was changed.");
             return;

@@ -24,7 +24,7 @@ class NotYoursView extends Div implements HasErrorParameter<AccessDeniedExceptio
     @Override
     public int setErrorParameter(BeforeEnterEvent event, ErrorParameter<AccessDeniedException> error) {
         removeAll();
-        add(Trouble.notYours(visitor));
+        add(Trouble.notYours(event.getLocation().getPath(), visitor));
         return HttpServletResponse.SC_FORBIDDEN;
     }
 

@@ -40,12 +40,20 @@ final class Trouble extends Div {
         return closed(visitor, "This page is for instructors", "You can use the labs, the sandbox and the advisor.");
     }
 
+    /// A page that an instructor account's role does not allow.
+    static Trouble notForStaff(String reason) {
+        return new Trouble("You cannot open this page", reason, "/teach", "Go to your classes");
+    }
+
     /// Somebody else's attempt.
-    static Trouble notYours(Visitor visitor) {
+    static Trouble notYours(String path, Visitor visitor) {
+        if (visitor.teaches() && path.startsWith("teach")) {
+            return notForStaff("It belongs to somebody else, or only the server's administrator can open it.");
+        }
         return closed(
                 visitor,
                 "You cannot view this attempt",
-                "Only the learner who made an attempt and the instructor of the class can view it.");
+                "Only the learner who made an attempt and the staff of the class can view it.");
     }
 
     private static Trouble closed(Visitor visitor, String title, String text) {

@@ -1,0 +1,130 @@
+package io.faultline.ui.course.settings;
+
+import static io.faultline.ui.course.settings.SettingsSection.button;
+
+import com.vaadin.flow.component.Key;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.textfield.TextField;
+import com.vaadin.flow.data.value.ValueChangeMode;
+import com.vaadin.flow.router.BeforeEnterEvent;
+import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.PageTitle;
+import com.vaadin.flow.router.Route;
+import io.faultline.account.Role;
+import io.faultline.course.Assignments;
+import io.faultline.course.ClassLifecycle;
+import io.faultline.course.Courses;
+import io.faultline.course.classes.ClassAccess;
+import io.faultline.course.classes.ClassPermission;
+import io.faultline.course.classes.CourseClass;
+import io.faultline.course.classes.Member;
+import io.faultline.ui.course.Count;
+import io.faultline.ui.course.Desk;
+import io.faultline.ui.course.DeskLayout;
+import io.faultline.ui.course.Question;
+import io.faultline.ui.course.Said;
+import jakarta.annotation.security.RolesAllowed;
+
+/// The Settings tab of a class. Each section appears only for the roles that can use it.
+@Route(value = Desk.OF_CLASS + "/settings", layout = DeskLayout.class)
+@PageTitle("Settings · Faultline")
+@RolesAllowed(Role.INSTRUCTORS)
+class ClassSettingsView extends Div implements BeforeEnterObserver {
+
+    private final Desk desk;
+    private final Courses courses;
+    private final ClassLifecycle lifecycle;
+    private final Assignments assignments;
+    private final StaffSection staff;
+
+    ClassSettingsView(
+            Desk desk, Courses courses, ClassLifecycle lifecycle, Assignments assignments, StaffSection staff) {
+        this.desk = desk;
+        this.courses = courses;
+        this.lifecycle = lifecycle;
+        this.assignments = assignments;
+        this.staff = staff;
+        addClassNames("page", "class-settings");
+    }
+
+    @Override
+    public void beforeEnter(BeforeEnterEvent event) {
+        removeAll();
+        ClassAccess access = courses.access(desk.classAt(event).id());
+        CourseClass courseClass = access.courseClass();
+        var title = new H3("Settings");
+        title.addClassName("sr");
+        add(title);
+        if (access.allows(ClassPermission.MANAGE)) {
+            add(name(courseClass));
+        }
+        add(staff.create(access));
+        if (access.allows(ClassPermission.EXPORT)) {
+            add(new SettingsSection(
+                            "Next term",
+                            "A copy has the assignments, exam settings and labs of this class, with shifted dates "
+                                    + "and a new class code. Learners and grades are not copied.")
+                    .with(button(
+                            "Copy class…",
+                            () -> new CopyClassDialog(lifecycle, access, assignments.of(courseClass.id())).open())));
+        }
+        if (access.allows(ClassPermission.ADMINISTER)) {
+            add(courseClass.isArchived() ? archived(courseClass) : active(courseClass));
+        }
+    }
+
+    private SettingsSection name(CourseClass courseClass) {
+        var name = new TextField("Class name");
+        name.setValue(courseClass.name());
+        name.setManualValidation(true);
+        name.setValueChangeMode(ValueChangeMode.EAGER);
+        var save = button("Rename", () -> lifecycle
+                .rename(courseClass.id(), name.getValue())
+                .ifPresentOrElse(
+                        reason -> {
+                            name.setErrorMessage(reason);
+                            name.setInvalid(true);
+                            name.focus();
+                        },
+                        () -> done("The class was renamed.")));
+        save.addClickShortcut(Key.ENTER).listenOn(name);
+        return new SettingsSection("Name", "Learners see the name with their assignments.").with(name, save);
+    }
+
+    private SettingsSection active(CourseClass courseClass) {
+        return new SettingsSection(
+                        "Archive",
+                        "An archived class is closed and read-only. Its grades can still be viewed and exported. "
+                                + "Archive a class before you delete it.")
+                .with(button("Archive class…", () -> confirmArchive(courseClass)));
+    }
+
+    private SettingsSection archived(CourseClass courseClass) {
+        return new SettingsSection("Archive", "This class is archived. A restored class stays closed until you reopen it.")
+                .with(button("Restore class", () -> {
+                    lifecycle.restore(courseClass.id());
+                    done("The class was restored.");
+                }));
+    }
+
+    private void confirmArchive(CourseClass courseClass) {
+        var all = assignments.of(courseClass.id());
+        long learners = courses.roster(courseClass.id()).stream().filter(Member::isIn).count();
+        long unreleased = all.stream().filter(assignment -> !assignment.isReleased()).count();
+        String text = "It has " + Count.learners(learners) + " and " + Count.of(all.size(), "assignment", "assignments")
+                + (unreleased == 0 ? "" : ", " + unreleased + " with unreleased grades")
+                + ". Learners can view their work but not continue it, and nobody can change grades. "
+                + "You can restore the class at any time.";
+        Runnable archive = () -> {
+            lifecycle.archive(courseClass.id());
+            done("The class was archived.");
+        };
+        new Question("Archive “" + courseClass.name() + "”?", text, "Cancel", "Archive class", archive).open();
+    }
+
+    private static void done(String text) {
+        Said.done(text);
+        Desk.again();
+    }
+}
