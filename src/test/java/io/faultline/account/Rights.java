@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
@@ -36,7 +38,8 @@ final class Rights {
         ANONYMOUS,
         PASSWORD_DUE,
         LEARNER,
-        INSTRUCTOR;
+        INSTRUCTOR,
+        ADMINISTRATOR;
 
         void signIn() {
             var context = SecurityContextHolder.createEmptyContext();
@@ -54,6 +57,8 @@ final class Rights {
                 case PASSWORD_DUE -> new TestingAuthenticationToken("ines", "", Door.NEW_PASSWORD_DUE);
                 case LEARNER -> new TestingAuthenticationToken("zoe", "", Role.LEARNER.authority());
                 case INSTRUCTOR -> new TestingAuthenticationToken("ines", "", Role.INSTRUCTOR.authority());
+                case ADMINISTRATOR ->
+                    new TestingAuthenticationToken(FirstInstructor.NAME, "", Role.INSTRUCTOR.authority());
             };
         }
     }
@@ -70,6 +75,18 @@ final class Rights {
                                 throw new IllegalStateException("Two lines for one method in " + TABLE);
                             },
                             TreeMap::new));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /// Returns the last column: the permission that the caller needs in the class, where there is one.
+    static Map<String, String> classPermissions() {
+        try {
+            return Files.readAllLines(TABLE).stream()
+                    .map(Pattern.compile("(\\S+\\(.*\\)) +\\S+ +(\\S+)")::matcher)
+                    .filter(Matcher::matches)
+                    .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2)));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
@@ -100,14 +117,14 @@ final class Rights {
     }
 
     private static Set<Caller> callers(String marks) {
-        var letters = List.of("A", "P", "L", "I");
+        var letters = List.of("A", "P", "L", "I", "S");
         var callers = EnumSet.noneOf(Caller.class);
         for (var caller : Caller.values()) {
             var mark = marks.strip().substring(caller.ordinal(), caller.ordinal() + 1);
             if (mark.equals(letters.get(caller.ordinal()))) {
                 callers.add(caller);
             } else if (!mark.equals("-")) {
-                throw new IllegalStateException("A line of %s ends like A-LI, and not like %s".formatted(TABLE, marks));
+                throw new IllegalStateException("A line of %s ends like A-LIS, and not like %s".formatted(TABLE, marks));
             }
         }
         return callers;

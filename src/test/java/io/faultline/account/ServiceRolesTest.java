@@ -43,7 +43,7 @@ class ServiceRolesTest {
                             .as("%s declares no rule.%nMaybe @ForInstructors, @ForSignedIn or @ForAnyone", signature)
                             .isTrue();
                     assertThat(table)
-                            .as("rights.txt lacks a line. Maybe %s   --LI", signature)
+                            .as("rights.txt lacks a line. Maybe %s   --LIS", signature)
                             .containsKey(signature);
                     var letIn = EnumSet.noneOf(Caller.class);
                     for (var caller : Caller.values()) {
