@@ -70,7 +70,7 @@ class AuditTest {
         var hash = AuditChain.hash(last.hash(), forged);
         sql.sql("""
                         insert into audit_entry select course_id, 2, made_at, who_id, who_name, what, assignment_id,
-                        learner_id, attempt_id, check_id, '', '', '', :hash from audit_entry""").param("hash", hash).update();
+                        learner_id, attempt_id, check_id, '', '', '', :hash, class_id from audit_entry""").param("hash", hash).update();
         assertThat(room.audit.verify(course)).isInstanceOf(AuditCheck.Broken.class);
     }
 

@@ -1,14 +1,15 @@
 package io.faultline.course.access;
 
-import io.faultline.course.classes.CourseClass;
-import io.faultline.course.classes.ClassId;
-import java.util.Optional;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.Person;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
+import io.faultline.course.audit.AuditRedaction;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.audit.ClassAuditEntry;
+import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
 import io.faultline.course.store.AuditChain;
 import io.faultline.course.store.AuditTables;
@@ -17,6 +18,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -87,6 +90,11 @@ public final class Audit {
         append(about.course(), Optional.of(about.id()), who, notes);
     }
 
+    /// Appends an entry about no class in the name of somebody who is not signed in.
+    public void append(CourseId course, Person who, Note note) {
+        append(course, Optional.empty(), who, List.of(note));
+    }
+
     private void append(CourseId course, Optional<ClassId> classId, Person who, List<Note> notes) {
         requireTransaction();
         if (notes.isEmpty()) {
@@ -112,7 +120,7 @@ public final class Audit {
                     note.reason(),
                     "");
             before = AuditChain.hash(before, entry);
-            entries.add(withHash(entry, before));
+            entries.add(entry.withHash(before));
         }
         tables.add(classId, entries);
         tables.moveTo(course, new AuditTables.Last(seq, before));
@@ -151,19 +159,41 @@ public final class Audit {
                 : new AuditCheck.Whole(seq);
     }
 
-    private static AuditEntry withHash(AuditEntry entry, String hash) {
-        return new AuditEntry(
-                entry.course(),
-                entry.seq(),
-                entry.at(),
-                entry.whoId(),
-                entry.who(),
-                entry.what(),
-                entry.about(),
-                entry.was(),
-                entry.became(),
-                entry.reason(),
-                hash);
+    /// Returns all entries of a course, the first one first.
+    public List<ClassAuditEntry> all(CourseId course) {
+        return tables.entriesWithClass(course);
+    }
+
+    /// Changes the texts of entries, and hashes the chain again. The caller must append the result as an entry.
+    ///
+    /// A broken chain stays broken at the same entries: one that did not match its hash keeps that hash.
+    public AuditRedaction redact(CourseId course, Function<ClassAuditEntry, AuditEntry> redaction) {
+        requireTransaction();
+        var head = tables.lock(course);
+        var check = verify(course);
+        var changed = new ArrayList<AuditEntry>();
+        var oldBefore = AuditChain.NOTHING;
+        var newBefore = AuditChain.NOTHING;
+        int redacted = 0;
+        for (var stored : all(course)) {
+            var old = stored.entry();
+            var texts = redaction.apply(stored);
+            var entry = old.withTexts(texts.who(), texts.was(), texts.became(), texts.reason());
+            redacted += entry.equals(old) ? 0 : 1;
+            if (AuditChain.hash(oldBefore, old).equals(old.hash())) {
+                entry = entry.withHash(AuditChain.hash(newBefore, entry));
+            }
+            if (!entry.equals(old)) {
+                changed.add(entry);
+            }
+            if (old.seq() == head.seq() && old.hash().equals(head.hash())) {
+                tables.moveTo(course, new AuditTables.Last(head.seq(), entry.hash()));
+            }
+            oldBefore = old.hash();
+            newBefore = entry.hash();
+        }
+        tables.rewrite(changed);
+        return new AuditRedaction(head.seq(), head.hash(), redacted, check);
     }
 
     private static String cut(String value) {

@@ -3,8 +3,9 @@ package io.faultline.course.audit;
 import io.faultline.account.PersonId;
 import io.faultline.course.classes.CourseId;
 import java.time.Instant;
+import java.util.stream.Stream;
 
-/// One change, as it stands in the audit for good.
+/// One change in the audit log. Only the deletion of a learner or a class alters it, by redacting its texts.
 ///
 /// @param who     their name then; names may change
 /// @param was     empty where nothing was before
@@ -21,4 +22,25 @@ public record AuditEntry(
         String was,
         String became,
         String reason,
-        String hash) {}
+        String hash) {
+
+    /// Replaces a text, or a part of one, that was about a deleted learner.
+    public static final String REDACTED = "[deleted]";
+
+    /// Replaces the name in the entries that a deleted learner made.
+    public static final String DELETED_LEARNER = "Deleted learner";
+
+    public AuditEntry withTexts(String newWho, String newWas, String newBecame, String newReason) {
+        return new AuditEntry(course, seq, at, whoId, newWho, what, about, newWas, newBecame, newReason, hash);
+    }
+
+    public AuditEntry withHash(String newHash) {
+        return new AuditEntry(course, seq, at, whoId, who, what, about, was, became, reason, newHash);
+    }
+
+    /// Returns whether a deletion has removed the values and the reason.
+    public boolean isRedacted() {
+        var texts = Stream.of(was, became, reason).filter(text -> !text.isEmpty()).toList();
+        return !texts.isEmpty() && texts.stream().allMatch(REDACTED::equals);
+    }
+}

@@ -1,12 +1,13 @@
 package io.faultline.course.store;
 
-import io.faultline.course.classes.CourseClass;
-import io.faultline.course.classes.ClassId;
 import io.faultline.account.PersonId;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.audit.ClassAuditEntry;
+import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
 import io.faultline.workbench.model.AttemptId;
 import java.sql.ResultSet;
@@ -23,7 +24,7 @@ public final class AuditTables {
 
     private static final String COLUMNS = """
             select course_id, seq, made_at, who_id, who_name, what, assignment_id, learner_id, attempt_id, check_id,
-            was, became, reason, hash from audit_entry
+            was, became, reason, hash, class_id from audit_entry
             """;
 
     /// The number and the hash of the last entry of a course.
@@ -76,10 +77,33 @@ public final class AuditTables {
                 .list();
     }
 
-    /// The latest come first.
+    public List<ClassAuditEntry> entriesWithClass(CourseId course) {
+        return sql.sql(COLUMNS + "where course_id = :course order by seq")
+                .param("course", course.value())
+                .query((row, number) -> new ClassAuditEntry(id(row, "class_id").map(ClassId::new), entry(row, number)))
+                .list();
+    }
+
+    /// Overwrites the texts and hashes of stored entries.
+    public void rewrite(List<AuditEntry> entries) {
+        batches.batchUpdate("""
+                update audit_entry set who_name = ?, was = ?, became = ?, reason = ?, hash = ?
+                where course_id = ? and seq = ?""", entries, 1_000, (statement, entry) -> {
+            statement.setString(1, entry.who());
+            statement.setString(2, entry.was());
+            statement.setString(3, entry.became());
+            statement.setString(4, entry.reason());
+            statement.setString(5, entry.hash());
+            statement.setLong(6, entry.course().value());
+            statement.setLong(7, entry.seq());
+        });
+    }
+
+    /// The latest come first. The deletion of a class is listed for all others, because it changes their hashes.
     public List<AuditEntry> latest(CourseClass about, boolean withServer, int from, int most) {
         return sql.sql(COLUMNS + """
-                        where course_id = :course and (class_id = :class or (class_id is null and :server))
+                        where course_id = :course
+                        and (class_id = :class or (class_id is null and (:server or what = 'CLASS_ERASED')))
                         order by seq desc
                         offset :from rows fetch next :most rows only""")
                 .param("course", about.course().value())

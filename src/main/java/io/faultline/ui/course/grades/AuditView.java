@@ -14,10 +14,12 @@ import io.faultline.course.Assignments;
 import io.faultline.course.AuditTrail;
 import io.faultline.course.Courses;
 import io.faultline.course.audit.AuditCheck;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
+import io.faultline.ui.course.RequiresPermission;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.shell.LocalTimes;
 import jakarta.annotation.security.RolesAllowed;
@@ -28,6 +30,7 @@ import java.util.function.UnaryOperator;
 @Route(value = Desk.OF_CLASS + "/audit", layout = DeskLayout.class)
 @PageTitle("Audit log · Faultline")
 @RolesAllowed(Role.INSTRUCTORS)
+@RequiresPermission(ClassPermission.EXPORT)
 class AuditView extends Div implements BeforeEnterObserver {
 
     private static final int AT_ONCE = 100;
@@ -61,8 +64,9 @@ class AuditView extends Div implements BeforeEnterObserver {
         verify.addClassName("btn");
         var head = new Div(back, new H3("Audit log"), verify);
         head.addClassName("page-head");
-        var says = new Paragraph("Each entry includes a hash of the previous one in the course, "
-                + "so modified or missing entries can be detected.");
+        var says = new Paragraph("The changes in this class. Each entry includes a hash of the previous one in the "
+                + "course, so modified or missing entries can be detected. Deleting a learner redacts entries, "
+                + "calculates their hashes again and records the previous last hash.");
         says.addClassNames("dim", "s");
         var list = new Div();
         var more = new NativeButton("Show earlier entries", click -> more(one, list, click.getSource()));
@@ -79,7 +83,7 @@ class AuditView extends Div implements BeforeEnterObserver {
             list.add(new Paragraph("The audit log is empty."));
             return;
         }
-        var subjects = Subjects.of(one.course(), courses, assignments);
+        var subjects = Subjects.of(one.id(), courses, assignments);
         list.add(new HistoryList(
                 entries, UnaryOperator.identity(), subjects::words, LocalTimes.ofBrowser(), clock.instant()));
     }
@@ -87,7 +91,9 @@ class AuditView extends Div implements BeforeEnterObserver {
     private void verify(CourseClass one) {
         switch (trail.verify(one.id())) {
             case AuditCheck.Whole(long entries) ->
-                told.note("Verified: " + Count.of(entries, "entry is", "entries are") + " intact.", "");
+                told.note(
+                        "Verified: " + Count.of(entries, "entry is", "entries are") + " intact.",
+                        "The check covers all classes of the course.");
             case AuditCheck.Broken(long seq, var why) -> told.refuse("Entry " + seq + " failed verification.", why);
         }
     }

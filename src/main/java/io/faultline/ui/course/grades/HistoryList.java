@@ -47,7 +47,7 @@ public final class HistoryList extends OrderedList {
             told.add(subject);
         }
         told.add(new Paragraph(local(words(entry, check), times, now)));
-        if (!entry.reason().isBlank()) {
+        if (!entry.reason().isBlank() && !entry.isRedacted()) {
             var why = new Paragraph("“" + entry.reason() + "”");
             why.addClassName("dim");
             told.add(why);
@@ -70,7 +70,9 @@ public final class HistoryList extends OrderedList {
                 .ifPresent(name -> words.append(" (").append(name).append(')'));
         var was = AuditValues.display(entry.what(), entry.was());
         var became = AuditValues.display(entry.what(), entry.became());
-        if (!entry.was().isBlank() && !entry.became().isBlank()) {
+        if (entry.isRedacted()) {
+            words.append(" (details deleted)");
+        } else if (!entry.was().isBlank() && !entry.became().isBlank()) {
             words.append(": from ").append(was).append(" to ").append(became);
         } else if (!entry.became().isBlank() && !entry.became().equals(entry.who())) {
             words.append(": ").append(became);

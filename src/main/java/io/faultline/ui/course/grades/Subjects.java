@@ -5,7 +5,7 @@ import io.faultline.course.Assignments;
 import io.faultline.course.Courses;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditSubject;
-import io.faultline.course.classes.CourseId;
+import io.faultline.course.classes.ClassId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,21 +15,18 @@ import java.util.stream.Stream;
 /// What the numbers in an audit are called today.
 record Subjects(Map<AssignmentId, String> titles, Map<PersonId, String> names) {
 
-    static Subjects of(CourseId course, Courses courses, Assignments assignments) {
+    static Subjects of(ClassId id, Courses courses, Assignments assignments) {
         var titles = new LinkedHashMap<AssignmentId, String>();
         var names = new LinkedHashMap<PersonId, String>();
-        courses.classes().stream().filter(one -> one.course().equals(course)).forEach(one -> {
-            assignments.of(one.id()).forEach(given -> titles.put(given.id(), given.title()));
-            courses.roster(one.id())
-                    .forEach(member ->
-                            names.put(member.person().id(), member.person().name()));
-        });
+        assignments.of(id).forEach(given -> titles.put(given.id(), given.title()));
+        courses.roster(id).forEach(member -> names.put(member.person().id(), member.person().name()));
         return new Subjects(titles, names);
     }
 
-    /// `Pull the plug · Zoë`.
+    /// `Pull the plug · Zoë`. A learner who was deleted or merged into another is known only by a number.
     String words(AuditSubject about) {
-        return Stream.of(about.assignment().map(titles::get), about.learner().map(names::get))
+        var learner = about.learner().map(id -> names.getOrDefault(id, "Deleted or merged learner " + id.value()));
+        return Stream.of(about.assignment().map(titles::get), learner)
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" · "));
     }

@@ -42,6 +42,14 @@ class HistoryListTest {
     }
 
     @Test
+    void aRedactedEntrySaysSoInsteadOfShowingItsValues() {
+        assertThat(words(AuditKind.MARK_GIVEN, "moved", "[deleted]", "[deleted]"))
+                .isEqualTo("Ines scored a check (Move SQL01) (details deleted)");
+        assertThat(words(AuditKind.MARK_GIVEN, "moved", "", "0 points: Copied from [deleted]."))
+                .endsWith(": 0 points: Copied from [deleted].");
+    }
+
+    @Test
     void datesAreThoseOfTheReadersClock() {
         var berlin = new LocalTimes(ZoneId.of("Europe/Berlin"));
         assertThat(HistoryList.local(
