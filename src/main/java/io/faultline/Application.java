@@ -6,6 +6,7 @@ import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
 import io.faultline.database.RecoveringDataSource;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.oidc.OidcSettings;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.upkeep.Restart;
@@ -71,6 +72,7 @@ public class Application {
                     .start(() -> Advisor.shipped().warm());
             context.registerBean("dataSource", RecoveringDataSource.class, database::join);
             context.registerBean(DataFolder.class, settings::data);
+            settings.oidc().ifPresent(oidc -> context.registerBean(OidcSettings.class, () -> oidc));
             context.registerBean(Restart.class, () -> meanwhile -> {
                 int samePort = port(context);
                 LOG.info("Restarting to restore a backup.");

@@ -1,6 +1,7 @@
 package io.faultline;
 
 import io.faultline.database.DataFolder;
+import io.faultline.oidc.OidcSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.Optional;
 /// @param rules a folder of the user's rules; empty for the shipped ones
 /// @param proxy the proxy whose `X-Forwarded` headers are trusted
 /// @param idleTimeout how long a sign-in lasts without any action
+/// @param oidc the OpenID provider; it becomes a bean and not an argument, because it contains a secret
 public record ServerSettings(
         DataFolder data,
         String host,
@@ -19,10 +21,11 @@ public record ServerSettings(
         Optional<Path> labs,
         Optional<Path> rules,
         Optional<String> proxy,
-        Duration idleTimeout) {
+        Duration idleTimeout,
+        Optional<OidcSettings> oidc) {
 
     ServerSettings withPort(int other) {
-        return new ServerSettings(data, host, other, labs, rules, proxy, idleTimeout);
+        return new ServerSettings(data, host, other, labs, rules, proxy, idleTimeout, oidc);
     }
 
     /// Returns the settings as Spring Boot arguments.

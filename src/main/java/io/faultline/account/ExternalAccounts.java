@@ -46,6 +46,13 @@ public final class ExternalAccounts {
                 .list();
     }
 
+    /// Returns whether an account has a password or a recovery phrase.
+    public boolean hasSecret(PersonId person) {
+        return people.find(person)
+                .filter(account -> !account.secretHash().isEmpty())
+                .isPresent();
+    }
+
     /// Creates an instructor account in the staff scope, and a learner account in any other. A name that is taken gets
     /// a number, and one that is missing or invalid is replaced.
     public Admission create(ExternalIdentity identity, NameScope scope, String name) {
@@ -57,6 +64,8 @@ public final class ExternalAccounts {
         String base = NameCheck.of(shortened) instanceof NameCheck.Good(var good) ? good.shown() : "Unnamed";
         PersonName unused = IntStream.rangeClosed(1, MAX_NAMESAKES)
                 .mapToObj(number -> PersonName.of(number == 1 ? base : base + " (" + number + ")"))
+                // The administrator is recognized by name, and is created only after the server accepts requests.
+                .filter(candidate -> role != Role.INSTRUCTOR || !candidate.key().equals(FirstInstructor.NAME))
                 .filter(candidate -> people.find(scope, candidate.key()).isEmpty())
                 .findFirst()
                 .orElseThrow();

@@ -77,6 +77,9 @@ final class Run implements Callable<Integer> {
                     + "other senders are ignored; see proxy.md in the manual")
     private @Nullable String proxy;
 
+    @Mixin
+    private OidcOptions oidc = new OidcOptions();
+
     /// Starts, shows the first pages to nobody and ends: the launcher's way to fill the JVM's start-up cache.
     @Option(names = "--once", hidden = true)
     private boolean once;
@@ -111,6 +114,7 @@ final class Run implements Callable<Integer> {
             System.err.printf("--backups: '%s' is a file.%nSpecify a folder.%n", backups);
             return 2;
         }
+        var oidcSettings = oidc.settings(System.getenv());
         requireFreePort();
         var address = Application.start(new ServerSettings(
                 backups == null ? new DataFolder(data.path()) : new DataFolder(data.path(), backups),
@@ -119,7 +123,8 @@ final class Run implements Callable<Integer> {
                 Optional.ofNullable(labs),
                 Optional.ofNullable(rules),
                 Optional.ofNullable(proxy),
-                idleTimeout));
+                idleTimeout,
+                oidcSettings));
         System.out.printf("Faultline is ready: %s%n", address);
         if (once) {
             FirstVisit.to(address);

@@ -18,8 +18,11 @@ import io.faultline.course.store.EnrolmentTable;
 import io.faultline.course.store.StaffTable;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// Enrolls people whose identity a learning platform or an OpenID provider has confirmed. The caller has verified the
 /// token and decided that the person belongs in the class; nobody needs to be signed in.
@@ -40,6 +43,7 @@ public final class ExternalEnrollment {
     private final StaffTable staff;
     private final ExternalAccounts accounts;
     private final Audit audit;
+    private final TransactionOperations transactions;
     private final InstantSource clock;
 
     ExternalEnrollment(
@@ -48,12 +52,14 @@ public final class ExternalEnrollment {
             StaffTable staff,
             ExternalAccounts accounts,
             Audit audit,
+            TransactionOperations transactions,
             InstantSource clock) {
         this.classes = classes;
         this.enrollments = enrollments;
         this.staff = staff;
         this.accounts = accounts;
         this.audit = audit;
+        this.transactions = transactions;
         this.clock = clock;
     }
 
@@ -68,6 +74,11 @@ public final class ExternalEnrollment {
     /// Returns the classes that a learner is or was enrolled in.
     public List<CourseClass> classesOf(PersonId learner) {
         return classes.classesWith(learner);
+    }
+
+    /// Returns whether a learner is in a class and has not been removed.
+    public boolean isEnrolled(ClassId id, PersonId learner) {
+        return enrollments.isEnrolled(id, learner);
     }
 
     /// Returns the learner with this identity, who is enrolled first if necessary. The name and the details are only
@@ -99,12 +110,23 @@ public final class ExternalEnrollment {
     ///
     /// @param mayCreateClasses whether the account gets a course of its own
     public Admission admitInstructor(ExternalIdentity identity, String name, boolean mayCreateClasses) {
-        var admission = accounts.find(identity, NameScope.STAFF)
-                .orElseGet(() -> accounts.create(identity, NameScope.STAFF, name));
-        if (mayCreateClasses) {
-            classes.ensureCourse(admission.person().id(), clock.instant());
+        try {
+            return findOrCreateInstructor(identity, name, mayCreateClasses);
+        } catch (DuplicateKeyException createdMeanwhile) {
+            // Another request has just taken this identity or this name.
+            return findOrCreateInstructor(identity, name, mayCreateClasses);
         }
-        return admission;
+    }
+
+    private Admission findOrCreateInstructor(ExternalIdentity identity, String name, boolean mayCreateClasses) {
+        return Objects.requireNonNull(transactions.execute(_ -> {
+            var admission = accounts.find(identity, NameScope.STAFF)
+                    .orElseGet(() -> accounts.create(identity, NameScope.STAFF, name));
+            if (mayCreateClasses) {
+                classes.ensureCourse(admission.person().id(), clock.instant());
+            }
+            return admission;
+        }));
     }
 
     /// Adds an instructor account to the staff of a class, unless it has a role there already.

@@ -2,7 +2,9 @@ package io.faultline.ui.shell;
 
 import com.vaadin.flow.spring.security.VaadinSecurityConfigurer;
 import io.faultline.account.Door;
+import io.faultline.oidc.SignedOutCookie;
 import jakarta.servlet.DispatcherType;
+import java.util.Optional;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,7 +31,7 @@ public class SecurityConfiguration {
     public static final String SIGN_IN = "sign-in";
 
     @Bean
-    SecurityFilterChain routes(HttpSecurity http, Door door) {
+    SecurityFilterChain routes(HttpSecurity http, Door door, Optional<SignedOutCookie> signedOut) {
         return http.authorizeHttpRequests(requests -> requests
                         // An error page asked to sign in would hide the error, and could send the browser in circles.
                         .dispatcherTypeMatchers(DispatcherType.ERROR)
@@ -47,7 +49,10 @@ public class SecurityConfiguration {
                         VaadinSecurityConfigurer.vaadin(),
                         vaadin -> vaadin.loginView("/" + SIGN_IN, "/").anyRequest(AuthorizedUrl::authenticated))
                 .addFilterBefore(door.rememberedVisitors(), AnonymousAuthenticationFilter.class)
-                .logout(out -> out.addLogoutHandler((request, response, _) -> door.forgetComputer(request, response)))
+                .logout(out -> {
+                    out.addLogoutHandler((request, response, _) -> door.forgetComputer(request, response));
+                    signedOut.ifPresent(out::addLogoutHandler);
+                })
                 // [SecurityHeaders] writes them, on every answer.
                 .headers(HeadersConfigurer::disable)
                 .build();

@@ -1,6 +1,7 @@
 package io.faultline.ui.shell.signin;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -11,13 +12,20 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
+import com.vaadin.flow.server.VaadinServletRequest;
 import io.faultline.account.Accounts;
+import io.faultline.account.ExternalAccounts;
 import io.faultline.account.Role;
+import io.faultline.oidc.OrganizationAccounts;
+import io.faultline.oidc.SignInIntent;
+import io.faultline.oidc.SignInSession;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
 import jakarta.annotation.security.RolesAllowed;
+import java.util.List;
+import java.util.Optional;
 
-/// Which computers let one in, and how to end that.
+/// Which computers let one in, and how to end that; the link to an organization account.
 @Route(value = AccountView.ROUTE, layout = MainLayout.class)
 @PageTitle("Account · Faultline")
 @RolesAllowed({Role.LEARNERS, Role.INSTRUCTORS})
@@ -29,12 +37,22 @@ public class AccountView extends Div implements BeforeEnterObserver {
     private final Arrival arrival;
     private final Visitor visitor;
     private final GuestEntry guests;
+    private final ExternalAccounts external;
+    private final Optional<OrganizationAccounts> organization;
 
-    AccountView(Accounts accounts, Arrival arrival, Visitor visitor, GuestEntry guests) {
+    AccountView(
+            Accounts accounts,
+            Arrival arrival,
+            Visitor visitor,
+            GuestEntry guests,
+            ExternalAccounts external,
+            Optional<OrganizationAccounts> organization) {
         this.accounts = accounts;
         this.arrival = arrival;
         this.visitor = visitor;
         this.guests = guests;
+        this.external = external;
+        this.organization = organization;
     }
 
     @Override
@@ -62,7 +80,7 @@ public class AccountView extends Div implements BeforeEnterObserver {
                         button("End session", visitor::signOut)));
         parts.addClassName("sign-ins");
         removeAll();
-        add(new Doorway("You are a guest").say(expiry).put(parts));
+        add(new Doorway("You are a guest").say(expiry).put(arrival.organizationButton(Optional.empty(), Optional.empty()), parts));
     }
 
     private static Anchor link(String text, String route) {
@@ -75,7 +93,14 @@ public class AccountView extends Div implements BeforeEnterObserver {
         var told = new Paragraph(done);
         told.addClassName("small-print");
         told.getElement().setAttribute("role", "status");
-        var parts = new Div(here(), remembered ? known() : unknown(), elsewhere(remembered), secret());
+        boolean hasSecret = external.hasSecret(visitor.person().orElseThrow().id());
+        var parts = new Div(here());
+        // Remembering an account without a secret would outlast its removal at the provider or platform.
+        if (remembered || hasSecret) {
+            parts.add(remembered ? known() : unknown());
+        }
+        parts.add(elsewhere(remembered), hasSecret ? secret() : noSecret());
+        organization.ifPresent(linking -> organizationParts(linking).forEach(parts::add));
         parts.addClassName("sign-ins");
         removeAll();
         add(new Doorway("Account")
@@ -133,6 +158,52 @@ public class AccountView extends Div implements BeforeEnterObserver {
         var change = new Anchor("/" + ChangePasswordView.ROUTE, "Change password");
         change.addClassName("btn");
         return part("Password", "Changing your password signs you out on all other computers.", change);
+    }
+
+    private Section noSecret() {
+        return part(
+                visitor.teaches() ? "No password" : "No recovery phrase",
+                "You sign in through your organization or learning platform.");
+    }
+
+    private List<Section> organizationParts(OrganizationAccounts linking) {
+        String title = "Organization account";
+        var link = new SignInIntent.Link(visitor.person().orElseThrow().id());
+        var choose = new SignInIntent.SignIn(Optional.of(""), Optional.empty());
+        var classes = part(
+                "Your other classes",
+                "Switch to another class in which you are a learner, or join one with its class code.",
+                button("Switch or join", () -> goToProvider(choose)));
+        return switch (linking.linkStatus()) {
+            case NOT_LINKED ->
+                List.of(part(
+                        title,
+                        "Link your organization account to sign in with it as well.",
+                        button("Link account", () -> goToProvider(link))));
+            case LINKED ->
+                List.of(
+                        part(
+                                title,
+                                "Linked. Unlinking it signs you out on all other computers.",
+                                button("Unlink account", () -> unlink(linking))),
+                        classes);
+            case ONLY_SIGN_IN ->
+                List.of(part(title, "Linked. You cannot unlink it, because it is your only way to sign in."), classes);
+        };
+    }
+
+    private void unlink(OrganizationAccounts linking) {
+        boolean remembered = arrival.isRemembered();
+        boolean unlinked = linking.unlink();
+        if (unlinked && remembered) {
+            arrival.rememberComputer(accounts.admission());
+        }
+        show(remembered, unlinked ? "Your organization account has been unlinked." : "");
+    }
+
+    private static void goToProvider(SignInIntent intent) {
+        String start = SignInSession.of(VaadinServletRequest.getCurrent()).prepare(intent);
+        UI.getCurrent().getPage().setLocation(start);
     }
 
     private static Section part(String title, String text, Component... act) {

@@ -9,23 +9,30 @@ import io.faultline.account.Admission;
 import io.faultline.account.Door;
 import io.faultline.account.Role;
 import io.faultline.course.GuestAccess;
+import io.faultline.oidc.OrganizationAccounts;
+import io.faultline.oidc.SessionEntry;
+import io.faultline.oidc.SignInSession;
 import io.faultline.ui.shell.Visitor;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
 import java.util.Optional;
 import org.springframework.security.web.savedrequest.HttpSessionRequestCache;
 
 /// Lets somebody in, and leads them where they wanted to go. The page is loaded anew, since the session has a new id.
 @SpringComponent
-class Arrival {
+class Arrival implements SessionEntry {
 
     private final Door door;
     private final Visitor visitor;
     private final GuestAccess guests;
+    private final Optional<OrganizationAccounts> organization;
 
-    Arrival(Door door, Visitor visitor, GuestAccess guests) {
+    Arrival(Door door, Visitor visitor, GuestAccess guests, Optional<OrganizationAccounts> organization) {
         this.door = door;
         this.visitor = visitor;
         this.guests = guests;
+        this.organization = organization;
     }
 
     /// @param wished a path that the page itself knows of; else the one at which the visitor was turned away
@@ -34,23 +41,40 @@ class Arrival {
     void enter(Admission admission, Optional<String> wished, boolean remember) {
         var request = VaadinServletRequest.getCurrent();
         var response = VaadinServletResponse.getCurrent();
-        if (visitor.isGuest()) {
-            guests.transferWork(admission);
-            door.forgetComputer(request, response);
-        }
-        door.enter(admission, request, response);
+        String next = enter(admission, wished, request, response);
         if (remember) {
             door.remember(admission, request, response);
         }
-        UI.getCurrent().getPage().setLocation(next(admission, wished, request, response));
+        UI.getCurrent().getPage().setLocation(next);
+    }
+
+    @Override
+    public String enter(
+            Admission admission, Optional<String> wished, HttpServletRequest request, HttpServletResponse response) {
+        if (visitor.isGuest()) {
+            guests.transferWork(admission);
+        }
+        if (visitor.person()
+                .filter(previous -> !previous.id().equals(admission.person().id()))
+                .isPresent()) {
+            door.forgetComputer(request, response);
+        }
+        door.enter(admission, request, response);
+        SignInSession.of(request).clear();
+        return next(admission, wished, request, response);
+    }
+
+    /// Returns the button for OpenID Connect, which is hidden unless that is configured.
+    ///
+    /// @param classCode present, even if blank, on a page for joining a class
+    /// @param wished the path to open after the sign-in
+    OrganizationButton organizationButton(Optional<String> classCode, Optional<String> wished) {
+        return new OrganizationButton(organization.map(OrganizationAccounts::label), classCode, wished);
     }
 
     /// Whoever must choose a password first is led on after that.
     private static String next(
-            Admission admission,
-            Optional<String> wished,
-            VaadinServletRequest request,
-            VaadinServletResponse response) {
+            Admission admission, Optional<String> wished, HttpServletRequest request, HttpServletResponse response) {
         if (admission.mustChangePassword()) {
             return "/" + ChangePasswordView.ROUTE;
         }
@@ -90,7 +114,7 @@ class Arrival {
         return door.lastRole(request)
                 .map(role -> role == Role.LEARNER)
                 .orElseGet(() -> turnedAway(request, response)
-                        .filter(page -> !page.matches("/(teach|authors)(/.*)?"))
+                        .filter(page -> !page.matches("/(teach|authors|staff-invitation)(/.*)?"))
                         .isPresent());
     }
 
@@ -101,7 +125,7 @@ class Arrival {
 
     /// Spring Security remembers a page that was loaded, Vaadin one that was navigated to. Only its path is
     /// taken, so that nobody is led to another site.
-    private static Optional<String> turnedAway(VaadinServletRequest request, VaadinServletResponse response) {
+    private static Optional<String> turnedAway(HttpServletRequest request, HttpServletResponse response) {
         var loaded = Optional.ofNullable(new HttpSessionRequestCache().getRequest(request, response))
                 .map(saved -> saved.getRedirectUrl());
         var navigated = Optional.ofNullable(
@@ -110,7 +134,7 @@ class Arrival {
         return navigated.or(() -> loaded).map(URI::create).map(URI::getRawPath).filter(Arrival::isAPage);
     }
 
-    private static void forgetTurnedAway(VaadinServletRequest request, VaadinServletResponse response) {
+    private static void forgetTurnedAway(HttpServletRequest request, HttpServletResponse response) {
         new HttpSessionRequestCache().removeRequest(request, response);
         var session = request.getSession(true);
         session.removeAttribute(NavigationAccessControl.SESSION_STORED_REDIRECT);
@@ -120,6 +144,7 @@ class Arrival {
     private static boolean isAPage(String path) {
         return path.startsWith("/")
                 && !path.startsWith("//")
-                && path.matches("/(account|authors|bench|result|tries|advisor|workshops|teach|ledger)(/[\\w/-]*)?");
+                && path.matches("/(account|authors|bench|result|tries|advisor|workshops|teach|ledger"
+                        + "|staff-invitation)(/[\\w/-]*)?");
     }
 }

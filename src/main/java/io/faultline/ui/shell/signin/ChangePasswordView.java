@@ -8,6 +8,7 @@ import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import io.faultline.account.Accounts;
+import io.faultline.account.ExternalAccounts;
 import io.faultline.account.PasswordResult;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
@@ -27,11 +28,13 @@ public class ChangePasswordView extends Div implements BeforeEnterObserver {
     private final PasswordField fresh = Doorway.secret("New password", "new-password");
     private final PasswordField again = Doorway.secret("Confirm new password", "new-password");
     private final Accounts accounts;
+    private final ExternalAccounts external;
     private final Arrival arrival;
     private final Visitor visitor;
 
-    ChangePasswordView(Accounts accounts, Arrival arrival, Visitor visitor) {
+    ChangePasswordView(Accounts accounts, ExternalAccounts external, Arrival arrival, Visitor visitor) {
         this.accounts = accounts;
+        this.external = external;
         this.arrival = arrival;
         this.visitor = visitor;
         old.setAutofocus(true);
@@ -47,11 +50,13 @@ public class ChangePasswordView extends Div implements BeforeEnterObserver {
                 .put(Doorway.form(new NativeButton("Save password", _ -> change()), old, fresh, again)));
     }
 
-    /// Learners have keys, not passwords.
+    /// Learners have keys, not passwords. An instructor who signs in elsewhere may have neither.
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         if (!visitor.owesPassword() && !visitor.teaches()) {
             event.forwardTo(StartView.class);
+        } else if (!external.hasSecret(visitor.person().orElseThrow().id())) {
+            event.forwardTo(AccountView.class);
         }
     }
 

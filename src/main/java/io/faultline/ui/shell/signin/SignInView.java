@@ -47,8 +47,13 @@ class SignInView extends Div implements BeforeEnterObserver {
         var back = new Anchor("/" + JoinView.ROUTE + "?way=back", "sign in with your recovery phrase");
         var learners = new Paragraph(new Span("Are you a learner? "), join, new Span(" or "), back, new Span("."));
         learners.addClassName("small-print");
+        var organization = arrival.organizationButton(Optional.empty(), Optional.empty());
         var page = new Doorway("Sign in")
-                .say("For instructors. Learners do not need a password.")
+                .say(
+                        organization.isVisible()
+                                ? "Use your organization account, or an instructor’s name and password."
+                                : "For instructors. Learners do not need a password.")
+                .put(organization)
                 .put(Doorway.form(new NativeButton("Sign in", _ -> signIn()), name, password, remember), learners);
         add(visitor.isGuest() ? page.put(new GuestTransferNote()) : page);
     }
