@@ -30,6 +30,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtDecoderFactory;
 import org.springframework.security.oauth2.jwt.JwtValidators;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 
@@ -138,8 +139,9 @@ final class OpenIdProvider implements JwtDecoderFactory<ClientRegistration>, Aut
         } catch (RuntimeException failure) {
             // Spring reports metadata that it cannot parse as a plain RuntimeException.
             LOG.warn(
-                    "OpenID Connect is unavailable, because {} could not be used: {}",
+                    "OpenID Connect is unavailable, because {} could not be {}: {}",
                     address,
+                    failure instanceof ResourceAccessException ? "reached" : "used",
                     forLog(NestedExceptionUtils.getMostSpecificCause(failure).toString()));
             return false;
         }

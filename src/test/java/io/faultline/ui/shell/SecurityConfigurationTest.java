@@ -70,6 +70,14 @@ class SecurityConfigurationTest {
     }
 
     @Test
+    void withoutAProviderThereIsNoOpenIdConnect() throws Exception {
+        assertThat(rooms.getBeansOfType(Object.class).values())
+                .noneMatch(bean -> bean.getClass().getPackageName().equals("io.faultline.oidc"));
+        assertThat(send(request("/oidc/start").GET()).headers().firstValue("Location"))
+                .hasValueSatisfying(place -> assertThat(place).endsWith("/sign-in"));
+    }
+
+    @Test
     void thereIsNoUserButOurs() {
         assertThat(rooms.getBeanProvider(UserDetailsService.class).stream()).isEmpty();
     }
