@@ -84,7 +84,7 @@ public final class Language {
 
     private final Params params;
     private final Ground ground;
-    private final boolean proven;
+    private final LabOrigin origin;
     private final Map<List<String>, Vocabulary> seen = new HashMap<>();
     private final Vocabulary ofView;
 
@@ -109,17 +109,16 @@ public final class Language {
         }
     }
 
-    /// @param proven see [Vocabulary]
-    public Language(Params params, Ground ground, boolean proven) {
+    public Language(Params params, Ground ground, LabOrigin origin) {
         this.params = params;
         this.ground = ground;
-        this.proven = proven;
+        this.origin = origin;
         this.ofView = vocabulary(ground.cel, ground.names(), Map.of());
     }
 
     /// The same values, and another ground.
     public Language on(Ground other) {
-        return other == ground ? this : new Language(params, other, proven);
+        return other == ground ? this : new Language(params, other, origin);
     }
 
     /// Whether a parameter may not be called so.
@@ -182,7 +181,7 @@ public final class Language {
             builder.addVar(name, type);
             names.add(name);
         });
-        return new Vocabulary(builder.build(), names, proven);
+        return new Vocabulary(builder.build(), names, origin);
     }
 
     private static Cel view() {

@@ -19,6 +19,8 @@ public record Variant(long seed, SequencedMap<String, Object> values, List<Situa
     public static final Pattern NAME = Pattern.compile("\\{\\{\\s*([A-Za-z][A-Za-z0-9.]*)\\s*}}");
     private static final Pattern MARKED = Pattern.compile(OPEN + "([^" + CLOSE + "]*)" + CLOSE);
 
+    private static final Pattern UNSAFE_LINK = Pattern.compile("<a href=\"(?!(?i)https:)[^\"/:]*+:[^\"]*+\"");
+
     /// Of a lab without parameters.
     public static final Variant NONE = new Variant(0, new LinkedHashMap<>());
 
@@ -56,7 +58,9 @@ public record Variant(long seed, SequencedMap<String, Object> values, List<Situa
     }
 
     String html(String html) {
-        return replaced(MARKED, html, Variant::escaped);
+        String filled = replaced(MARKED, html, Variant::escaped);
+        // A drawn value can supply the scheme of a link after the sanitizer has seen it.
+        return filled.equals(html) ? html : UNSAFE_LINK.matcher(filled).replaceAll("<a");
     }
 
     /// `victim.host=HV02, wait=90`, for people.

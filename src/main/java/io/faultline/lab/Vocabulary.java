@@ -51,13 +51,12 @@ public final class Vocabulary {
 
     private final Cel cel;
     private final TreeSet<String> names;
-    private final boolean proven;
+    private final LabOrigin origin;
 
-    /// @param proven all expressions are known to be sound: each is compiled when it is first asked
-    Vocabulary(Cel cel, TreeSet<String> names, boolean proven) {
+    Vocabulary(Cel cel, TreeSet<String> names, LabOrigin origin) {
         this.cel = cel;
         this.names = names;
-        this.proven = proven;
+        this.origin = origin;
     }
 
     /// A condition; a problem is reported at the node.
@@ -106,7 +105,7 @@ public final class Vocabulary {
 
     /// @param types that it may have; any when there are none
     private Optional<Expression> compile(YamlNode at, String text, Set<CelType> types, String otherwise, String maybe) {
-        if (proven) {
+        if (origin == LabOrigin.SHIPPED) {
             return Optional.of(sound(text));
         }
         CelValidationResult result = cel.compile(text);
@@ -121,6 +120,12 @@ public final class Vocabulary {
             if (!types.isEmpty() && !types.contains(type)) {
                 String what = types.contains(SimpleType.BOOL) ? "The condition '" : "The expression '";
                 at.report(what + text + "' is " + type.name() + ", " + otherwise + ".", maybe);
+                return Optional.empty();
+            }
+            Optional<String> tooCostly =
+                    origin == LabOrigin.UPLOADED ? ExpressionLimits.findViolation(text, tree) : Optional.empty();
+            if (tooCostly.isPresent()) {
+                at.report(tooCostly.get(), "Simplify the expression.");
                 return Optional.empty();
             }
             Program program = cel.createProgram(tree);

@@ -6,6 +6,7 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.stream.LongStream;
 
 /// Proves a lab: that it can be solved on every seed, that doing nothing solves nothing, that plausible
@@ -32,11 +33,32 @@ public final class LabLint {
                     .map(problem -> new Finding("L001", problem))
                     .toList();
         }
-        return check(library.folder(id), lab, seeds);
+        return check(library.folder(id), lab, seeds, _ -> {});
     }
 
-    private static List<Finding> check(LabFolder folder, Lab lab, int seeds) {
+    /// Runs all checks on a lab that has been read from the folder.
+    ///
+    /// @param progress receives the percentage that is done
+    public static List<Finding> check(LabFolder folder, Lab lab, int seeds, IntConsumer progress) {
         Findings findings = new Findings(folder);
+        List<Long> drawn = checkDefinition(folder, lab, seeds, findings);
+        if (!drawn.isEmpty()) {
+            new LabLintRuns(folder, lab, findings).check(drawn, progress);
+        }
+        return findings.all();
+    }
+
+    /// Runs the checks that play no solution. They take a fraction of a second.
+    public static List<Finding> checkWithoutPlaying(LabFolder folder, Lab lab) {
+        Findings findings = new Findings(folder);
+        if (!checkDefinition(folder, lab, SEEDS, findings).isEmpty()) {
+            new LabLintRuns(folder, lab, findings).readSolutions();
+        }
+        return findings.all();
+    }
+
+    /// Returns the seeds to play; none if one of them has no variant.
+    private static List<Long> checkDefinition(LabFolder folder, Lab lab, int seeds, Findings findings) {
         LabLintTexts.check(folder, lab, findings);
         LabLintSteps.check(lab, findings);
         LabLintSituations.check(folder, lab, findings);
@@ -50,15 +72,14 @@ public final class LabLint {
                     "",
                     "No combination of parameter values satisfies the lab's 'require' conditions.",
                     "Check for conditions that contradict each other.");
-            return findings.all();
+            return List.of();
         }
         for (long seed : drawn) {
             lab.blueprintWarnings(lab.variant(seed)).forEach(warning -> findings.add("W022", warning));
         }
         LabLintShown.check(folder, lab, drawn.getFirst(), findings);
         LabLintNames.check(folder, lab, drawn, findings);
-        new LabLintRuns(folder, lab, findings).check(drawn);
-        return findings.all();
+        return drawn;
     }
 
     /// The solutions of a lab, those that can be read.

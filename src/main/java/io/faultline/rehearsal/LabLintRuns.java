@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /// What can be said of a lab by running it: nothing, its solutions, and its golden solution with each move left out.
 final class LabLintRuns {
@@ -37,9 +38,14 @@ final class LabLintRuns {
         this.findings = findings;
     }
 
-    void check(List<Long> seeds) {
+    List<LabSolution> readSolutions() {
         List<LabSolution> solutions = LabLint.solutions(folder, lab, findings);
         enough(solutions);
+        return solutions;
+    }
+
+    void check(List<Long> seeds, IntConsumer progress) {
+        List<LabSolution> solutions = readSolutions();
         List<LabRun> goldenRuns = new ArrayList<>();
         for (long seed : seeds) {
             Play play = Play.of(lab, seed, Mode.ASSISTED);
@@ -52,6 +58,7 @@ final class LabLintRuns {
                     goldenRuns.add(run);
                 }
             });
+            progress.accept((int) (50 * seed / seeds.getLast()));
         }
         solutions.stream().filter(LabSolution::isGolden).findFirst().ifPresent(golden -> {
             LabLintPace.check(lab, golden, goldenRuns, findings);
@@ -59,7 +66,10 @@ final class LabLintRuns {
             if (findings.isSound()) {
                 LabLintLines.check(lab, golden, seeds.getFirst(), findings);
                 LabLintLearners.check(lab, golden, seeds, findings);
-                goldenRuns.forEach(reference -> everyMoveCounts(reference, golden));
+                for (int i = 0; i < goldenRuns.size(); i++) {
+                    progress.accept(60 + 40 * i / goldenRuns.size());
+                    everyMoveCounts(goldenRuns.get(i), golden);
+                }
             }
         });
     }

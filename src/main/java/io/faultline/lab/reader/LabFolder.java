@@ -67,7 +67,7 @@ public sealed interface LabFolder {
 
         @Override
         public Optional<String> read(String path) {
-            return Optional.ofNullable(files.get(path));
+            return Optional.ofNullable(files.getOrDefault(path, files.get(path.replaceFirst("^\\./", ""))));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.faultline.lab.reader;
 
+import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The labs in one place, in the order of its `catalog.yaml`. Those that come with the program are read once; of a
@@ -64,6 +66,16 @@ public final class LabLibrary {
         return LabReader.read(LabFolder.held(id, files), id);
     }
 
+    /// Reads the files of a lab written in the browser. The given ID and revision replace those in its `lab.yaml`.
+    ///
+    /// @param id one of the [AuthoredLabIds]
+    /// @throws ProblemException with everything that is wrong with it
+    public static Lab authored(String id, int revision, Map<String, String> files) {
+        var stamped = new TreeMap<>(files);
+        stamped.put(LabReader.REVISION, id + " " + revision);
+        return kept(id, stamped);
+    }
+
     /// @throws ProblemException with everything that is wrong with it, or when the catalogue does not name it
     public Lab lab(String id) {
         if (entries.stream().noneMatch(entry -> entry.id().equals(id))) {
@@ -101,10 +113,19 @@ public final class LabLibrary {
     private static List<CatalogEntry> entries(YamlNode root) {
         List<CatalogEntry> entries = new ArrayList<>();
         for (YamlNode node : root.onlyKeys("labs").required("labs").list()) {
+            if (node.isText()) {
+                node.report(
+                        "The entry '" + node.text() + "' needs an id and a status.",
+                        "Write it as: - { id: " + node.text() + ", status: active }");
+                continue;
+            }
             node.onlyKeys("id", "status", "section", "feature", "objectives", "prerequisites");
             YamlNode id = node.required("id");
             if (entries.stream().anyMatch(entry -> entry.id().equals(id.text()))) {
                 id.report("The lab '" + id.text() + "' is listed twice.", "Remove the duplicate.");
+            }
+            if (AuthoredLabIds.matches(id.text())) {
+                id.report("The id '" + id.text() + "' is reserved for a lab in the database.", "Rename the lab.");
             }
             List<String> earlier = entries.stream().map(CatalogEntry::id).toList();
             for (YamlNode prerequisite : items(node, "prerequisites")) {

@@ -5,6 +5,7 @@ import io.faultline.blueprint.Blueprints;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Allow;
+import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Check;
 import io.faultline.lab.ContentHash;
 import io.faultline.lab.Expression;
@@ -12,6 +13,7 @@ import io.faultline.lab.Fault;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
+import io.faultline.lab.LabOrigin;
 import io.faultline.lab.LabSource;
 import io.faultline.lab.Language;
 import io.faultline.lab.MarkingRules;
@@ -46,6 +48,8 @@ final class LabReader {
     private static final String FILE = "lab.yaml";
     /// A shared blueprint among the files of a lab.
     private static final String BLUEPRINT = "blueprint";
+    /// The revision number that the server gave a lab written in the browser, among the files of that lab.
+    static final String REVISION = ".revision";
 
     private static final List<String> KEYS = List.of(
             "format",
@@ -102,12 +106,15 @@ final class LabReader {
                 root.required("format"),
                 FORMAT,
                 "Check that this is a lab file and that this version of Faultline supports its format.");
-        expect(root.required("id"), id, "Make the id and the folder name the same.");
+        Optional<Integer> assignedRevision = assignedRevision();
+        if (assignedRevision.isEmpty()) {
+            expect(root.required("id"), id, "Make the id and the folder name the same.");
+        }
         tooLong(root.required("id"));
         Params params = params(root);
         boolean fabric = !root.has("scenarios");
         Language language =
-                new Language(params, fabric ? Language.Ground.FABRIC : Language.Ground.NOTHING, folder.isShipped());
+                new Language(params, fabric ? Language.Ground.FABRIC : Language.Ground.NOTHING, origin());
         Marking marking = new Marking(params.examples().keySet(), texts);
         Variants variants = fabric ? variants(root, params, language) : withoutFabric(root, params, language);
         WindowsVersion windows = root.optional("windows")
@@ -139,9 +146,10 @@ final class LabReader {
                 .orElse(List.of());
         root.optional("tests").ifPresent(LabReader::tests);
         texts.inOrder().forEach(root::report);
+        int revision = (int) root.required("revision").number(1, 1_000_000);
         return new Lab(
                 id,
-                (int) root.required("revision").number(1, 1_000_000),
+                assignedRevision.orElse(revision),
                 title(root.required("title").text()),
                 root.optional("about").map(YamlNode::text).orElse(""),
                 root.optional("language").map(YamlNode::text).orElse("en"),
@@ -162,6 +170,20 @@ final class LabReader {
                 LabSource.of(hash));
     }
 
+    /// Both the ID and the number are hashed, so that labs with the same files are different revisions.
+    private Optional<Integer> assignedRevision() {
+        Optional<String> stamp = AuthoredLabIds.matches(id) ? folder.read(REVISION) : Optional.empty();
+        stamp.ifPresent(text -> hash.add(REVISION, text));
+        return stamp.map(text -> Integer.valueOf(text.substring(id.length()).strip()));
+    }
+
+    private LabOrigin origin() {
+        if (folder.isShipped()) {
+            return LabOrigin.SHIPPED;
+        }
+        return AuthoredLabIds.matches(id) ? LabOrigin.UPLOADED : LabOrigin.FOLDER;
+    }
+
     private static String title(String text) {
         return text.length() <= Lab.LONGEST_TITLE ? text : text.substring(0, Lab.LONGEST_TITLE - 1) + "…";
     }
@@ -179,7 +201,7 @@ final class LabReader {
         List<Param> drawn = root.optional("params").map(ParamReader::read).orElse(List.of());
         List<Expression> required = new ArrayList<>();
         Vocabulary words =
-                new Language(new Params(drawn, List.of()), Language.Ground.FABRIC, folder.isShipped()).ofParams();
+                new Language(new Params(drawn, List.of()), Language.Ground.FABRIC, origin()).ofParams();
         for (YamlNode condition : root.optional("require").map(YamlNode::list).orElse(List.of())) {
             words.condition(condition).ifPresent(required::add);
         }

@@ -38,7 +38,8 @@ final class Pictures {
     String shown(String html) {
         String shown = html;
         for (int i = drawings.size() - 1; i >= 0 && shown.contains(PLACE); i--) {
-            shown = shown.replace("\"" + PLACE + i + "\"", "\"data:image/svg+xml;base64," + drawings.get(i) + "\"");
+            shown = shown.replace(
+                    "src=\"" + PLACE + i + "\"", "src=\"data:image/svg+xml;base64," + drawings.get(i) + "\"");
         }
         return shown;
     }

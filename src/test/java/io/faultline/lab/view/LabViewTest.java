@@ -14,6 +14,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Dice;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Expression;
+import io.faultline.lab.LabOrigin;
 import io.faultline.lab.Language;
 import io.faultline.lab.Params;
 import io.faultline.lab.Scene;
@@ -105,7 +106,7 @@ class LabViewTest {
             Expression expression = Yaml.read(
                             "asked.yaml",
                             "asked: x",
-                            root -> new Language(Params.NONE, Language.Ground.FABRIC, false)
+                            root -> new Language(Params.NONE, Language.Ground.FABRIC, LabOrigin.FOLDER)
                                     .ofView()
                                     .part(root.required("asked"), asked))
                     .orElseThrow();
