@@ -7,6 +7,7 @@ import io.faultline.workbench.library.LabProofs;
 import io.faultline.workbench.library.LabRevisions;
 import io.faultline.workbench.library.LabWatch;
 import io.faultline.workbench.library.Labs;
+import io.faultline.workbench.library.PublishedLabs;
 import io.faultline.workbench.live.Overload;
 import io.faultline.workbench.live.ScriptMemoryPool;
 import io.faultline.workbench.live.ScriptScheduler;
@@ -36,9 +37,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 class WorkbenchConfiguration {
 
     @Bean
-    Labs labs(JdbcClient sql, InstantSource clock, @Value("${faultline.labs:}") String folder) {
+    Labs labs(
+            JdbcClient sql, PublishedLabs published, InstantSource clock, @Value("${faultline.labs:}") String folder) {
         LabLibrary library = folder.isBlank() ? LabLibrary.shipped() : LabLibrary.in(Path.of(folder));
-        return new Labs(library, new LabRevisions(sql), clock);
+        return new Labs(library, new LabRevisions(sql), published, clock);
     }
 
     @Bean

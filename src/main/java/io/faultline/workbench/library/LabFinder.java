@@ -19,6 +19,14 @@ public interface LabFinder {
         return current(id);
     }
 
+    /// Returns the revision with which the caller may begin an attempt.
+    ///
+    /// @param hash empty for the revision that is offered now
+    /// @throws io.faultline.source.ProblemException when there is no such lab, or it is not offered to the caller
+    default Lab forNewAttempt(String id, String hash) {
+        return hash.isEmpty() ? current(id) : pinned(id, hash);
+    }
+
     /// The files of a lab as it is offered now, its solutions among them; empty where there is none.
     default Optional<LabFolder> folder(String id) {
         return Optional.empty();

@@ -1,6 +1,8 @@
 package io.faultline.workbench.library;
 
+import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
+import io.faultline.lab.reader.CatalogEntry;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.lab.reader.LabFolder;
 import io.faultline.lab.reader.LabLibrary;
@@ -10,36 +12,98 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// The labs that learners are offered, and every revision that was ever begun. A lab is read once; a new
 /// revision takes its place when it has passed (see [LabWatch]). All are read before the first visitor comes.
+///
+/// Labs written in the browser are offered per class, so what is on offer depends on the caller. [PublishedLabs] is
+/// asked each time; only the content of a revision, which never changes, is cached.
 public final class Labs extends BeforeVisitors implements LabFinder {
+    private static final String CLASS_SECTION = "Labs for your class";
+    private static final int MAX_CACHED_REVISIONS = 500;
+
     private volatile LabLibrary library;
+    private final PublishedLabs published;
     private final LabRevisions revisions;
     private final InstantSource clock;
     private final Map<String, Lab> current = new ConcurrentHashMap<>();
     private final Map<String, Lab> pinned = new ConcurrentHashMap<>();
 
     public Labs(LabLibrary library, LabRevisions revisions, InstantSource clock) {
+        this(library, revisions, PublishedLabs.NONE, clock);
+    }
+
+    public Labs(LabLibrary library, LabRevisions revisions, PublishedLabs published, InstantSource clock) {
+        this.published = published;
         this.library = library;
         this.revisions = revisions;
         this.clock = clock;
     }
 
-    /// In the order of the catalogue; what cannot be read is left out.
+    /// Returns the labs of the catalog, then those that the caller's classes offer for practice. What cannot be read
+    /// is left out.
     public List<Lab> offered() {
-        return library.offered().stream().flatMap(id -> readable(id).stream()).toList();
+        return Stream.concat(catalogLabs(), read(published.findForPractice())).toList();
+    }
+
+    /// Returns the labs that can be assigned in a class: those of the catalog, then those published to it.
+    public List<Lab> offeredToClass(long classId) {
+        return Stream.concat(catalogLabs(), read(published.findByClass(classId))).toList();
+    }
+
+    /// Returns the revision that a new assignment in a class gets, and stores it.
+    ///
+    /// @throws ProblemException when the lab is not offered to the class
+    public Lab keepForClass(long classId, String id) {
+        if (!AuthoredLabIds.matches(id)) {
+            return lab(id, keep(id));
+        }
+        return read(published.findByClass(classId))
+                .filter(lab -> lab.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> notOffered(id));
+    }
+
+    /// Returns whether the caller may begin a practice attempt, as far as publication decides that.
+    public boolean isPublishedToCaller(String id) {
+        return !AuthoredLabIds.matches(id) || published.findPermitted(id, "").isPresent();
+    }
+
+    private Stream<Lab> catalogLabs() {
+        return library.offered().stream().flatMap(id -> readable(id).stream());
+    }
+
+    private Stream<Lab> read(List<PublishedLabs.Revision> wanted) {
+        return wanted.stream().flatMap(revision -> {
+            try {
+                return Stream.of(lab(revision.id(), revision.hash()));
+            } catch (ProblemException unreadable) {
+                return Stream.empty();
+            }
+        });
+    }
+
+    private static ProblemException notOffered(String id) {
+        return ProblemException.of(Problem.at(id, 0, id, "The lab '" + id + "' was not found.")
+                .maybe("Ask your instructor whether it is published to your class."));
     }
 
     /// Returns the labs of [#offered] with their catalog entries.
     public LearningPath path() {
         LabLibrary catalog = library;
         List<String> offered = catalog.offered();
-        return new LearningPath(catalog.entries().stream()
+        Stream<LearningPath.Item> ofClasses = read(published.findForPractice())
+                .map(lab -> new LearningPath.Item(
+                        lab,
+                        new CatalogEntry(
+                                lab.id(), CatalogEntry.Status.ACTIVE, 0, CLASS_SECTION, "", List.of(), List.of())));
+        Stream<LearningPath.Item> ofCatalog = catalog.entries().stream()
                 .filter(entry -> offered.contains(entry.id()))
-                .flatMap(entry -> readable(entry.id()).map(lab -> new LearningPath.Item(lab, entry)).stream())
-                .toList());
+                .flatMap(entry -> readable(entry.id()).map(lab -> new LearningPath.Item(lab, entry)).stream());
+        return new LearningPath(Stream.concat(ofClasses, ofCatalog).toList());
     }
 
     /// As it is offered now, if it can be read.
@@ -64,6 +128,9 @@ public final class Labs extends BeforeVisitors implements LabFinder {
     ///
     /// @throws ProblemException when there is no such lab, or it is not sound
     public Lab lab(String id) {
+        if (AuthoredLabIds.matches(id)) {
+            return forNewAttempt(id, "");
+        }
         return current.computeIfAbsent(
                 id,
                 wanted -> (DecisionLab.is(wanted) ? revisions.newest(wanted) : Optional.<Lab>empty())
@@ -78,7 +145,18 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         if (now != null && now.hash().equals(hash)) {
             return now;
         }
-        return pinned.computeIfAbsent(hash, wanted -> revisions.find(wanted).orElseGet(() -> matching(id, wanted)));
+        Lab found = pinned.get(hash);
+        if (found == null) {
+            found = revisions.find(hash).orElseGet(() -> matching(id, hash));
+            if (pinned.size() >= MAX_CACHED_REVISIONS) {
+                pinned.clear(); // Every preview of a changed draft adds one.
+            }
+            pinned.put(hash, found);
+        }
+        if (AuthoredLabIds.matches(found.id()) && !found.id().equals(id)) {
+            throw notOffered(id);
+        }
+        return found;
     }
 
     private Lab matching(String id, String hash) {
@@ -98,6 +176,21 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         Lab lab = lab(id);
         revisions.keep(lab, clock.instant());
         return lab.hash();
+    }
+
+    /// Returns the files of a lab of the catalog, with its solutions, by their paths. A shared blueprint is among them
+    /// as `blueprint`.
+    ///
+    /// @throws ProblemException when the catalog has no such lab, or it is not sound
+    public Map<String, String> sourceFiles(String id) {
+        LabLibrary catalog = library;
+        var files = new TreeMap<>(catalog.lab(id).source().files());
+        LabFolder folder = catalog.folder(id);
+        Stream<String> listed = Stream.of("text", "media", "scenarios", "solutions")
+                .flatMap(name -> folder.list(name).stream().map(file -> name + "/" + file));
+        Stream.concat(Stream.of("design.md"), listed)
+                .forEach(path -> folder.read(path).ifPresent(text -> files.put(path, text)));
+        return files;
     }
 
     /// Keeps a lab that is in no library, so that it can be given to a class.
@@ -122,6 +215,13 @@ public final class Labs extends BeforeVisitors implements LabFinder {
     }
 
     @Override
+    public Lab forNewAttempt(String id, String hash) {
+        return AuthoredLabIds.matches(id)
+                ? lab(id, published.findPermitted(id, hash).orElseThrow(() -> notOffered(id)))
+                : LabFinder.super.forNewAttempt(id, hash);
+    }
+
+    @Override
     public Optional<LabFolder> folder(String id) {
         return library.ids().contains(id) ? Optional.of(library.folder(id)) : Optional.empty();
     }
@@ -133,6 +233,6 @@ public final class Labs extends BeforeVisitors implements LabFinder {
 
     @Override
     void prepare() {
-        offered();
+        library.offered().forEach(this::readable);
     }
 }

@@ -1,0 +1,61 @@
+package io.faultline.ui.authoring;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.AttachmentType;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.server.streams.DownloadHandler;
+import com.vaadin.flow.server.streams.DownloadResponse;
+import io.faultline.authoring.LabDrafts;
+import io.faultline.ui.course.Count;
+import java.io.ByteArrayInputStream;
+import java.util.List;
+
+/// The small elements that the pages of this package share.
+final class Controls {
+    private Controls() {}
+
+    static NativeButton button(String label, Runnable action, String... classNames) {
+        var button = new NativeButton(label, _ -> action.run());
+        button.addClassName("btn");
+        button.addClassNames(classNames);
+        return button;
+    }
+
+    static Div box(String className, Component... content) {
+        var box = new Div(content);
+        box.addClassName(className);
+        return box;
+    }
+
+    static Paragraph note(String text) {
+        var note = new Paragraph(text);
+        note.addClassNames("dim", "s");
+        return note;
+    }
+
+    /// Returns a link that downloads the draft as it is when the link is selected.
+    static Anchor download(LabDrafts drafts, String lab) {
+        var link = new Anchor(
+                DownloadHandler.fromInputStream(_ -> {
+                    byte[] zip = drafts.download(lab);
+                    return new DownloadResponse(
+                            new ByteArrayInputStream(zip), drafts.downloadName(lab), "application/zip", zip.length);
+                }),
+                AttachmentType.DOWNLOAD,
+                "Download zip");
+        link.addClassName("btn");
+        return link;
+    }
+
+    static String describeSkipped(List<String> skipped) {
+        if (skipped.isEmpty()) {
+            return "";
+        }
+        return "Skipped " + Count.of(skipped.size(), "file", "files") + " that a lab cannot use: "
+                + String.join(", ", skipped.subList(0, Math.min(5, skipped.size()))) + (skipped.size() > 5 ? "…" : ".")
+                + " Pictures must be .svg files.";
+    }
+}

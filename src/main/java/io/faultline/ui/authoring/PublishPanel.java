@@ -1,0 +1,134 @@
+package io.faultline.ui.authoring;
+
+import com.vaadin.flow.component.checkbox.Checkbox;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.Section;
+import io.faultline.authoring.AuthoringException;
+import io.faultline.authoring.LabPublication;
+import io.faultline.authoring.LabPublishing;
+import io.faultline.authoring.LabUsage;
+import io.faultline.course.Undo;
+import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.CourseClass;
+import io.faultline.ui.course.Count;
+import io.faultline.ui.course.Desk;
+import io.faultline.ui.course.Question;
+import io.faultline.ui.course.Said;
+import io.faultline.ui.course.UndoNotice;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/// The classes to which a lab can be published, each with the revision that it has.
+final class PublishPanel extends Section {
+    private final LabPublishing publishing;
+    private final Undo undo;
+    private final String lab;
+    private final BiConsumer<CourseClass, Boolean> publish;
+    private final Runnable unpublished;
+    private final Div rows = new Div();
+    private final Set<ClassId> practiceChoices = new HashSet<>();
+    private List<Object> shown = List.of();
+
+    /// Creates the panel, which is empty until [#show] is called.
+    ///
+    /// @param publish gets the class and whether the lab is also offered for practice
+    PublishPanel(
+            LabPublishing publishing,
+            Undo undo,
+            String lab,
+            BiConsumer<CourseClass, Boolean> publish,
+            Runnable unpublished) {
+        this.publishing = publishing;
+        this.undo = undo;
+        this.lab = lab;
+        this.publish = publish;
+        this.unpublished = unpublished;
+        addClassName("lab-classes");
+        add(Controls.box("lab-pane-head", new H2("Classes")), rows);
+    }
+
+    static String describeKept(LabUsage usage) {
+        return Count.of(usage.assignments(), "assignment", "assignments") + " and "
+                + Count.of(usage.attempts(), "attempt", "attempts") + " of learners use it. They keep working.";
+    }
+
+    void show(long draftVersion) {
+        List<LabPublishing.Target> targets = publishing.targets(lab);
+        if (shown.equals(List.of(draftVersion, targets))) {
+            return;
+        }
+        shown = List.of(draftVersion, targets);
+        rows.removeAll();
+        if (targets.isEmpty()) {
+            rows.add(Controls.note("You manage no class to which this lab could be published."));
+        }
+        targets.forEach(target -> rows.add(row(target.courseClass(), target.publication(), draftVersion)));
+    }
+
+    private Div row(CourseClass one, Optional<LabPublication> publication, long draftVersion) {
+        boolean upToDate =
+                publication.filter(has -> has.draftVersion() == draftVersion).isPresent();
+        String state = publication
+                .map(has -> "Revision " + has.revision() + " is published." + (upToDate ? "" : " The draft is newer."))
+                .orElse("Not published.");
+        var practice = new Checkbox(
+                "Also offer for practice",
+                publication.map(LabPublication::practice).orElse(practiceChoices.contains(one.id())));
+        practice.addValueChangeListener(change -> setPractice(one, publication.isPresent(), change.getValue(), draftVersion));
+        var actions = Controls.box("lab-actions");
+        if (!upToDate) {
+            actions.add(Controls.button(
+                    publication.isEmpty() ? "Publish" : "Publish changes",
+                    () -> publish.accept(one, practice.getValue()),
+                    "small",
+                    "primary"));
+        }
+        if (publication.isPresent()) {
+            var assign = new Anchor(Desk.path(one, "assignments", "new"), "New assignment");
+            assign.addClassNames("btn", "small");
+            actions.add(assign, Controls.button("Unpublish…", () -> confirmUnpublish(one), "small"));
+        }
+        var row = Controls.box("lab-class", new H3(one.name()), Controls.note(state), practice, actions);
+        row.getElement().setAttribute("role", "group").setAttribute("aria-label", one.name());
+        return row;
+    }
+
+    private void setPractice(CourseClass one, boolean published, boolean practice, long draftVersion) {
+        if (practice) {
+            practiceChoices.add(one.id());
+        } else {
+            practiceChoices.remove(one.id());
+        }
+        if (published) {
+            try {
+                publishing.setPractice(one.id(), lab, practice);
+                Said.done("The lab is " + (practice ? "now" : "no longer") + " in the catalog of “" + one.name() + "”.");
+            } catch (AuthoringException refused) {
+                Said.done(refused.reason());
+                show(draftVersion);
+            }
+        }
+    }
+
+    private void confirmUnpublish(CourseClass one) {
+        String text = "It can no longer be assigned or started for practice in this class. "
+                + describeKept(publishing.usage(one.id(), lab)) + " " + UndoNotice.HINT;
+        new Question("Unpublish from “" + one.name() + "”?", text, "Cancel", "Unpublish", () -> unpublish(one)).open();
+    }
+
+    private void unpublish(CourseClass one) {
+        try {
+            UndoNotice.show(
+                    undo, publishing.unpublish(one.id(), lab), "The lab was unpublished from “" + one.name() + "”.");
+        } catch (AuthoringException refused) {
+            Said.done(refused.reason());
+        }
+        unpublished.run();
+    }
+}
