@@ -173,6 +173,9 @@ public final class Labs extends BeforeVisitors implements LabFinder {
     ///
     /// @return its hash
     public String keep(String id) {
+        if (AuthoredLabIds.matches(id)) { // Stored when it was published.
+            return revisions.of(id).stream().findFirst().orElseThrow(() -> notOffered(id)).hash();
+        }
         Lab lab = lab(id);
         revisions.keep(lab, clock.instant());
         return lab.hash();

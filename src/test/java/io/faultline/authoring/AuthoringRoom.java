@@ -1,0 +1,133 @@
+package io.faultline.authoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.account.Person;
+import io.faultline.course.CourseRoom;
+import io.faultline.course.assignments.AssignmentPlan;
+import io.faultline.course.assignments.AssignmentResult;
+import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.StaffRole;
+import io.faultline.course.store.StaffTable;
+import io.faultline.lab.Mode;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+
+/// The module on an empty database, with the first instructor signed in. Checks run in this JVM, when a test says so.
+public final class AuthoringRoom {
+    final CourseRoom room;
+    final LabDrafts drafts;
+    final LabPublishing publishing;
+    final DeferredLinter linter = new DeferredLinter();
+
+    /// Adds the module to a room, which must not have created it yet.
+    public AuthoringRoom(CourseRoom room) {
+        this.room = room;
+        room.wiring.with(linter);
+        drafts = room.get(LabDrafts.class);
+        publishing = room.get(LabPublishing.class);
+    }
+
+    static final class DeferredLinter implements DraftLinter {
+        final Map<CheckKind, Runnable> tasks = new EnumMap<>(CheckKind.class);
+        Runnable beforeCheck = () -> {};
+
+        @Override
+        public void execute(CheckKind kind, Runnable task) {
+            tasks.put(kind, task);
+        }
+
+        @Override
+        public LintReport check(CheckKind kind, Map<String, String> files, IntConsumer progress) {
+            beforeCheck.run();
+            return DraftLint.run(kind, files, progress);
+        }
+    }
+
+    /// Returns the files of a small lab without errors.
+    static SortedMap<String, String> smallLab() {
+        return new TreeMap<>(Map.of(
+                "lab.yaml", """
+                format: faultline/lab/1
+                id: drain-a-node
+                revision: 1
+                title: Drain a node in Köln
+                minutes: 3
+                level: 1
+                blueprint: two-nodes-san
+                modes: [assisted, exam]
+                steps:
+                  - { id: drain, text: text/drain.md }
+                checks:
+                  - id: drained
+                    step: drain
+                    points: 100
+                    now: "nodes['HV01'].paused"
+                    fail: "The drain status of HV01 is {{nodes['HV01'].drain}}."
+                guards:
+                  - id: quorum
+                    never: { event: QuorumLost }
+                    fail: "Quorum was lost at {{seen.at}}."
+                    effect: -20
+                """,
+                "text/drain.md", "# Drain HV01\n\n1. ::task[Pause HV01.]{checks=drained}\n",
+                "solutions/golden.yaml", "- Suspend-ClusterNode HV01\n- settle\n",
+                "solutions/wrong-a.yaml", "mustFail: [drained]\nscript: [Suspend-ClusterNode HV02]\n",
+                "solutions/wrong-b.yaml", "mustFail: [drained]\nscript: [Get-ClusterNode]\n",
+                "solutions/wrong-c.yaml", "mustFail: [drained]\nscript: [Get-VM]\n"));
+    }
+
+    String upload() {
+        return drafts.upload(LabZip.write(smallLab())).id();
+    }
+
+    /// Publishes a new small lab to the first class, also for practice.
+    public String publishSmallLab() {
+        String id = upload();
+        publish(room.theClass().id(), id, true);
+        return id;
+    }
+
+    void edit(String id, String path, String from, String to) {
+        DraftFile file = drafts.read(id, path);
+        assertThat(file.text()).contains(from);
+        assertThat(drafts.save(id, new DraftFile(path, file.text().replace(from, to), file.version())))
+                .isInstanceOf(SaveResult.Saved.class);
+    }
+
+    DraftChecks runChecks(String id) {
+        var tasks = List.copyOf(linter.tasks.values());
+        linter.tasks.clear();
+        tasks.forEach(Runnable::run);
+        return drafts.checks(id);
+    }
+
+    LabPublication publish(ClassId into, String id, boolean practice) {
+        drafts.startFullCheck(id);
+        DraftChecks checks = runChecks(id);
+        assertThat(checks.report().findings()).noneMatch(LintReport.Item::blocksPublishing);
+        return publishing.publish(into, id, checks.draftVersion(), practice);
+    }
+
+    AssignmentResult assign(ClassId into, String id) {
+        var plan = room.plan();
+        return room.assignments.create(
+                into,
+                new AssignmentPlan(
+                        id, "", Mode.ASSISTED, plan.dates(), plan.attempts(), plan.late(), plan.seeds(), plan.weight()));
+    }
+
+    /// Signs in a new member of the first class's staff.
+    Person staff(String name, StaffRole role) {
+        Person person = room.accounts.instructor(name);
+        room.get(StaffTable.class).setRole(room.theClass().id(), person.id(), role);
+        if (role != StaffRole.ASSISTANT) {
+            room.tables.ensureCourse(person.id(), room.accounts.clock.instant());
+        }
+        return person;
+    }
+}
