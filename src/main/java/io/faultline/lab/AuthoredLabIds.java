@@ -32,6 +32,8 @@ public final class AuthoredLabIds {
 
     /// Returns the ID of the lab that a preview shows; empty if this is not the ID of a preview.
     public static Optional<String> findPreviewed(String id) {
-        return id.endsWith(PREVIEW) ? Optional.of(id.substring(0, id.length() - PREVIEW.length())) : Optional.empty();
+        return matches(id) && id.endsWith(PREVIEW)
+                ? Optional.of(id.substring(0, id.length() - PREVIEW.length()))
+                : Optional.empty();
     }
 }

@@ -68,6 +68,11 @@ class LabDraftsTest {
         assertThat(finding.value()).isEqualTo("QuorumLots");
         assertThat(finding.suggestion()).contains("QuorumLost");
         assertThatThrownBy(() -> drafts.preview(id, Mode.GUIDED)).hasMessageContaining("Fix the errors");
+
+        own.edit(id, "text/drain.md", drafts.read(id, "text/drain.md").text(), "");
+        assertThat(own.runChecks(id).report().findings())
+                .extracting(LintReport.Item::message)
+                .contains("The text file 'text/drain.md' is empty.");
     }
 
     @Test

@@ -63,7 +63,9 @@ final class StepReader {
         node.onlyKeys("id", "text", "needs", "scenario");
         YamlNode file = node.required("text");
         String text = folder.read(file.text()).orElse("");
-        if (text.isEmpty() && !file.text().isEmpty()) {
+        if (text.isEmpty() && folder.read(file.text()).isPresent()) {
+            file.report("The text file '" + file.text() + "' is empty.", "Begin it with a heading, such as # Drain HV01.");
+        } else if (text.isEmpty() && !file.text().isEmpty()) {
             List<String> there =
                     folder.list("text").stream().map(found -> "text/" + found).toList();
             file.report(

@@ -31,6 +31,7 @@ import org.springframework.security.access.AccessDeniedException;
 /// The files of a draft: their list, the one that is open, and what to do when it cannot be saved.
 final class FilePane extends Div {
     private static final int UNDO_MILLIS = 15_000;
+    private static final long NO_CONFLICT = -1;
 
     private final LabDrafts drafts;
     private final String lab;
@@ -46,6 +47,8 @@ final class FilePane extends Div {
     private DraftTextEditor editor;
     private List<LintReport.Item> findings = List.of();
     private boolean unsaved;
+    private long conflictingVersion = NO_CONFLICT;
+    private String conflictingText = "";
 
     /// Opens `lab.yaml`, or a file of which the browser has unsaved text.
     ///
@@ -138,15 +141,21 @@ final class FilePane extends Div {
     }
 
     private Optional<Long> save(DraftFile edited) {
-        clearFailure();
         try {
             switch (drafts.save(lab, edited)) {
                 case SaveResult.Saved(long version) -> {
+                    clearFailure();
                     showList();
                     changed.run();
                     return Optional.of(version);
                 }
-                case SaveResult.Conflict(var stored) -> showConflict(edited, stored);
+                case SaveResult.Conflict(var stored) -> {
+                    conflictingText = edited.text();
+                    // Drawing the same conflict again would close the other version while it is being read.
+                    if (stored.version() != conflictingVersion) {
+                        showConflict(stored);
+                    }
+                }
             }
         } catch (AuthoringException refused) {
             told.refuse("The file was not saved.", refused.reason());
@@ -159,11 +168,15 @@ final class FilePane extends Div {
 
     private void clearFailure() {
         unsaved = false;
+        conflictingVersion = NO_CONFLICT;
         told.hush();
         conflict.removeAll();
     }
 
-    private void showConflict(DraftFile mine, DraftFile stored) {
+    private void showConflict(DraftFile stored) {
+        conflictingVersion = stored.version();
+        conflict.removeAll();
+        changed.run();
         told.refuse(
                 "This file was " + (stored.exists() ? "changed" : "renamed or deleted")
                         + " in another tab or by another instructor.",
@@ -174,19 +187,19 @@ final class FilePane extends Div {
                 Controls.button("Discard my version", () -> discard(stored.exists() ? stored.path() : DraftLimits.DEFINITION)));
         conflict.add(choices);
         if (stored.exists()) {
-            choices.add(Controls.button("Keep both…", () -> keepBoth(mine)));
+            choices.add(Controls.button("Keep both…", this::keepBoth));
             var other = new Pre(stored.text());
             other.getElement().setAttribute("tabindex", "0");
             conflict.add(new NativeDetails("Show the other version", other));
         }
     }
 
-    private void keepBoth(DraftFile mine) {
+    private void keepBoth() {
         var dialog = new NameDialog("Save your version as a new file", "File name", "Save file", typed -> {
-            drafts.addFile(lab, DraftLimits.normalize(typed), mine.text());
+            drafts.addFile(lab, DraftLimits.normalize(typed), conflictingText);
             discard(DraftLimits.normalize(typed));
         });
-        dialog.field().setValue(mine.path().replaceFirst("\\.\\w+$", "-mine$0"));
+        dialog.field().setValue(editor.path().replaceFirst("\\.\\w+$", "-mine$0"));
         dialog.open();
     }
 

@@ -181,7 +181,9 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
 
     private void confirmDelete(AuthoredLab lab) {
         LabUsage usage = publishing.usage(lab.id());
-        String text = "It is withdrawn from " + Count.of(usage.classes(), "class", "classes") + ". "
+        String text = (usage.classes() == 0
+                        ? "It is not published. "
+                        : "It will be withdrawn from " + Count.of(usage.classes(), "class", "classes") + ". ")
                 + PublishPanel.describeKept(usage) + " You can restore it for 24 hours under Deleted on this page.";
         Runnable delete = () -> change(() -> publishing.delete(lab.id()), "“" + lab.title() + "” was deleted.");
         new Question("Delete “" + lab.title() + "”?", text, "Cancel", "Delete lab", delete).open();

@@ -54,16 +54,25 @@ final class PublishPanel extends Section {
     }
 
     static String describeKept(LabUsage usage) {
+        if (usage.assignments() == 0 && usage.attempts() == 0) {
+            return "No assignment and no attempt of a learner uses it.";
+        }
         return Count.of(usage.assignments(), "assignment", "assignments") + " and "
                 + Count.of(usage.attempts(), "attempt", "attempts") + " of learners use it. They keep working.";
     }
 
     void show(long draftVersion) {
         List<LabPublishing.Target> targets = publishing.targets(lab);
-        if (shown.equals(List.of(draftVersion, targets))) {
+        // Leaving the editor saves, and that must not replace the button that is being pressed.
+        List<Object> state = List.of(
+                targets,
+                targets.stream()
+                        .map(target -> isUpToDate(target.publication(), draftVersion))
+                        .toList());
+        if (shown.equals(state)) {
             return;
         }
-        shown = List.of(draftVersion, targets);
+        shown = state;
         rows.removeAll();
         if (targets.isEmpty()) {
             rows.add(Controls.note("You manage no class to which this lab could be published."));
@@ -71,16 +80,19 @@ final class PublishPanel extends Section {
         targets.forEach(target -> rows.add(row(target.courseClass(), target.publication(), draftVersion)));
     }
 
+    private static boolean isUpToDate(Optional<LabPublication> publication, long draftVersion) {
+        return publication.filter(has -> has.draftVersion() == draftVersion).isPresent();
+    }
+
     private Div row(CourseClass one, Optional<LabPublication> publication, long draftVersion) {
-        boolean upToDate =
-                publication.filter(has -> has.draftVersion() == draftVersion).isPresent();
+        boolean upToDate = isUpToDate(publication, draftVersion);
         String state = publication
                 .map(has -> "Revision " + has.revision() + " is published." + (upToDate ? "" : " The draft is newer."))
                 .orElse("Not published.");
         var practice = new Checkbox(
                 "Also offer for practice",
                 publication.map(LabPublication::practice).orElse(practiceChoices.contains(one.id())));
-        practice.addValueChangeListener(change -> setPractice(one, publication.isPresent(), change.getValue(), draftVersion));
+        practice.addValueChangeListener(change -> setPractice(one, publication.isPresent(), change.getValue()));
         var actions = Controls.box("lab-actions");
         if (!upToDate) {
             actions.add(Controls.button(
@@ -99,7 +111,7 @@ final class PublishPanel extends Section {
         return row;
     }
 
-    private void setPractice(CourseClass one, boolean published, boolean practice, long draftVersion) {
+    private void setPractice(CourseClass one, boolean published, boolean practice) {
         if (practice) {
             practiceChoices.add(one.id());
         } else {
@@ -111,7 +123,7 @@ final class PublishPanel extends Section {
                 Said.done("The lab is " + (practice ? "now" : "no longer") + " in the catalog of “" + one.name() + "”.");
             } catch (AuthoringException refused) {
                 Said.done(refused.reason());
-                show(draftVersion);
+                unpublished.run();
             }
         }
     }
