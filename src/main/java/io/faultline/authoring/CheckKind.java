@@ -5,7 +5,7 @@ import java.time.Duration;
 /// How thoroughly a draft is checked, and what that may cost.
 public enum CheckKind {
     /// Reads the lab and its solutions. It runs after every change.
-    QUICK(Duration.ofSeconds(45), 192),
+    QUICK(Duration.ofSeconds(60), 192),
     /// Also plays the solutions, as `faultline lint` does.
     FULL(Duration.ofMinutes(10), 384);
 
