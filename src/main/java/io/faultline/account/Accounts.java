@@ -19,6 +19,9 @@ import org.springframework.util.function.SingletonSupplier;
 @Service
 public class Accounts {
 
+    /// Limits the hashes that one sign-in can cost. Further namesakes enter their name with its suffix.
+    private static final int MAX_NAMESAKES = 10;
+
     private final People people;
     private final Secrets secrets;
     private final Computers computers;
@@ -69,25 +72,6 @@ public class Accounts {
         return switch (NameCheck.of(typedName)) {
             case NameCheck.Bad(var reason) -> new EnrolResult.BadName(reason);
             case NameCheck.Good(var name) -> enrol(scope, name);
-        };
-    }
-
-    /// So many return keys, hashed on all processors: hashing is slow on purpose, so it is done before a
-    /// transaction and not in it.
-    @ForInstructors
-    public List<FreshKey> freshKeys(int count) {
-        var keys = Stream.generate(() -> ReturnKey.draw(random)).limit(count).toList();
-        return keys.parallelStream()
-                .map(key -> new FreshKey(key, secrets.hash(key.printed())))
-                .toList();
-    }
-
-    /// A new learner of a roster, with a key of [#freshKeys]. The caller has checked whose class it is.
-    @ForInstructors
-    public EnrolResult enrol(NameScope scope, String typedName, FreshKey key) {
-        return switch (NameCheck.of(typedName)) {
-            case NameCheck.Bad(var reason) -> new EnrolResult.BadName(reason);
-            case NameCheck.Good(var name) -> enrol(scope, name, key);
         };
     }
 
@@ -175,21 +159,45 @@ public class Accounts {
 
     private SignInResult signIn(NameScope scope, String name, String secret, String address) {
         var key = name.length() > 400 ? "" : PersonName.keyOf(name);
-        var found = people.find(scope, key).filter(account -> !account.secretHash().isEmpty());
-        if (found.isEmpty() && guesses.begin(Guesses.Target.address(address)).isPresent()) {
+        List<Account> candidates = candidates(scope, key);
+        if (candidates.isEmpty()) {
+            return refuseUnknown(scope, key, secret, address);
+        }
+        SignInResult refusal = new SignInResult.WrongNameOrSecret();
+        for (Account candidate : candidates) {
+            // A try counts against each account that it is compared with, so a namesake gains no guesses.
+            var target = Guesses.Target.account(scope, candidate.nameKey());
+            var wait = guesses.begin(target);
+            if (wait.isPresent()) {
+                refusal = new SignInResult.TooSoon(wait.getAsInt());
+            } else if (secrets.matches(secret, candidate.secretHash())) {
+                guesses.right(target);
+                return new SignInResult.SignedIn(Admission.of(candidate));
+            }
+        }
+        return refusal;
+    }
+
+    /// Returns the account with this name, and in a class those of namesakes such as `Ann Lee (04715)`.
+    private List<Account> candidates(NameScope scope, String key) {
+        List<Account> namesakes =
+                key.isEmpty() || scope.equals(NameScope.STAFF) ? List.of() : people.namesakes(scope, key);
+        return Stream.concat(people.find(scope, key).stream(), namesakes.stream())
+                .filter(account -> !account.secretHash().isEmpty())
+                .limit(MAX_NAMESAKES)
+                .toList();
+    }
+
+    private SignInResult refuseUnknown(NameScope scope, String key, String secret, String address) {
+        if (guesses.begin(Guesses.Target.address(address)).isPresent()) {
             return new SignInResult.WrongNameOrSecret();
         }
-        var account = Guesses.Target.account(scope, key);
-        var wait = guesses.begin(account);
+        var wait = guesses.begin(Guesses.Target.account(scope, key));
         if (wait.isPresent()) {
             return new SignInResult.TooSoon(wait.getAsInt());
         }
-        boolean right = secrets.matches(secret, found.map(Account::secretHash).orElseGet(nobodysHash));
-        if (found.isEmpty() || !right) {
-            return new SignInResult.WrongNameOrSecret();
-        }
-        guesses.right(account);
-        return new SignInResult.SignedIn(Admission.of(found.get()));
+        secrets.matches(secret, nobodysHash.get());
+        return new SignInResult.WrongNameOrSecret();
     }
 
     private EnrolResult enrol(NameScope scope, PersonName name) {
@@ -197,16 +205,9 @@ public class Accounts {
             return new EnrolResult.NameTaken();
         }
         var key = ReturnKey.draw(random);
-        return enrol(scope, name, new FreshKey(key, secrets.hash(key.printed())));
-    }
-
-    private EnrolResult enrol(NameScope scope, PersonName name, FreshKey key) {
-        if (people.find(scope, name.key()).isPresent()) {
-            return new EnrolResult.NameTaken();
-        }
         try {
-            var account = people.add(scope, name, Role.LEARNER, key.hash(), false, clock.instant());
-            return new EnrolResult.Enrolled(Admission.of(account), key.key());
+            var account = people.add(scope, name, Role.LEARNER, secrets.hash(key.printed()), false, clock.instant());
+            return new EnrolResult.Enrolled(Admission.of(account), key);
         } catch (DuplicateKeyException somebodyWasQuicker) {
             return new EnrolResult.NameTaken();
         }

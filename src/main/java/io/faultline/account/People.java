@@ -38,6 +38,43 @@ final class People {
                 .optional();
     }
 
+    /// Returns the accounts whose name is this one with a suffix in parentheses, the oldest first.
+    List<Account> namesakes(NameScope scope, String nameKey) {
+        return sql
+                .sql(COLUMNS + " where scope = :scope and name_key like :prefix and name_key <> :key order by id")
+                .param("scope", scope.value())
+                .param("prefix", nameKey + "%")
+                .param("key", nameKey)
+                .query(People::account)
+                .list()
+                .stream()
+                .filter(account -> PersonName.keyOf(account.person().name().replaceFirst("\\([^()]*\\)$", ""))
+                        .equals(nameKey))
+                .toList();
+    }
+
+    Optional<Account> findBySignInCode(String codeHash) {
+        return sql.sql(COLUMNS + " where sign_in_code_hash = ?")
+                .param(codeHash)
+                .query(People::account)
+                .optional();
+    }
+
+    /// Replaces a person's secret or earlier code with a sign-in code.
+    void setSignInCode(PersonId id, String codeHash) {
+        sql.sql("update person set secret_hash = '', sign_in_code_hash = ? where id = ?")
+                .params(codeHash, id.value())
+                .update();
+    }
+
+    /// Replaces a sign-in code with a secret, and returns false if the code is gone.
+    boolean redeemSignInCode(String codeHash, String secretHash) {
+        return sql.sql("update person set secret_hash = ?, sign_in_code_hash = null where sign_in_code_hash = ?")
+                        .params(secretHash, codeHash)
+                        .update()
+                == 1;
+    }
+
     List<Person> all(Collection<PersonId> ids) {
         if (ids.isEmpty()) {
             return List.of();
@@ -91,7 +128,9 @@ final class People {
     }
 
     void newSecret(PersonId id, String secretHash, boolean mustChange) {
-        sql.sql("update person set secret_hash = :hash, must_change_password = :mustChange where id = :id")
+        sql.sql("""
+                        update person set secret_hash = :hash, must_change_password = :mustChange,
+                        sign_in_code_hash = null where id = :id""")
                 .param("hash", secretHash)
                 .param("mustChange", mustChange)
                 .param("id", id.value())

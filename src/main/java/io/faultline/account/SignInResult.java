@@ -8,7 +8,8 @@ public sealed interface SignInResult {
     /// Which of them was wrong is not said.
     record WrongNameOrSecret() implements SignInResult {}
 
-    /// Not a guess at all, and not counted as one: a return key with three words, for instance.
+    /// A refusal that is not counted as a guess, so it can give its reason: a recovery phrase with three words, or the
+    /// right phrase of a learner who has been removed.
     record Unreadable(String reason) implements SignInResult {}
 
     record TooSoon(int seconds) implements SignInResult {}

@@ -1,18 +1,25 @@
 package io.faultline.course;
 
-import io.faultline.course.access.Audit;
 import io.faultline.account.Accounts;
+import io.faultline.account.Admission;
 import io.faultline.account.EnrolResult;
 import io.faultline.account.ForAnyone;
 import io.faultline.account.Guesses;
+import io.faultline.account.Person;
+import io.faultline.account.ReturnKey;
+import io.faultline.account.RosterAccounts;
+import io.faultline.account.SignInCode;
 import io.faultline.account.SignInResult;
+import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.classes.FirstSignInResult;
 import io.faultline.course.classes.JoinCode;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.course.store.CourseTables;
+import io.faultline.course.store.EnrolmentTable;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -20,12 +27,19 @@ import java.util.Optional;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The learner's way in: the first time with a class code and a name, later with the return key as well.
+/// The learner's way in: the first time with a class code and a name or with a personal sign-in code, later with the
+/// class code, the name and the return key.
 /// Bad input comes back as a value that a screen can put into words.
 @Service
 public class Joining {
 
+    private static final String REMOVED = "You have been removed from this class. Contact your instructor.";
+    private static final String INVALID_CODE = "This sign-in code is incorrect, or has been used or replaced. If you "
+            + "used it, sign in with your recovery phrase. Otherwise, ask your instructor for a new code.";
+
     private final CourseTables tables;
+    private final EnrolmentTable enrollments;
+    private final RosterAccounts codes;
     private final Accounts accounts;
     private final Guesses guesses;
     private final Audit audit;
@@ -34,12 +48,16 @@ public class Joining {
 
     Joining(
             CourseTables tables,
+            EnrolmentTable enrollments,
+            RosterAccounts codes,
             Accounts accounts,
             Guesses guesses,
             Audit audit,
             TransactionOperations transactions,
             InstantSource clock) {
         this.tables = tables;
+        this.enrollments = enrollments;
+        this.codes = codes;
         this.accounts = accounts;
         this.guesses = guesses;
         this.audit = audit;
@@ -75,12 +93,61 @@ public class Joining {
             return new SignInResult.WrongNameOrSecret();
         }
         guesses.right(from);
-        return accounts.signInLearner(found.get().scope(), name, typedKey, address);
+        SignInResult result = accounts.signInLearner(found.get().scope(), name, typedKey, address);
+        return result instanceof SignInResult.SignedIn(var admission)
+                        && !enrollments.maySignIn(
+                                found.get().id(), admission.person().id())
+                ? new SignInResult.Unreadable(REMOVED)
+                : result;
+    }
+
+    /// Uses up a learner's one-time sign-in code, in exchange for a recovery phrase.
+    @ForAnyone
+    public FirstSignInResult firstSignIn(String typedCode, String address) {
+        Optional<SignInCode> code = SignInCode.parse(typedCode);
+        if (code.isEmpty()) {
+            return new FirstSignInResult.Refused("A sign-in code has 16 letters and digits in four groups. "
+                    + "It never contains 0, 1, I, L or O.");
+        }
+        var from = Guesses.Target.address(address);
+        var wait = guesses.begin(from);
+        if (wait.isPresent()) {
+            return new FirstSignInResult.TooSoon(wait.getAsInt());
+        }
+        Optional<Person> learner = codes.findByCode(code.get());
+        if (learner.isEmpty()) {
+            return new FirstSignInResult.Refused(INVALID_CODE);
+        }
+        guesses.right(from);
+        Optional<CourseClass> into = classToEnter(learner.get());
+        if (into.isEmpty()) {
+            return new FirstSignInResult.Refused("You no longer have access to this class. Contact your instructor.");
+        }
+        return codes.redeem(code.get())
+                .<FirstSignInResult>map(done -> new FirstSignInResult.Accepted(done.admission(), done.phrase(), into.get()))
+                .orElseGet(() -> new FirstSignInResult.Refused(INVALID_CODE));
+    }
+
+    /// Returns whether a learner who was just shown a phrase may still enter. That page can stay open while the
+    /// instructor removes the learner or issues a new code.
+    @ForAnyone
+    public boolean mayStillEnter(Admission admission, ReturnKey phrase) {
+        return classToEnter(admission.person()).isPresent()
+                && codes.hasPhrase(admission.person().id(), phrase);
+    }
+
+    private Optional<CourseClass> classToEnter(Person learner) {
+        return tables.classesWith(learner.id()).stream()
+                .filter(one -> enrollments.maySignIn(one.id(), learner.id()))
+                .findFirst();
     }
 
     private JoinResult join(CourseClass into, String name) {
         if (!into.isOpen()) {
             return new JoinResult.ClassClosed(into.name());
+        }
+        if (into.rosterOnly()) {
+            return new JoinResult.RosterOnly();
         }
         if (tables.memberCount(into.id()) >= CourseClass.MOST_MEMBERS) {
             return new JoinResult.ClassFull(CourseClass.MOST_MEMBERS);

@@ -1,18 +1,20 @@
 package io.faultline.course;
 
-import io.faultline.course.access.Audit;
 import io.faultline.account.Accounts;
-import io.faultline.account.EnrolResult;
-import io.faultline.account.FreshKey;
+import io.faultline.account.NameCheck;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.account.PersonName;
+import io.faultline.account.RosterAccounts;
+import io.faultline.account.SignInCode;
+import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Identity;
 import io.faultline.course.roster.RosterResult;
+import io.faultline.course.roster.RosterResult.NewLearner;
 import io.faultline.course.store.EnrolmentTable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,22 +30,30 @@ final class RosterWork {
     private final CourseClass into;
     private final EnrolmentTable enrolments;
     private final Accounts accounts;
+    private final RosterAccounts codes;
     private final Audit audit;
     private final Instant now;
     private final List<Note> notes = new ArrayList<>();
     private final Map<PersonId, EnrolmentTable.Place> places = new LinkedHashMap<>();
 
-    RosterWork(CourseClass into, EnrolmentTable enrolments, Accounts accounts, Audit audit, Instant now) {
+    RosterWork(
+            CourseClass into,
+            EnrolmentTable enrolments,
+            Accounts accounts,
+            RosterAccounts codes,
+            Audit audit,
+            Instant now) {
         this.into = into;
         this.enrolments = enrolments;
         this.accounts = accounts;
+        this.codes = codes;
         this.audit = audit;
         this.now = now;
         enrolments.places(into.id()).forEach(place -> places.put(place.person(), place));
     }
 
-    RosterResult apply(RosterPlan.Good plan, List<FreshKey> keys) {
-        plan.leaving().forEach(this::leave);
+    /// The caller has removed those who leave.
+    RosterResult apply(RosterPlan.Good plan) {
         for (var change : plan.changes()) {
             change(change);
             var taken = call(change);
@@ -51,18 +61,19 @@ final class RosterWork {
                 return new RosterResult.BadChoice(change.entry().line(), taken.get());
             }
         }
-        var enrolled = new ArrayList<RosterResult.NewLearner>();
-        for (int i = 0; i < plan.enrolling().size(); i++) {
-            var entry = plan.enrolling().get(i);
-            switch (accounts.enrol(into.scope(), entry.name(), keys.get(i))) {
-                case EnrolResult.Enrolled(var admission, var key) -> {
-                    enrol(admission.person(), entry.identity());
-                    enrolled.add(new RosterResult.NewLearner(admission.person(), key));
+        var enrolled = new ArrayList<NewLearner>();
+        for (var entry : plan.enrolling()) {
+            switch (NameCheck.of(entry.name())) {
+                case NameCheck.Good(var name) -> {
+                    Optional<Person> learner = codes.create(into.scope(), name);
+                    if (learner.isEmpty()) {
+                        return new RosterResult.BadChoice(entry.line(), "This name is already used in the class.");
+                    }
+                    enrol(learner.get(), entry.identity());
+                    SignInCode code = codes.issueCode(learner.get().id());
+                    enrolled.add(new NewLearner(learner.get(), entry.identity().email(), code));
                 }
-                case EnrolResult.NameTaken _ -> {
-                    return new RosterResult.BadChoice(entry.line(), "This name is already used in the class.");
-                }
-                case EnrolResult.BadName(var reason) -> {
+                case NameCheck.Bad(var reason) -> {
                     return new RosterResult.BadChoice(entry.line(), reason);
                 }
             }
@@ -91,6 +102,7 @@ final class RosterWork {
         }
         var place = place(change.person());
         if (place.leftAt().isPresent()) {
+            enrolments.reenroll(into.id(), place.person());
             note(AuditKind.LEARNER_RETURNED, place.person(), "", "");
         }
         know(place, place.identity().updatedBy(ids), Optional.empty());
@@ -111,20 +123,11 @@ final class RosterWork {
     }
 
     private void know(EnrolmentTable.Place place, Identity identity, Optional<Instant> leftAt) {
-        enrolments.know(into.id(), place.person(), identity);
-        leftAt.ifPresent(time -> enrolments.leave(into.id(), place.person(), time));
+        enrolments.updateIdentity(into.id(), place.person(), identity);
         places.put(place.person(), new EnrolmentTable.Place(place.person(), place.since(), identity, leftAt));
         if (!identity.equals(place.identity())) {
             note(AuditKind.LEARNER_CHANGED, place.person(), place.identity().words(), identity.words());
         }
-    }
-
-    private void leave(Person person) {
-        var place = place(person);
-        enrolments.leave(into.id(), person.id(), now);
-        places.put(
-                person.id(), new EnrolmentTable.Place(person.id(), place.since(), place.identity(), Optional.of(now)));
-        note(AuditKind.LEARNER_LEFT, person.id(), "", "");
     }
 
     private EnrolmentTable.Place place(Person person) {

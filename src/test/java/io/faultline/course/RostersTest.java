@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.account.Person;
-import io.faultline.account.SignInResult;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.FirstSignInResult;
 import io.faultline.course.classes.Identity;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.course.classes.Member;
@@ -38,13 +38,12 @@ class RostersTest {
     }
 
     @Test
-    void newPeopleGetAnAccountAndTheirKeyOnce() {
+    void newPeopleGetAnAccountAndASignInCode() {
         var applied = apply("Name,Email\nZoë,zoe@example.org\nAdam,");
         assertThat(applied.enrolled()).hasSize(2);
         var zoe = applied.enrolled().getFirst();
-        assertThat(room.joining.comeBack(
-                        room.theClass().code().printed(), "zoe", zoe.key().printed(), HERE))
-                .isInstanceOf(SignInResult.SignedIn.class);
+        assertThat(zoe.email()).isEqualTo("zoe@example.org");
+        assertThat(room.joining.firstSignIn(zoe.code().printed(), HERE)).isInstanceOf(FirstSignInResult.Accepted.class);
         assertThat(room.courses.roster(id))
                 .extracting(
                         member -> member.person().name(),
@@ -165,6 +164,7 @@ class RostersTest {
                 .isEqualTo(new RosterResult.Applied(List.of(), 0, 1));
         assertThat(member("Adam").isIn()).isFalse();
         assertThat(member("Bo").isIn()).isTrue();
+        assertThat(room.get(Undo.class).list()).singleElement().asString().contains("Removed Adam from the roster");
         assertThat(rosters.preview(id, "Zoë\nBo").gone()).isEmpty();
 
         assertThat(apply("Zoë\nAdam").changed()).isEqualTo(1);

@@ -3,7 +3,9 @@ package io.faultline.course.access;
 import io.faultline.account.Accounts;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
+import io.faultline.account.RosterAccounts;
 import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
 import io.faultline.course.store.EnrolmentTable;
 import java.util.List;
@@ -17,10 +19,12 @@ public final class ClassRoll {
 
     private final EnrolmentTable enrolments;
     private final Accounts accounts;
+    private final RosterAccounts sessions;
 
-    ClassRoll(EnrolmentTable enrolments, Accounts accounts) {
+    ClassRoll(EnrolmentTable enrolments, Accounts accounts, RosterAccounts sessions) {
         this.enrolments = enrolments;
         this.accounts = accounts;
+        this.sessions = sessions;
     }
 
     /// First come first, those who have left as well.
@@ -39,6 +43,19 @@ public final class ClassRoll {
         return of(id).stream()
                 .filter(member -> member.person().id().equals(person))
                 .findFirst();
+    }
+
+    /// Returns whether more learners are enrolled than a class may have.
+    public boolean isOverLimit(ClassId id) {
+        return enrolments.places(id).stream()
+                        .filter(place -> place.leftAt().isEmpty())
+                        .count()
+                > CourseClass.MOST_MEMBERS;
+    }
+
+    /// Ends the sessions of all learners of a class and forgets their computers, for when the class is deleted.
+    public void signOutAll(ClassId id) {
+        enrolments.places(id).forEach(place -> sessions.signOut(place.person()));
     }
 
     private static Stream<Member> member(EnrolmentTable.Place place, Optional<Person> person) {

@@ -34,6 +34,16 @@ public record Identity(String studentId, String login, String email, String sect
                 same(canvasId, other.canvasId) ? "" : canvasId);
     }
 
+    /// Returns this identity with the values that were taken over from `source` set back to those of `before`.
+    public Identity reverted(Identity source, Identity before) {
+        return new Identity(
+                studentId.equals(source.studentId) ? before.studentId : studentId,
+                login.equals(source.login) ? before.login : login,
+                email.equals(source.email) ? before.email : email,
+                section.equals(source.section) ? before.section : section,
+                canvasId.equals(source.canvasId) ? before.canvasId : canvasId);
+    }
+
     /// One of the ids is in both: they name the same person. A section names nobody.
     public boolean names(Identity other) {
         return same(studentId, other.studentId)

@@ -12,6 +12,9 @@ public sealed interface JoinResult {
     /// Somebody in this class has this name: perhaps this very person, who then needs their return key.
     record NameTaken() implements JoinResult {}
 
+    /// The class takes only people with a personal sign-in code. The name was not looked at.
+    record RosterOnly() implements JoinResult {}
+
     record UnknownCode() implements JoinResult {}
 
     record TooSoon(int seconds) implements JoinResult {}

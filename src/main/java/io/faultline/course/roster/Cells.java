@@ -30,6 +30,7 @@ final class Cells {
         return SEPARATORS.stream()
                 .max(Comparator.comparingLong(headings)
                         .thenComparingLong(cut)
+                        .thenComparing(sign -> sign == '\t' && cut.applyAsLong(sign) > 0)
                         .thenComparing(Comparator.comparing(SEPARATORS::indexOf).reversed()))
                 .orElseThrow();
     }

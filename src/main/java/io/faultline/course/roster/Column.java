@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 /// What a column of a list holds, by the names that learning platforms, offices and people give it, in the languages of
 /// their courses. Where a list has several columns of a kind, the one whose name stands first here is taken.
 enum Column {
+    /// Written by the export, and read as it stands: `Lee, Ann` is not turned around.
+    EXACT_NAME("Name on roster"),
     NAME("""
             Name, Full name, Student name, Learner, Learner name, Display name, Participant, Attendee, LastFirst
             Vollständiger Name, Vor- und Nachname, Nachname und Vorname, Teilnehmer, Teilnehmer/in, Teilnehmername
@@ -56,7 +58,7 @@ enum Column {
     SECTION("""
             Section, Groups, Group, Group name, Class, Course section, Cohort, Cohort1, Gruppe, Gruppen, Klasse, Groupe, Classe
             Grupo, Clase, Turma, Gruppo, Groep, Klas, Grupa, Grupp, Skupina, Csoport, Ryhmä, Группа, Група, 班级"""),
-    CANVAS_ID("ID");
+    CANVAS_ID("ID, Canvas ID");
 
     /// Who is meant, in front of what is said of them.
     private static final Pattern PERSON =
@@ -86,6 +88,10 @@ enum Column {
 
     static Optional<Column> of(String heading) {
         return known(heading).map(Known::column);
+    }
+
+    String heading() {
+        return headings.getFirst();
     }
 
     boolean isName() {

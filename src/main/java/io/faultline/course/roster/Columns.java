@@ -1,12 +1,10 @@
 package io.faultline.course.roster;
 
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 
 /// Which cell of a line holds what.
 record Columns(Map<Column, Integer> places) {
@@ -31,7 +29,7 @@ record Columns(Map<Column, Integer> places) {
                 ranks.put(known.get().column(), known.get().rank());
             }
         }
-        boolean canvas = places.containsKey(Column.LISTED_NAME);
+        boolean canvas = places.containsKey(Column.LISTED_NAME) || ranks.getOrDefault(Column.CANVAS_ID, 0) > 0;
         if (!canvas && places.containsKey(Column.CANVAS_ID)) {
             int index = places.remove(Column.CANVAS_ID);
             places.putIfAbsent(Column.STUDENT_ID, index);
@@ -43,15 +41,12 @@ record Columns(Map<Column, Integer> places) {
         return new Columns(places);
     }
 
-    /// Without a heading, where every line is a name and an address, in one order.
-    static Optional<Columns> seen(List<Row> rows) {
-        return IntStream.of(0, 1)
-                .filter(email -> rows.stream()
-                        .allMatch(row -> row.width() == 2
-                                && row.cell(email).contains("@")
-                                && !row.cell(1 - email).contains("@")))
-                .mapToObj(email -> new Columns(Map.of(Column.EMAIL, email, Column.NAME, 1 - email)))
-                .findFirst();
+    /// Returns the usual headings of the columns, from left to right.
+    String headings() {
+        return places.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(place -> place.getKey().heading())
+                .collect(Collectors.joining(", "));
     }
 
     boolean isEmpty() {

@@ -35,10 +35,11 @@ final class People {
 
     Optional<RosterEntry> of(Row row) {
         var name = name(row);
-        if (isNoPerson(row, name)) {
+        boolean exact = !columns.cell(row, Column.EXACT_NAME).isEmpty();
+        if (!exact && isNoPerson(row, name)) {
             return Optional.empty();
         }
-        if (ADDRESS_INSIDE.matcher(name).find()) {
+        if (!exact && ADDRESS_INSIDE.matcher(name).find()) {
             return refused(
                     row,
                     name,
@@ -69,6 +70,10 @@ final class People {
     }
 
     private String name(Row row) {
+        var exact = columns.cell(row, Column.EXACT_NAME);
+        if (!exact.isEmpty()) {
+            return exact;
+        }
         var whole = columns.cell(row, Column.NAME);
         var listed = whole.isEmpty() ? columns.cell(row, Column.LISTED_NAME) : whole;
         return listed.isEmpty()

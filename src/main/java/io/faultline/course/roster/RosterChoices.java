@@ -11,7 +11,7 @@ import java.util.Set;
 ///
 /// @param lines   for single lines: who it is, or that it is left out. An ambiguous line without a choice is
 ///     left out.
-/// @param leaving those of the gone who are to be marked as left
+/// @param leaving those of the gone who are to be removed
 public record RosterChoices(Map<Integer, Choice> lines, Set<PersonId> leaving) {
 
     public static final RosterChoices NONE = new RosterChoices(Map.of(), Set.of());

@@ -106,7 +106,7 @@ public final class RosterMatch {
     private static String words(RosterEntry entry, Member member, Identity now) {
         var words = new ArrayList<String>();
         if (!member.isIn()) {
-            words.add("re-enrolled after withdrawal");
+            words.add("re-enrolled");
         }
         words.addAll(now.changesSince(member.identity()));
         if (!PersonName.keyOf(entry.name())

@@ -10,7 +10,9 @@ import java.util.List;
 /// @param text     the list as it was pasted; it is read again when it is applied
 /// @param gone     who is in the class and not in the list
 /// @param problems lines that cannot be used, and why
-public record RosterPreview(ClassId of, String text, List<RosterRow> rows, List<Member> gone, List<Problem> problems) {
+/// @param assumption how the columns were read, if the list leaves that open; otherwise empty
+public record RosterPreview(
+        ClassId of, String text, List<RosterRow> rows, List<Member> gone, List<Problem> problems, String assumption) {
 
     public RosterPreview {
         rows = List.copyOf(rows);

@@ -6,6 +6,7 @@ import io.faultline.source.Problems;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -15,7 +16,7 @@ import java.util.stream.IntStream;
 public final class RosterText {
 
     static final String FILE = "list";
-    private static final int LONGEST_TEXT = 1_000_000;
+    static final int LONGEST_TEXT = 1_000_000;
     private static final int MOST_ROWS = 2_000;
 
     /// So far down a heading is looked for.
@@ -33,15 +34,38 @@ public final class RosterText {
     private final Problems problems = new Problems();
     private final List<RosterEntry> entries = new ArrayList<>();
 
+    private boolean hasHeader;
+    private String assumption = "";
+
     /// What a text holds.
-    public record Reading(List<RosterEntry> entries, List<Problem> problems) {}
+    ///
+    /// @param assumption how the columns were read, if the text leaves that open; otherwise empty
+    public record Reading(List<RosterEntry> entries, List<Problem> problems, boolean hasHeader, String assumption) {}
 
     private RosterText() {}
 
     public static Reading read(String text) {
         var reader = new RosterText();
         reader.readAll((text.startsWith("\uFEFF") ? text.substring(1) : text).replaceAll("\\R", "\n"));
-        return new Reading(Namesakes.apart(Namesakes.once(reader.entries)), reader.problems.inOrder());
+        return reader.reading();
+    }
+
+    /// Checks the fields of a form like a row of a list, and returns one entry or one problem.
+    public static Reading readOne(String name, String studentId, String email) {
+        var reader = new RosterText();
+        var columns = new Columns(Map.of(Column.EXACT_NAME, 0, Column.STUDENT_ID, 1, Column.EMAIL, 2));
+        reader.take(List.of(new Row(1, List.of(name, studentId, email))), columns, 3);
+        return reader.reading();
+    }
+
+    /// Returns a value as a cell of a tab-separated line.
+    static String quoted(String value) {
+        String line = value.replaceAll("\\t|\\R", " ");
+        return line.contains("\"") ? '"' + line.replace("\"", "\"\"") + '"' : line;
+    }
+
+    private Reading reading() {
+        return new Reading(Namesakes.apart(Namesakes.once(entries)), problems.inOrder(), hasHeader, assumption);
     }
 
     private void readAll(String text) {
@@ -54,7 +78,7 @@ public final class RosterText {
             return;
         }
         if (OTHER_KIND.matcher(text).lookingAt() || isBinary(text)) {
-            problem(1, "", "This file is not a CSV or text list.", "Save it as CSV in the program that created it.");
+            problem(1, "", "This file is not a CSV or text list.", "Save it as CSV or as an Excel workbook (.xlsx).");
             return;
         }
         var recipients = Recipients.in(text);
@@ -70,11 +94,12 @@ public final class RosterText {
         var heading = rows.getFirst();
         var columns = Columns.of(heading);
         if (columns.haveNames()) {
+            hasHeader = true;
             take(people(rows), columns, heading.cells().size());
         } else if (!columns.isEmpty()) {
             noNames(heading);
         } else if (rows.stream().anyMatch(row -> row.cells().size() > 1) || text.contains(";") || text.contains("\t")) {
-            Columns.seen(rows).ifPresentOrElse(seen -> take(rows, seen, 2), () -> noHeading(heading));
+            HeaderlessColumns.infer(rows).ifPresentOrElse(seen -> takeHeaderless(rows, seen), () -> noHeading(heading));
         } else {
             take(rows.stream().map(RosterText::withoutBullet).toList(), Columns.PLAIN, 1);
         }
@@ -116,6 +141,14 @@ public final class RosterText {
             }
         }
         return people;
+    }
+
+    private void takeHeaderless(List<Row> rows, Columns columns) {
+        int width = columns.places().size();
+        if (width > 2) {
+            assumption = "The list has no header row, so its columns were read as: " + columns.headings() + ".";
+        }
+        take(rows, columns, width);
     }
 
     private void take(List<Row> rows, Columns columns, int width) {

@@ -18,6 +18,9 @@ public final class EnrolmentTable {
     /// A person's place in a class.
     public record Place(PersonId person, Instant since, Identity identity, Optional<Instant> leftAt) {}
 
+    /// Selects the rows that the roster shows. The others belong to accounts that cannot sign in.
+    private static final String LISTED = "merged_into is null";
+
     private final JdbcClient sql;
 
     public EnrolmentTable(JdbcClient sql) {
@@ -28,7 +31,7 @@ public final class EnrolmentTable {
     public List<Place> places(ClassId id) {
         return sql.sql("""
                         select person_id, joined_at, student_id, login, email, section, canvas_id, left_at
-                        from enrolment where class_id = :class order by joined_at, person_id""")
+                        from enrolment where class_id = :class and\s""" + LISTED + " order by joined_at, person_id")
                 .param("class", id.value())
                 .query(EnrolmentTable::place)
                 .list();
@@ -37,6 +40,16 @@ public final class EnrolmentTable {
     /// Returns whether a person is in the class and has not left.
     public boolean isEnrolled(ClassId id, PersonId person) {
         return sql.sql("select count(*) from enrolment where class_id = ? and person_id = ? and left_at is null")
+                        .params(id.value(), person.value())
+                        .query(Integer.class)
+                        .single()
+                > 0;
+    }
+
+    /// Returns whether a learner may sign in: enrolled, or withdrawn by a release that allowed it.
+    public boolean maySignIn(ClassId id, PersonId person) {
+        return sql.sql("select count(*) from enrolment where class_id = ? and person_id = ?"
+                                + " and (left_at is null or left_at = withdrawn_at) and " + LISTED)
                         .params(id.value(), person.value())
                         .query(Integer.class)
                         .single()
@@ -60,9 +73,21 @@ public final class EnrolmentTable {
 
     /// Whoever is known is in, even if they had left.
     public void know(ClassId id, PersonId person, Identity identity) {
+        updateIdentity(id, person, identity);
+        reenroll(id, person);
+    }
+
+    public void reenroll(ClassId id, PersonId person) {
+        sql.sql("update enrolment set left_at = null, withdrawn_at = null where class_id = ? and person_id = ? and "
+                        + LISTED)
+                .params(id.value(), person.value())
+                .update();
+    }
+
+    public void updateIdentity(ClassId id, PersonId person, Identity identity) {
         sql.sql("""
                         update enrolment set student_id = :studentId, login = :login, email = :email,
-                        section = :section, canvas_id = :canvas, left_at = null
+                        section = :section, canvas_id = :canvas
                         where class_id = :class and person_id = :person""")
                 .param("class", id.value())
                 .param("person", person.value())

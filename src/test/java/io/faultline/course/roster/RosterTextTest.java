@@ -80,7 +80,7 @@ class RosterTextTest {
                 "Name,Email\\nZoë,zoe.example.com | list:2: “zoe.example.com” is not a valid email address.",
                 "Name,Email\\n42,a@example.com | list:2: The name must contain at least one letter. (42)",
                 "Name,Email\\nZoë,a@example.com,7 | list:2: This row has 3 columns, but the first row has 2.",
-                "Zoë,Ek,zoe@example.com | list:1: The list has several columns",
+                "Zoë,Ek,Evening,zoe@example.com | list:1: The list has several columns",
                 "Emial,Nane\\nzoe@example.com,Zoë | list:1: The list has several columns",
                 "Email,Nane\\nzoe@example.com,Zoë | Did you mean Name?",
                 "Email,ID\\nzoe@example.com,7 | Add a Name column, or First name and Last name columns.",
@@ -110,6 +110,7 @@ class RosterTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "\n \n", "\uFEFF"})
     void nothingIsNobody(String list) {
-        assertThat(RosterText.read(list)).isEqualTo(new RosterText.Reading(List.of(), List.of()));
+        assertThat(RosterText.read(list).entries()).isEmpty();
+        assertThat(RosterText.read(list).problems()).isEmpty();
     }
 }

@@ -9,6 +9,9 @@ import com.vaadin.flow.component.textfield.TextArea;
 import com.vaadin.flow.component.upload.Upload;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import com.vaadin.flow.server.streams.UploadHandler;
+import io.faultline.course.roster.RosterFile;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
 import io.faultline.source.SavedText;
 import io.faultline.source.SavedText.CodePage;
 import io.faultline.ui.course.Told;
@@ -17,7 +20,6 @@ import java.util.function.Consumer;
 /// Where a list is pasted, or a file of one is dropped.
 final class ListForm extends Div {
 
-    private static final int LARGEST = 2_000_000;
 
     private final TextArea text = new TextArea("Learner list");
     private final Told told = new Told();
@@ -32,7 +34,10 @@ final class ListForm extends Div {
                 Zoë,Adler,4711,zoe@example.org""");
         text.setValueChangeMode(ValueChangeMode.LAZY);
         text.setWidthFull();
-        text.addValueChangeListener(event -> read.accept(event.getValue()));
+        text.addValueChangeListener(event -> {
+            told.hush();
+            read.accept(event.getValue());
+        });
         letters.setLabel("File encoding");
         letters.setHelperText("The file does not specify its encoding. Select another one if names look wrong.");
         letters.setItems(CodePage.values());
@@ -49,25 +54,46 @@ final class ListForm extends Div {
     private Upload upload() {
         var upload = new Upload();
         upload.setUploadHandler(UploadHandler.inMemory((_, bytes) -> {
-            told.hush();
-            file = bytes;
-            var saved = SavedText.of(bytes);
-            letters.setVisible(saved.guessed().isPresent());
-            saved.guessed().ifPresent(letters::setValue);
-            text.setValue(saved.text());
+            load(bytes);
             upload.clearFileList(); // the next one may come
         }));
-        upload.setAcceptedFileTypes(".csv", ".txt", ".tsv", "text/csv", "text/plain");
+        upload.setAcceptedFileTypes(".xlsx", ".csv", ".txt", ".tsv", "text/csv", "text/plain");
         upload.setMaxFiles(1);
-        upload.setMaxFileSize(LARGEST);
+        upload.setMaxFileSize(RosterFile.MAX_BYTES);
         var choose = new NativeButton("Choose a file…");
         choose.addClassName("btn");
         upload.setUploadButton(choose);
         upload.setDropLabel(new Span("or drop it here"));
-        upload.addFileRejectedListener(rejected -> told.refuse(
-                "This file cannot be imported.",
-                "Use a CSV or text file of at most 2 MB. In Excel, save the workbook as CSV UTF-8."));
+        upload.addFileRejectedListener(
+                _ -> refuse("Use an Excel workbook (.xlsx), a CSV file or a text file of at most 2 MB."));
         return upload;
+    }
+
+    void load(byte[] bytes) {
+        RosterFile loaded;
+        try {
+            loaded = RosterFile.read(bytes);
+        } catch (ProblemException unreadable) {
+            Problem problem = unreadable.problems().getFirst();
+            refuse(problem.message() + " " + problem.maybe());
+            return;
+        }
+        file = bytes;
+        letters.setVisible(loaded.guessed().isPresent());
+        loaded.guessed().ifPresent(letters::setValue);
+        text.setValue(loaded.text());
+        if (loaded.note().isEmpty()) {
+            told.hush();
+        } else {
+            told.note(loaded.note(), "");
+        }
+    }
+
+    /// Clears the previous list too, so that its preview is not taken for that of the refused file.
+    private void refuse(String why) {
+        text.clear();
+        letters.setVisible(false);
+        told.refuse("This file cannot be imported.", why);
     }
 
     private static Paragraph hints() {

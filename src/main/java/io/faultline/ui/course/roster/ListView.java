@@ -9,6 +9,7 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import io.faultline.account.Role;
 import io.faultline.course.Rosters;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.roster.RosterPreview;
 import io.faultline.course.roster.RosterResult;
@@ -16,6 +17,7 @@ import io.faultline.ui.course.Deed;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Nothing;
+import io.faultline.ui.course.RequiresPermission;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
 import jakarta.annotation.security.RolesAllowed;
@@ -25,13 +27,14 @@ import org.jspecify.annotations.Nullable;
 @Route(value = Desk.OF_CLASS + "/roster/list", layout = DeskLayout.class)
 @PageTitle("Import roster · Faultline")
 @RolesAllowed(Role.INSTRUCTORS)
+@RequiresPermission(ClassPermission.MANAGE)
 class ListView extends Div implements BeforeEnterObserver {
 
     private final Desk desk;
     private final Rosters rosters;
     private final Deed deed = new Deed("Add learners", this::apply)
             .primary()
-            .meanwhile("Generating recovery phrases. Stay on this page, because they are shown only once.");
+            .meanwhile("Generating sign-in codes. Stay on this page, because they are shown only once.");
     private final Told told = new Told();
     private final Div result = new Div();
     private @Nullable CourseClass one;
@@ -119,6 +122,6 @@ class ListView extends Div implements BeforeEnterObserver {
             return;
         }
         removeAll();
-        add(new KeySheet(into, done.enrolled()));
+        add(new SignInCodeSheet(into, done.enrolled(), () -> Desk.go(Desk.path(into, "roster"))));
     }
 }

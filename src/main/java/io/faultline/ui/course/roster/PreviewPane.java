@@ -10,6 +10,8 @@ import io.faultline.course.roster.RosterChoices.Choice;
 import io.faultline.course.roster.RosterPreview;
 import io.faultline.course.roster.RosterRow;
 import io.faultline.ui.course.Count;
+import io.faultline.ui.course.Told;
+import io.faultline.ui.course.UndoNotice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,6 +30,11 @@ final class PreviewPane extends Div {
         this.preview = preview;
         this.changed = changed;
         addClassName("preview");
+        if (!preview.assumption().isEmpty()) {
+            var assumed = new Told();
+            assumed.note(preview.assumption(), "If that is wrong, add a header row with the right names.");
+            add(assumed);
+        }
         problems();
         ambiguous();
         fresh();
@@ -104,7 +111,7 @@ final class PreviewPane extends Div {
         var group = new Group(
                 "new",
                 rows.size() + " new",
-                "Each learner gets an account and a recovery phrase, which is shown only once.");
+                "Each learner gets an account and a one-time sign-in code.");
         rows.forEach(row -> group.add(
                 row.entry().line(),
                 row.entry().name(),
@@ -117,7 +124,7 @@ final class PreviewPane extends Div {
         if (rows.isEmpty()) {
             return;
         }
-        var group = new Group("changed", rows.size() + " changed", "Their recovery phrases do not change.");
+        var group = new Group("changed", rows.size() + " changed", "Their sign-in codes and recovery phrases do not change.");
         rows.forEach(row -> group.add(row.entry().line(), row.person().name(), row.says()));
         add(group);
     }
@@ -129,12 +136,13 @@ final class PreviewPane extends Div {
         var group = new Group(
                 "gone",
                 preview.gone().size() + " not in the list",
-                "They stay enrolled unless you mark them as withdrawn. Their work is kept either way.");
+                "They stay enrolled unless you remove them. Removed learners cannot sign in, but their work is kept. "
+                        + UndoNotice.HINT);
         var each = new LinkedHashMap<Member, Checkbox>();
         preview.gone().forEach(member -> each.put(member, left(member)));
         if (each.size() > 1) {
             var all = new Checkbox("Select all");
-            all.setAriaLabel("Select all as withdrawn");
+            all.setAriaLabel("Select all for removal");
             all.addValueChangeListener(event -> each.values().forEach(left -> left.setValue(event.getValue())));
             group.add(0, "", "", all);
         }
@@ -143,8 +151,8 @@ final class PreviewPane extends Div {
     }
 
     private Checkbox left(Member member) {
-        var left = new Checkbox("Withdrawn");
-        left.setAriaLabel(member.person().name() + " has withdrawn");
+        var left = new Checkbox("Remove");
+        left.setAriaLabel("Remove " + member.person().name());
         left.addValueChangeListener(event -> {
             if (event.getValue()) {
                 leaving.add(member.person().id());

@@ -36,7 +36,7 @@ final class PreviewWords {
             parts.add("update " + (parts.isEmpty() ? Count.learners(changed) : changed));
         }
         if (leaving > 0) {
-            parts.add("mark " + (parts.isEmpty() ? Count.learners(leaving) : leaving) + " as withdrawn");
+            parts.add("remove " + (parts.isEmpty() ? Count.learners(leaving) : leaving));
         }
         return parts.isEmpty() ? Optional.empty() : Optional.of(sentence(parts));
     }

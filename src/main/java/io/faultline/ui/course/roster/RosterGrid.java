@@ -5,72 +5,99 @@ import com.vaadin.flow.component.grid.GridVariant;
 import com.vaadin.flow.data.provider.ListDataProvider;
 import com.vaadin.flow.data.renderer.LitRenderer;
 import io.faultline.course.classes.Identity;
-import io.faultline.course.classes.Member;
+import io.faultline.course.membership.LearnerStatus;
+import io.faultline.course.membership.RosterMember;
 import io.faultline.ui.shell.Ago;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/// Everybody in a class, and how other systems know them.
-final class RosterGrid extends Grid<Member> {
+/// Everybody in a class, how other systems know them, and whether they can sign in.
+final class RosterGrid extends Grid<RosterMember> {
 
-    private static final String NAME =
-            "<span class=\"who\">${item.name}</span>${item.left ? html` <span class=\"tag\">withdrawn</span>` : ''}";
-    private static final String RENEW =
-            "<button class=\"btn small\" aria-label=\"Reset the recovery phrase for ${item.name}\" @click=\"${renew}\">Reset…</button>";
+    private static final String NAME = """
+            <span class="who">${item.name}</span>
+            ${item.data ? html`<a class="learner-data xs" href="${item.data}"
+                aria-label="Export or delete data of ${item.name}">Export or delete data</a>` : ''}""";
 
-    private static final String CORRECT =
-            "<button class=\"btn small\" aria-label=\"Rename ${item.name}\" @click=\"${correct}\">Rename…</button>";
+    private static final String ACTIONS = """
+            <div class="roster-actions">
+            ${item.enrolled ? html`
+              <button class="btn small" aria-label="Rename ${item.name}" @click="${rename}">Rename…</button>
+              <button class="btn small" aria-label="New code for ${item.name}" @click="${issue}">New code…</button>`
+            : html`<button class="btn small" aria-label="Re-enroll ${item.name}" @click="${reenroll}">Re-enroll</button>`}
+            <button class="btn small" aria-label="Merge ${item.name}" @click="${merge}">Merge…</button>
+            ${item.removed ? '' : html`
+              <button class="btn small" aria-label="Remove ${item.name}" @click="${remove}">Remove…</button>`}
+            </div>""";
 
-    private final Map<Column<Member>, Function<Identity, String>> identities = new LinkedHashMap<>();
+    private final Map<Column<RosterMember>, Function<Identity, String>> identities = new LinkedHashMap<>();
 
-    RosterGrid(Instant now, Consumer<Member> renew, Consumer<Member> correct) {
+    /// Creates a read-only grid.
+    ///
+    /// @param dataPage returns the path of the page that exports or deletes a learner's data, or "" for no link
+    RosterGrid(Instant now, Function<RosterMember, String> dataPage) {
         addClassNames("desk-grid", "roster");
         addThemeVariants(GridVariant.NO_BORDER);
         setSelectionMode(SelectionMode.NONE);
         setMultiSort(false);
         getElement().setAttribute("aria-label", "Roster");
-        addColumn(LitRenderer.<Member>of(NAME)
-                        .withProperty("name", member -> member.person().name())
-                        .withProperty("left", member -> !member.isIn()))
+        addColumn(LitRenderer.<RosterMember>of(NAME)
+                        .withProperty("name", row -> row.person().name())
+                        .withProperty("data", dataPage::apply))
                 .setHeader("Learner")
-                .setComparator(member -> member.person().name().toLowerCase(Locale.ROOT))
-                .setAutoWidth(true)
-                .setFlexGrow(2)
+                .setComparator(row -> row.person().name().toLowerCase(Locale.ROOT))
+                .setWidth("170px")
+                .setFlexGrow(3)
                 .setFrozen(true)
                 .setRowHeader(true);
         identity("ID number", Identity::studentId).setPartNameGenerator(_ -> "num");
         identity("Username", Identity::login);
-        identity("Email", Identity::email).setFlexGrow(2);
+        identity("Email", Identity::email);
         identity("Section", Identity::section);
-        addColumn(member -> Ago.words(member.since(), now))
-                .setHeader("Joined")
-                .setComparator(Member::since)
-                .setWidth("130px")
-                .setFlexGrow(0);
-        addColumn(LitRenderer.<Member>of(CORRECT)
-                        .withProperty("name", member -> member.person().name())
-                        .withFunction("correct", correct::accept))
-                .setHeader("Name")
-                .setWidth("120px")
-                .setFlexGrow(0);
-        addColumn(LitRenderer.<Member>of(RENEW)
-                        .withProperty("name", member -> member.person().name())
-                        .withFunction("renew", renew::accept))
-                .setHeader("Recovery phrase")
-                .setWidth("140px")
+        addColumn(LitRenderer.<RosterMember>of("""
+                                <span class="${item.tag}">${item.status}</span>
+                                <span class="since dim xs">Added ${item.since}</span>""")
+                        .withProperty("tag", row -> isUnremarkable(row.status()) ? "" : "tag")
+                        .withProperty("status", row -> row.status().label())
+                        .withProperty("since", row -> Ago.words(row.member().since(), now)))
+                .setHeader("Status")
+                .setComparator(Comparator.comparing(RosterMember::status)
+                        .thenComparing(row -> row.member().since()))
+                .setWidth("170px")
                 .setFlexGrow(0);
         setEmptyStateText("No learners match your search.");
     }
 
-    private Column<Member> identity(String header, Function<Identity, String> value) {
-        var column = addColumn(member -> value.apply(member.identity()))
+    private static boolean isUnremarkable(LearnerStatus status) {
+        return status == LearnerStatus.HAS_PHRASE || status == LearnerStatus.EXTERNAL;
+    }
+
+    void addActions(RosterActions actions) {
+        addColumn(LitRenderer.<RosterMember>of(ACTIONS)
+                        .withProperty("name", row -> row.person().name())
+                        .withProperty("enrolled", row -> row.member().isIn())
+                        .withProperty("removed", row -> row.status() == LearnerStatus.REMOVED)
+                        .withFunction("rename", actions::rename)
+                        .withFunction("issue", actions::issueCode)
+                        .withFunction("reenroll", actions::reenroll)
+                        .withFunction("merge", actions::merge)
+                        .withFunction("remove", row -> actions.remove(row)))
+                .setKey("actions")
+                .setHeader("Actions")
+                .setWidth("370px")
+                .setFlexGrow(0);
+    }
+
+    private Column<RosterMember> identity(String header, Function<Identity, String> value) {
+        var column = addColumn(row -> value.apply(row.member().identity()))
                 .setHeader(header)
-                .setComparator(member -> value.apply(member.identity()).toLowerCase(Locale.ROOT))
+                .setComparator(row -> value.apply(row.member().identity()).toLowerCase(Locale.ROOT))
                 .setAutoWidth(true)
                 .setFlexGrow(1);
         identities.put(column, value);
@@ -78,28 +105,28 @@ final class RosterGrid extends Grid<Member> {
     }
 
     /// A class that joined by its code has none of the ids that a list brings.
-    void hideUnused(List<Member> all) {
+    void hideUnused(List<RosterMember> all) {
         identities.forEach((column, value) -> column.setVisible(
-                all.stream().anyMatch(member -> !value.apply(member.identity()).isEmpty())));
+                all.stream().anyMatch(row -> !value.apply(row.member().identity()).isEmpty())));
     }
 
-    void show(List<Member> members) {
-        setItems(new ListDataProvider<>(members));
+    void show(List<RosterMember> rows) {
+        setItems(new ListDataProvider<>(rows));
         recalculateColumnWidths();
     }
 
-    /// Whether a text is in their name or in one of their ids.
-    static boolean fits(Member member, String text) {
+    /// Whether a text is in their name, their status or one of their ids.
+    static boolean fits(RosterMember row, String text) {
         var wanted = text.strip().toLowerCase(Locale.ROOT);
-        var identity = member.identity();
-        return List.of(
-                        member.person().name(),
+        var identity = row.member().identity();
+        return Stream.of(
+                        row.person().name(),
+                        row.status().label(),
                         identity.studentId(),
                         identity.login(),
                         identity.email(),
                         identity.section(),
                         identity.canvasId())
-                .stream()
                 .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(wanted));
     }
 }

@@ -28,7 +28,7 @@ final class ComeBackForm extends Composite<Div> {
         code.setValue(givenCode);
         name.setValue(givenName);
         key.setHelperText("Four words separated by spaces or hyphens; not case-sensitive. If you have lost it, "
-                + "ask your instructor to reset it.");
+                + "ask your instructor for a new sign-in code.");
         key.setPlaceholder("amber-kettle-north-violin");
         var first = givenCode.isEmpty() ? code : givenName.isEmpty() ? name : key;
         first.setAutofocus(true);

@@ -48,6 +48,11 @@ final class JoinForm extends Composite<Div> {
                         code,
                         "No class has this code. A class code has six characters, such as K4R-DV7. Ask your "
                                 + "instructor whether it has changed.");
+            case JoinResult.RosterOnly _ ->
+                Doorway.fault(
+                        code,
+                        "Only people on the roster can join this class. Select “I have a sign-in code” and enter the "
+                                + "personal code from your instructor.");
             case JoinResult.TooSoon(var seconds) -> Doorway.fault(code, Doorway.tooSoon(seconds));
             case JoinResult.ClassClosed(var className) ->
                 Doorway.fault(code, "The class “" + className + "” is closed to new learners.");

@@ -13,7 +13,11 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.account.Admission;
 import io.faultline.account.Person;
+import io.faultline.account.ReturnKey;
+import io.faultline.account.SignInCode;
 import io.faultline.course.Joining;
+import io.faultline.course.classes.FirstSignInResult;
+import io.faultline.course.classes.JoinCode;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
@@ -21,13 +25,21 @@ import io.faultline.ui.shell.Wish;
 import java.util.Optional;
 
 /// The learner's way in. `?code=` fills in the class code, `?lab=` is where to go on, `?way=back` is for
-/// whoever has a return key.
+/// whoever has a return key, and `?first=` fills in a one-time sign-in code.
 @Route(value = JoinView.ROUTE, layout = MainLayout.class)
 @PageTitle("Join a class · Faultline")
 @AnonymousAllowed
 public class JoinView extends Div implements BeforeEnterObserver {
 
     public static final String ROUTE = "join";
+
+    private static final String FIRST = "first";
+
+    private enum Method {
+        JOIN,
+        SIGN_IN_CODE,
+        RECOVERY_PHRASE
+    }
 
     private final Joining joining;
     private final Arrival arrival;
@@ -44,6 +56,11 @@ public class JoinView extends Div implements BeforeEnterObserver {
         addClassName("join-page");
     }
 
+    /// Returns the path that opens this page with a sign-in code filled in. Opening it does not use the code up.
+    public static String firstSignInPath(SignInCode code) {
+        return "/" + ROUTE + "?" + FIRST + "=" + code.printed();
+    }
+
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         var asked = event.getLocation().getQueryParameters();
@@ -53,6 +70,8 @@ public class JoinView extends Div implements BeforeEnterObserver {
             event.forwardTo(ChangePasswordView.class);
         } else if (visitor.person().isPresent() && !visitor.isGuest()) {
             show(alreadyIn(visitor.person().get()));
+        } else if (asked.getSingleParameter(FIRST).isPresent()) {
+            askSignInCode(asked.getSingleParameter(FIRST).get());
         } else if (wantsBack(asked)) {
             askKey(code, "");
         } else {
@@ -67,14 +86,20 @@ public class JoinView extends Div implements BeforeEnterObserver {
     private void askName() {
         show(new Doorway("Join a class")
                 .say("Enter the class code from your instructor, and the name that your instructor will see.")
-                .put(ways(false), new JoinForm(joining, code, this::joined, this::askKey), guestOption()));
+                .put(ways(Method.JOIN), new JoinForm(joining, code, this::joined, this::askKey), guestOption()));
+    }
+
+    private void askSignInCode(String givenCode) {
+        show(new Doorway("Sign in for the first time")
+                .say("Enter the personal sign-in code from your instructor. You then get your own recovery phrase.")
+                .put(ways(Method.SIGN_IN_CODE), new FirstSignInForm(joining, givenCode, this::accepted), guestOption()));
     }
 
     private void askKey(String typedCode, String typedName) {
         show(new Doorway("Welcome back")
                 .say("Sign in with your four-word recovery phrase to continue where you left off.")
                 .put(
-                        ways(true),
+                        ways(Method.RECOVERY_PHRASE),
                         new ComeBackForm(joining, typedCode, typedName, this::enter),
                         guestOption(),
                         teachers()));
@@ -97,8 +122,23 @@ public class JoinView extends Div implements BeforeEnterObserver {
     }
 
     private void joined(JoinResult.Joined joined) {
+        showPhrase(joined.admission(), joined.key(), Optional.empty());
+    }
+
+    private void accepted(FirstSignInResult.Accepted accepted) {
+        showPhrase(accepted.admission(), accepted.phrase(), Optional.of(accepted.into().code()));
+    }
+
+    private void showPhrase(Admission admission, ReturnKey phrase, Optional<JoinCode> classCode) {
         arrival.forgetRequestedAttempt();
-        show(new KeyPage(joined, remember -> enter(joined.admission(), remember)));
+        show(new KeyPage(admission.person(), phrase, classCode, remember -> {
+            if (joining.mayStillEnter(admission, phrase)) {
+                enter(admission, remember);
+            } else {
+                show(new Doorway("You cannot sign in")
+                        .say("Your account was removed or reset while this page was open. Contact your instructor."));
+            }
+        }));
     }
 
     private void enter(Admission admission, boolean remember) {
@@ -113,12 +153,14 @@ public class JoinView extends Div implements BeforeEnterObserver {
         return hint;
     }
 
-    private Div ways(boolean back) {
+    private Div ways(Method shown) {
         var isNew = new NativeButton("I am new here", _ -> askName());
+        var hasCode = new NativeButton("I have a sign-in code", _ -> askSignInCode(""));
         var hasKey = new NativeButton("I have a recovery phrase", _ -> askKey(code, ""));
-        isNew.getElement().setAttribute("aria-pressed", String.valueOf(!back));
-        hasKey.getElement().setAttribute("aria-pressed", String.valueOf(back));
-        var ways = new Div(isNew, hasKey);
+        isNew.getElement().setAttribute("aria-pressed", String.valueOf(shown == Method.JOIN));
+        hasCode.getElement().setAttribute("aria-pressed", String.valueOf(shown == Method.SIGN_IN_CODE));
+        hasKey.getElement().setAttribute("aria-pressed", String.valueOf(shown == Method.RECOVERY_PHRASE));
+        var ways = new Div(isNew, hasCode, hasKey);
         ways.addClassNames("seg", "ways");
         ways.getElement().setAttribute("role", "group").setAttribute("aria-label", "Sign-in method");
         return ways;

@@ -9,11 +9,11 @@ import io.faultline.account.ReturnKey;
 import io.faultline.ui.shell.CopyButton;
 
 /// A return key, large, with a button that copies it and others beside it.
-public final class KeyWords extends Div {
+final class KeyWords extends Div {
 
     private final OrderedList words = new OrderedList();
 
-    public KeyWords(ReturnKey key, Component... buttons) {
+    KeyWords(ReturnKey key, Component... buttons) {
         addClassName("key-words");
         words.getElement().setAttribute("aria-label", "Recovery phrase").setAttribute("tabindex", "-1");
         key.words().forEach(word -> words.add(new ListItem(word)));

@@ -22,7 +22,7 @@ class PreviewWordsTest {
     private static final Person ZOE = new Person(new PersonId(2), "Zoë", Role.LEARNER);
     private static final RosterRow NEW = new RosterRow.New(entry(1, "Ada"));
     private static final RosterRow CHANGED = new RosterRow.Changed(
-            entry(2, "Zoë"), ZOE, Identity.NONE, Identity.NONE, true, "re-enrolled after withdrawal");
+            entry(2, "Zoë"), ZOE, Identity.NONE, Identity.NONE, true, "re-enrolled");
     private static final RosterRow SAME = new RosterRow.Same(entry(3, "Cy"), ZOE);
     private static final RosterRow UNCLEAR =
             new RosterRow.Ambiguous(entry(4, "Bo"), List.of(ZOE), true, "Another line has the same name.");
@@ -45,8 +45,8 @@ class PreviewWordsTest {
     @Test
     void whoeverLeavesIsCounted() {
         var choices = new RosterChoices(Map.of(), Set.of(ZOE.id()));
-        assertThat(deed(choices, NEW)).isEqualTo("Add 1 learner and mark 1 as withdrawn");
-        assertThat(deed(choices)).isEqualTo("Mark 1 learner as withdrawn");
+        assertThat(deed(choices, NEW)).isEqualTo("Add 1 learner and remove 1");
+        assertThat(deed(choices)).isEqualTo("Remove 1 learner");
     }
 
     @Test
@@ -73,7 +73,7 @@ class PreviewWordsTest {
     }
 
     private static RosterPreview preview(String text, RosterRow... rows) {
-        return new RosterPreview(new ClassId(1), text, List.of(rows), List.of(), List.of());
+        return new RosterPreview(new ClassId(1), text, List.of(rows), List.of(), List.of(), "");
     }
 
     private static RosterEntry entry(int line, String name) {

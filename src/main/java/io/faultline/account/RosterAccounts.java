@@ -1,0 +1,109 @@
+package io.faultline.account;
+
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.stereotype.Component;
+
+/// Manages the accounts of learners on a roster. The caller has checked whose learners they are.
+///
+/// ```
+/// create ──> has a sign-in code ──redeem──> has a recovery phrase
+///                    ^───────────issueCode───────────┘
+/// ```
+@Component
+public final class RosterAccounts {
+
+    /// A redeemed code: the learner may enter, and sees the phrase this once.
+    public record Redeemed(Admission admission, ReturnKey phrase) {}
+
+    private final People people;
+    private final Secrets secrets;
+    private final Guesses guesses;
+    private final RandomGenerator random;
+    private final InstantSource clock;
+
+    RosterAccounts(People people, Secrets secrets, Guesses guesses, RandomGenerator random, InstantSource clock) {
+        this.people = people;
+        this.secrets = secrets;
+        this.guesses = guesses;
+        this.random = random;
+        this.clock = clock;
+    }
+
+    /// Creates a learner who cannot sign in until a code is issued; empty if the name is taken.
+    public Optional<Person> create(NameScope scope, PersonName name) {
+        if (people.find(scope, name.key()).isPresent()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(people.add(scope, name, Role.LEARNER, "", false, clock.instant())
+                    .person());
+        } catch (DuplicateKeyException joinedMeanwhile) {
+            return Optional.empty();
+        }
+    }
+
+    /// Issues a sign-in code. It replaces the learner's earlier code or recovery phrase, and ends their sessions.
+    public SignInCode issueCode(PersonId learner) {
+        requireLearner(learner);
+        var code = SignInCode.draw(random);
+        people.setSignInCode(learner, code.hash());
+        secrets.endAll(learner, Optional.empty());
+        return code;
+    }
+
+    /// Returns whose code this is, without using it up.
+    public Optional<Person> findByCode(SignInCode code) {
+        return people.findBySignInCode(code.hash()).map(Account::person);
+    }
+
+    /// Exchanges a code for a new recovery phrase. Of several callers with the same code, only one succeeds.
+    public Optional<Redeemed> redeem(SignInCode code) {
+        return people.findBySignInCode(code.hash()).flatMap(account -> {
+            var phrase = ReturnKey.draw(random);
+            if (!people.redeemSignInCode(code.hash(), secrets.hash(phrase.printed()))) {
+                return Optional.empty();
+            }
+            guesses.right(Guesses.Target.account(account.scope(), account.nameKey()));
+            return Optional.of(new Redeemed(Admission.of(account), phrase));
+        });
+    }
+
+    /// Returns whether this is still the learner's recovery phrase. It is not rate limited: do not pass typed text.
+    public boolean hasPhrase(PersonId learner, ReturnKey phrase) {
+        return people.find(learner)
+                .map(Account::secretHash)
+                .filter(hash -> !hash.isEmpty() && secrets.matches(phrase.printed(), hash))
+                .isPresent();
+    }
+
+    /// Ends the learner's sessions once the transaction commits, and forgets their computers.
+    public void signOut(PersonId learner) {
+        secrets.endAll(learner, Optional.empty());
+    }
+
+    /// Frees the learner's name for others. The account keeps it for display, but cannot be found by it.
+    public void releaseName(PersonId learner) {
+        // The key of a name has no hyphen, so this one cannot be typed.
+        people.rename(learner, new PersonName(requireLearner(learner).person().name(), "merged-" + learner.value()));
+    }
+
+    /// Reverses [#releaseName], and returns false if somebody else has taken the name since.
+    public boolean reclaimName(PersonId learner) {
+        Account account = requireLearner(learner);
+        var name = PersonName.of(account.person().name());
+        if (people.find(account.scope(), name.key()).isPresent()) {
+            return false;
+        }
+        people.rename(learner, name);
+        return true;
+    }
+
+    private Account requireLearner(PersonId id) {
+        return people.find(id)
+                .filter(account -> account.person().role() == Role.LEARNER)
+                .orElseThrow(() -> new IllegalArgumentException("Person " + id.value() + " is not a learner."));
+    }
+}

@@ -1,0 +1,16 @@
+package io.faultline.course.classes;
+
+import io.faultline.account.Admission;
+import io.faultline.account.ReturnKey;
+
+/// The result of entering a one-time sign-in code.
+public sealed interface FirstSignInResult {
+
+    /// The code is used up. The phrase is shown now and never again.
+    record Accepted(Admission admission, ReturnKey phrase, CourseClass into) implements FirstSignInResult {}
+
+    /// The reason is written for the learner.
+    record Refused(String reason) implements FirstSignInResult {}
+
+    record TooSoon(int seconds) implements FirstSignInResult {}
+}
