@@ -180,14 +180,12 @@ class FirstSignInTest {
     void learnersOfADeletedClassCannotSignIn() {
         List<NewLearner> codes = imported("Zoë\nBo");
         var zoe = accept(codes.getFirst());
-        room.accounts.remember(zoe.admission().person());
 
         update("update course_class set deleted_at = created_at");
-        room.roll.signOutAll(id);
 
         assertThat(signedIn("Zoë", zoe.phrase())).isEmpty();
         assertThat(use(codes.getLast())).isInstanceOf(FirstSignInResult.Refused.class);
-        assertThat(rememberedComputers()).isZero();
+        assertThat(room.joining.mayStillEnter(zoe.admission(), zoe.phrase())).isFalse();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.faultline.course.access;
 import io.faultline.account.Accounts;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
-import io.faultline.account.RosterAccounts;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
@@ -19,12 +18,10 @@ public final class ClassRoll {
 
     private final EnrolmentTable enrolments;
     private final Accounts accounts;
-    private final RosterAccounts sessions;
 
-    ClassRoll(EnrolmentTable enrolments, Accounts accounts, RosterAccounts sessions) {
+    ClassRoll(EnrolmentTable enrolments, Accounts accounts) {
         this.enrolments = enrolments;
         this.accounts = accounts;
-        this.sessions = sessions;
     }
 
     /// First come first, those who have left as well.
@@ -51,11 +48,6 @@ public final class ClassRoll {
                         .filter(place -> place.leftAt().isEmpty())
                         .count()
                 > CourseClass.MOST_MEMBERS;
-    }
-
-    /// Ends the sessions of all learners of a class and forgets their computers, for when the class is deleted.
-    public void signOutAll(ClassId id) {
-        enrolments.places(id).forEach(place -> sessions.signOut(place.person()));
     }
 
     private static Stream<Member> member(EnrolmentTable.Place place, Optional<Person> person) {

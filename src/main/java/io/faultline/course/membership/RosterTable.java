@@ -1,7 +1,6 @@
 package io.faultline.course.membership;
 
 import io.faultline.account.PersonId;
-import io.faultline.course.access.ClassCopier;
 import io.faultline.course.classes.ClassId;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -12,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /// Reads and writes who may join a class and sign in to it.
 @Component
-public final class RosterTable implements ClassCopier {
+public final class RosterTable {
 
     private final JdbcClient sql;
 
@@ -26,13 +25,6 @@ public final class RosterTable implements ClassCopier {
                         .params(rosterOnly, id.value(), rosterOnly)
                         .update()
                 > 0;
-    }
-
-    @Override
-    public void copyClass(ClassId source, ClassId copy) {
-        sql.sql("update course_class set roster_only = (select roster_only from course_class where id = ?) where id = ?")
-                .params(source.value(), copy.value())
-                .update();
     }
 
     /// Returns the status of everybody who has a row in the class.

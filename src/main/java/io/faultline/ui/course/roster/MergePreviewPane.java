@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.NativeTableCell;
 import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.course.classes.Identity;
 import io.faultline.course.membership.LearnerStatus;
 import io.faultline.course.membership.MergePreview;
 import io.faultline.ui.course.Count;
@@ -36,9 +37,9 @@ final class MergePreviewPane extends Div {
         if (!preview.identity().words().isEmpty()) {
             effects.add(kept + " will have: " + preview.identity().words() + ".");
         }
-        String lost =
-                preview.merged().member().identity().without(preview.identity()).words();
-        if (preview.merged().member().identity().contradicts(preview.identity())) {
+        Identity other = preview.merged().member().identity();
+        String lost = other.reverted(preview.identity(), Identity.NONE).words();
+        if (!lost.isEmpty()) {
             effects.add("Not kept, because they differ: " + lost + ".");
         }
         effects.add(merged + " is signed out, and that account can no longer sign in.");

@@ -89,7 +89,8 @@ final class RosterActions {
     void remove(RosterMember row) {
         Person learner = row.person();
         LearnerWork work = services.members().countWork(in.id(), learner.id());
-        String rejoin = in.rosterOnly() || !in.isOpen()
+        CourseClass now = services.courses().access(in.id()).courseClass();
+        String rejoin = now.rosterOnly() || !now.isOpen()
                 ? ""
                 : "Anyone with the class code can still join under another name. ";
         new Question(

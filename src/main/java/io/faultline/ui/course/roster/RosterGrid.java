@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class RosterGrid extends Grid<RosterMember> {
 
     private static final String NAME = """
-            <span class="who">${item.name}</span>
+            <span class="who" title="${item.name}">${item.name}</span>
             ${item.data ? html`<a class="learner-data xs" href="${item.data}"
                 aria-label="Export or delete data of ${item.name}">Export or delete data</a>` : ''}""";
 
@@ -30,7 +30,8 @@ final class RosterGrid extends Grid<RosterMember> {
             ${item.enrolled ? html`
               <button class="btn small" aria-label="Rename ${item.name}" @click="${rename}">Rename…</button>
               <button class="btn small" aria-label="New code for ${item.name}" @click="${issue}">New code…</button>`
-            : html`<button class="btn small" aria-label="Re-enroll ${item.name}" @click="${reenroll}">Re-enroll</button>`}
+            : html`
+              <button class="btn small" aria-label="Re-enroll ${item.name}" @click="${reenroll}">Re-enroll</button>`}
             <button class="btn small" aria-label="Merge ${item.name}" @click="${merge}">Merge…</button>
             ${item.removed ? '' : html`
               <button class="btn small" aria-label="Remove ${item.name}" @click="${remove}">Remove…</button>`}
@@ -62,7 +63,7 @@ final class RosterGrid extends Grid<RosterMember> {
         identity("Section", Identity::section);
         addColumn(LitRenderer.<RosterMember>of("""
                                 <span class="${item.tag}">${item.status}</span>
-                                <span class="since dim xs">Added ${item.since}</span>""")
+                                <span class="roster-added dim xs">Added ${item.since}</span>""")
                         .withProperty("tag", row -> isUnremarkable(row.status()) ? "" : "tag")
                         .withProperty("status", row -> row.status().label())
                         .withProperty("since", row -> Ago.words(row.member().since(), now)))
