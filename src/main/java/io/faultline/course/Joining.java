@@ -18,6 +18,8 @@ import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.FirstSignInResult;
 import io.faultline.course.classes.JoinCode;
 import io.faultline.course.classes.JoinResult;
+import io.faultline.course.membership.LearnerWork;
+import io.faultline.course.membership.RosterTable;
 import io.faultline.course.store.CourseTables;
 import io.faultline.course.store.EnrolmentTable;
 import java.time.InstantSource;
@@ -39,6 +41,7 @@ public class Joining {
 
     private final CourseTables tables;
     private final EnrolmentTable enrollments;
+    private final RosterTable roster;
     private final RosterAccounts codes;
     private final Accounts accounts;
     private final Guesses guesses;
@@ -49,6 +52,7 @@ public class Joining {
     Joining(
             CourseTables tables,
             EnrolmentTable enrollments,
+            RosterTable roster,
             RosterAccounts codes,
             Accounts accounts,
             Guesses guesses,
@@ -57,6 +61,7 @@ public class Joining {
             InstantSource clock) {
         this.tables = tables;
         this.enrollments = enrollments;
+        this.roster = roster;
         this.codes = codes;
         this.accounts = accounts;
         this.guesses = guesses;
@@ -123,8 +128,10 @@ public class Joining {
         if (into.isEmpty()) {
             return new FirstSignInResult.Refused("You no longer have access to this class. Contact your instructor.");
         }
+        LearnerWork work = roster.countWork(learner.get().id());
+        boolean hasAttempts = work.assignmentAttempts() + work.practiceAttempts() > 0;
         return codes.redeem(code.get())
-                .<FirstSignInResult>map(done -> new FirstSignInResult.Accepted(done.admission(), done.phrase(), into.get()))
+                .<FirstSignInResult>map(done -> new FirstSignInResult.Accepted(done.admission(), done.phrase(), into.get(), hasAttempts))
                 .orElseGet(() -> new FirstSignInResult.Refused(INVALID_CODE));
     }
 

@@ -7,7 +7,10 @@ import io.faultline.account.ReturnKey;
 public sealed interface FirstSignInResult {
 
     /// The code is used up. The phrase is shown now and never again.
-    record Accepted(Admission admission, ReturnKey phrase, CourseClass into) implements FirstSignInResult {}
+    ///
+    /// @param hasAttempts whether the learner has worked before, and got the code in place of a lost phrase
+    record Accepted(Admission admission, ReturnKey phrase, CourseClass into, boolean hasAttempts)
+            implements FirstSignInResult {}
 
     /// The reason is written for the learner.
     record Refused(String reason) implements FirstSignInResult {}

@@ -122,15 +122,18 @@ public class JoinView extends Div implements BeforeEnterObserver {
     }
 
     private void joined(JoinResult.Joined joined) {
+        arrival.forgetRequestedAttempt();
         showPhrase(joined.admission(), joined.key(), Optional.empty());
     }
 
     private void accepted(FirstSignInResult.Accepted accepted) {
+        if (!accepted.hasAttempts()) {
+            arrival.forgetRequestedAttempt();
+        }
         showPhrase(accepted.admission(), accepted.phrase(), Optional.of(accepted.into().code()));
     }
 
     private void showPhrase(Admission admission, ReturnKey phrase, Optional<JoinCode> classCode) {
-        arrival.forgetRequestedAttempt();
         show(new KeyPage(admission.person(), phrase, classCode, remember -> {
             if (joining.mayStillEnter(admission, phrase)) {
                 enter(admission, remember);
