@@ -4,6 +4,7 @@ import io.faultline.account.Accounts;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
 import io.faultline.course.store.EnrolmentTable;
 import java.util.List;
@@ -39,6 +40,14 @@ public final class ClassRoll {
         return of(id).stream()
                 .filter(member -> member.person().id().equals(person))
                 .findFirst();
+    }
+
+    /// Returns whether more learners are enrolled than a class may have.
+    public boolean isOverLimit(ClassId id) {
+        return enrolments.places(id).stream()
+                        .filter(place -> place.leftAt().isEmpty())
+                        .count()
+                > CourseClass.MOST_MEMBERS;
     }
 
     private static Stream<Member> member(EnrolmentTable.Place place, Optional<Person> person) {
