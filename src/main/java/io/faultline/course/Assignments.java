@@ -2,15 +2,16 @@ package io.faultline.course;
 
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
-import io.faultline.course.access.Reason;
-import io.faultline.course.access.ClassRoll;
-import io.faultline.course.access.Audit;
-import io.faultline.course.access.Teaching;
+
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
 import io.faultline.account.PersonId;
+import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
+import io.faultline.course.access.ClassCopier;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
@@ -22,6 +23,7 @@ import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.PinnedLab;
+import io.faultline.course.assignments.RemovalCounts;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
@@ -38,6 +40,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
@@ -47,13 +50,21 @@ import org.springframework.stereotype.Service;
 @Service
 public class Assignments {
 
-    private static final int LONGEST_TITLE = 120;
+    /// The kind of the undoable action that [#takeBack] records; its subject is the assignment.
+    public static final String REMOVAL = "assignment-removed";
+
+    public static final int LONGEST_TITLE = 120;
+
+    private static final String CLASS_CLOSED = "This class is closed. You cannot add assignments to it.";
+    private static final String TITLE_TOO_LONG = "The title can have at most " + LONGEST_TITLE + " characters.";
     private static final BigDecimal MOST_WEIGHT = BigDecimal.valueOf(1_000);
 
     private final AssignmentTables tables;
     private final CourseTables courses;
     private final Teaching teaching;
-    private final ClassRoll roll;
+    private final Extensions extensions;
+    private final AssignmentRemoval removal;
+    private final List<ClassCopier> copiers;
     private final Labs labs;
     private final Starting starting;
     private final Audit audit;
@@ -64,7 +75,9 @@ public class Assignments {
             AssignmentTables tables,
             CourseTables courses,
             Teaching teaching,
-            ClassRoll roll,
+            Extensions extensions,
+            AssignmentRemoval removal,
+            List<ClassCopier> copiers,
             Labs labs,
             Starting starting,
             Audit audit,
@@ -73,7 +86,9 @@ public class Assignments {
         this.tables = tables;
         this.courses = courses;
         this.teaching = teaching;
-        this.roll = roll;
+        this.extensions = extensions;
+        this.removal = removal;
+        this.copiers = copiers;
         this.labs = labs;
         this.starting = starting;
         this.audit = audit;
@@ -86,7 +101,7 @@ public class Assignments {
     public AssignmentResult create(ClassId id, AssignmentPlan plan) {
         var into = teaching.own(id, MANAGE);
         if (!into.isOpen()) {
-            return new AssignmentResult.Refused("This class is closed. You cannot add assignments to it.");
+            return new AssignmentResult.Refused(CLASS_CLOSED);
         }
         Lab lab;
         try {
@@ -115,6 +130,30 @@ public class Assignments {
         });
     }
 
+    /// Copies an assignment within its class, without its exceptions, attempts, release and Canvas ID.
+    ///
+    /// @param title blank for that of the source
+    @ForInstructors
+    public AssignmentResult duplicate(AssignmentId id, String title, Dates dates) {
+        var source = teaching.own(id, MANAGE).assignment();
+        var into = teaching.own(source.classId(), MANAGE);
+        var name = title.isBlank() ? source.title() : title.strip();
+        if (!into.isOpen()) {
+            return new AssignmentResult.Refused(CLASS_CLOSED);
+        }
+        var fault = name.length() > LONGEST_TITLE ? Optional.of(TITLE_TOO_LONG) : dates.fault();
+        if (fault.isPresent()) {
+            return new AssignmentResult.Refused(fault.get());
+        }
+        return changing(into.course(), () -> {
+            var copy = tables.copy(id, into.id(), name, dates, clock.instant());
+            copiers.forEach(copier -> copier.copyAssignments(Map.of(id, copy)));
+            var became = name + ": copy of “" + source.title() + "”, " + dates.words();
+            audit.append(into.course(), new Note(AuditKind.ASSIGNMENT_CREATED, AuditSubject.of(copy), "", became, ""));
+            return copy;
+        });
+    }
+
     /// Grades are worked out anew for everybody, those who have handed in among them.
     @ForInstructors
     public AssignmentResult change(AssignmentId id, AssignmentTerms terms) {
@@ -122,7 +161,7 @@ public class Assignments {
         var given = own.assignment();
         var title = terms.title().isBlank() ? given.title() : terms.title().strip();
         if (title.length() > LONGEST_TITLE) {
-            return new AssignmentResult.Refused("The title can have at most " + LONGEST_TITLE + " characters.");
+            return new AssignmentResult.Refused(TITLE_TOO_LONG);
         }
         return changing(own.course(), () -> {
             tables.change(id, title, terms);
@@ -184,28 +223,24 @@ public class Assignments {
                 : Optional.empty();
     }
 
-    /// Nobody sees it from then on. Attempts at it stay with their learners, as practice.
+    /// Returns what [#takeBack] would hide.
+    @ForInstructors
+    public RemovalCounts removalCounts(AssignmentId id) {
+        return removal.count(teaching.own(id, MANAGE).assignment());
+    }
+
+    /// Removes an assignment. This can be undone for a day; then its attempts stay with their learners as practice.
     ///
     /// @return why not; empty when it is done
     @ForInstructors
     public Optional<String> takeBack(AssignmentId id, String reason) {
-        var own = teaching.own(id, MANAGE);
-        var fault = Reason.fault(reason);
-        if (fault.isEmpty()) {
-            audit.change(own.course(), () -> {
-                tables.takeBack(id, clock.instant());
-                audit.append(
-                        own.course(),
-                        new Note(
-                                AuditKind.ASSIGNMENT_TAKEN_BACK,
-                                AuditSubject.of(id),
-                                own.assignment().title(),
-                                "",
-                                reason));
-                return id;
-            });
-        }
-        return fault;
+        var course = teaching.own(id, MANAGE).course();
+        return Reason.fault(reason)
+                .or(() -> audit.change(course, () -> {
+                    // Found again under the lock, so that it cannot be removed twice.
+                    removal.remove(teaching.own(id, MANAGE), reason);
+                    return Optional.<String>empty();
+                }));
     }
 
     private static String words(String title, AttemptRule attempts, LateRule late) {
@@ -257,40 +292,17 @@ public class Assignments {
     /// Allows one learner more than the others, in place of what they were allowed before.
     @ForInstructors
     public AssignmentResult allow(AssignmentId id, Allowance allowance) {
-        var own = teaching.own(id, MANAGE);
-        requireMember(own.assignment().classId(), allowance.learner());
-        var fault = allowance.fault().or(() -> Reason.fault(allowance.reason()));
-        if (fault.isPresent()) {
-            return new AssignmentResult.Refused(fault.get());
-        }
-        return changing(own.course(), () -> {
-            var before = tables.allowance(id, allowance.learner());
-            tables.allow(id, allowance);
-            audit.append(
-                    own.course(),
-                    new Note(
-                            AuditKind.ALLOWANCE_GIVEN,
-                            AuditSubject.of(id, allowance.learner()),
-                            before.map(Allowance::words).orElse(""),
-                            allowance.words(),
-                            allowance.reason()));
-            return id;
-        });
+        return extensions
+                .grant(id, List.of(allowance))
+                .<AssignmentResult>map(AssignmentResult.Refused::new)
+                .orElseGet(() -> new AssignmentResult.Done(find(id)));
     }
 
     /// From now on what holds for everybody holds for this learner as well.
     @ForInstructors
     public AssignmentResult withdraw(AssignmentId id, PersonId learner) {
-        var own = teaching.own(id, MANAGE);
-        return changing(own.course(), () -> {
-            tables.allowance(id, learner).ifPresent(before -> {
-                tables.withdraw(id, learner);
-                audit.append(
-                        own.course(),
-                        new Note(AuditKind.ALLOWANCE_TAKEN_BACK, AuditSubject.of(id, learner), before.words(), "", ""));
-            });
-            return id;
-        });
+        extensions.remove(id, Set.of(learner));
+        return new AssignmentResult.Done(find(id));
     }
 
     /// Of one class, in the order of their making.
@@ -341,17 +353,11 @@ public class Assignments {
 
     private static Optional<String> fault(AssignmentPlan plan, String title, Lab lab) {
         if (title.length() > LONGEST_TITLE) {
-            return Optional.of("The title can have at most " + LONGEST_TITLE + " characters.");
+            return Optional.of(TITLE_TOO_LONG);
         }
         if (!lab.modes().contains(plan.mode())) {
             return Optional.of("This lab does not support the mode “" + plan.mode() + "”.");
         }
         return weightFault(plan.weight()).or(plan.dates()::fault);
-    }
-
-    private void requireMember(ClassId in, PersonId learner) {
-        if (roll.find(in, learner).isEmpty()) {
-            throw Teaching.noSuch("learner");
-        }
     }
 }

@@ -3,13 +3,16 @@ package io.faultline.course;
 import static io.faultline.course.classes.ClassPermission.GRADE;
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
-import io.faultline.course.access.Reason;
-import io.faultline.course.access.Audit;
-import io.faultline.course.access.Teaching;
+
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
+import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.AssignmentId;
+import io.faultline.course.assignments.EditedRubrics;
+import io.faultline.course.assignments.QuestionRubric;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.grades.CheckResult;
@@ -20,6 +23,7 @@ import io.faultline.course.marks.MarkResult;
 import io.faultline.course.marks.MarkResult.Decision;
 import io.faultline.course.marks.OverrideGiven;
 import io.faultline.course.store.MarkTables;
+import io.faultline.grading.Verdict;
 import io.faultline.workbench.model.AttemptId;
 import java.math.BigDecimal;
 import java.time.InstantSource;
@@ -34,7 +38,6 @@ public class Marking {
 
     private static final int MOST_COMMENTS = 20;
     private static final int LONGEST_COMMENT = 2_000;
-    private static final int MOST_ITEMS = 40;
 
     private final MarkTables marks;
     private final Grades grades;
@@ -64,11 +67,17 @@ public class Marking {
         var own = teaching.own(id, GRADE);
         return audit.change(own.course(), () -> {
             var result = result(own, given.check());
-            var fault = result.map(known -> fault(given, known)).orElse(Optional.of("The check was not found."));
+            boolean automatic = result.filter(known -> known.state() != Verdict.State.WAITING).isPresent();
+            var before = marks.mark(id, given.check());
+            // Scoring a check that is graded automatically amounts to an override. The rubric is read under the lock.
+            var rubrics = teaching.own(id, automatic && before.isEmpty() ? MANAGE : GRADE)
+                    .assignment()
+                    .rubrics();
+            var fault = result.map(known -> fault(given, known).or(() -> outdated(given, rubrics)))
+                    .orElse(Optional.of("The check was not found."));
             if (fault.isPresent()) {
                 return new MarkResult.Refused(fault.get());
             }
-            var before = marks.mark(id, given.check());
             if (before.map(ManualMark::version).orElse(0L) != given.version()) {
                 return new MarkResult.Conflict(before.map(Decision::of));
             }
@@ -184,11 +193,17 @@ public class Marking {
                 : result(own, check).map(CheckResult::automatic);
     }
 
+    private static Optional<String> outdated(MarkGiven given, EditedRubrics rubrics) {
+        return Optional.ofNullable(rubrics.byCheck().get(given.check()))
+                .filter(rubric -> rubric.needsReview(given.rubric()))
+                .map(_ -> "The rubric was changed while you were grading. Reload the page and select the items again.");
+    }
+
     private static Optional<String> fault(MarkGiven given, CheckResult check) {
         if (given.comment().length() > LONGEST_COMMENT) {
             return Optional.of("The comment can have at most " + LONGEST_COMMENT + " characters.");
         }
-        if (given.rubric().size() > MOST_ITEMS
+        if (given.rubric().size() > QuestionRubric.MAX_ITEMS
                 || given.rubric().stream().anyMatch(id -> !id.matches("[\\w.-]{1,40}"))) {
             return Optional.of("The rubric item was not found.");
         }

@@ -37,8 +37,8 @@ final class MarkingQueues {
                         result(basis, check.id()).map(CheckResult::answer).orElse(""),
                         result(basis, check.id()).flatMap(CheckResult::at),
                         basis.inputs().mark(check.id()))));
-        return new MarkingQueue(
-                check.id(), check.question().map(Question::ask).orElse(""), check.points(), check.rubric(), items);
+        var ask = check.question().map(Question::ask).orElse("");
+        return new MarkingQueue(check.id(), ask, check.points(), assignment.rubrics().of(check), items);
     }
 
     private static boolean isToBeRead(Grades.Basis basis, String check) {

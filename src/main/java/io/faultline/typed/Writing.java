@@ -45,6 +45,11 @@ public record Writing(Locale locale) {
         return new TimeText(this).read(text);
     }
 
+    /// Reads a length of time as whole minutes: `90`, `90 min`, `1,5 h`, `3 days`, `1 day 2 h`.
+    public Typed<BigDecimal> minutes(String text) {
+        return new MinutesText(this).read(text);
+    }
+
     /// `4,5`: without groups; three decimals, which could be one, get a fourth.
     public String shown(BigDecimal number) {
         var plain = number.signum() == 0 ? BigDecimal.ZERO : number.stripTrailingZeros();

@@ -22,7 +22,25 @@ public record Assignment(
         SeedKind seeds,
         BigDecimal weight,
         String canvasId,
-        Optional<Instant> releasedAt) {
+        Optional<Instant> releasedAt,
+        EditedRubrics rubrics) {
+
+    /// Creates an assignment that uses the rubrics of its lab.
+    public Assignment(
+            AssignmentId id,
+            ClassId classId,
+            String title,
+            PinnedLab lab,
+            Mode mode,
+            Dates dates,
+            AttemptRule attempts,
+            LateRule late,
+            SeedKind seeds,
+            BigDecimal weight,
+            String canvasId,
+            Optional<Instant> releasedAt) {
+        this(id, classId, title, lab, mode, dates, attempts, late, seeds, weight, canvasId, releasedAt, EditedRubrics.NONE);
+    }
 
     public boolean isReleased() {
         return releasedAt.isPresent();

@@ -1,6 +1,7 @@
 package io.faultline.course.marks;
 
 import io.faultline.account.Person;
+import io.faultline.course.assignments.QuestionRubric;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.RubricItem;
 import io.faultline.workbench.model.AttemptId;
@@ -13,11 +14,34 @@ import java.util.Optional;
 ///
 /// @param ask    the question
 /// @param points what it is worth
-public record MarkingQueue(String check, String ask, int points, List<RubricItem> rubric, List<Item> items) {
+public record MarkingQueue(String check, String ask, int points, QuestionRubric questionRubric, List<Item> items) {
 
     public MarkingQueue {
-        rubric = List.copyOf(rubric);
         items = List.copyOf(items);
+    }
+
+    /// Creates a queue whose rubric has not been edited.
+    public MarkingQueue(String check, String ask, int points, List<RubricItem> rubric, List<Item> items) {
+        this(check, ask, points, new QuestionRubric(rubric, List.of()), items);
+    }
+
+    /// Returns the items that a grader can select.
+    public List<RubricItem> rubric() {
+        return questionRubric.items();
+    }
+
+    /// Returns whether the score of an answer selects an item that is no longer in the rubric.
+    public boolean needsReview(Item item) {
+        return item.mark().filter(mark -> questionRubric.needsReview(mark.rubric())).isPresent();
+    }
+
+    /// Returns whether an answer has no score, or one that needs review.
+    public boolean isPending(Item item) {
+        return item.mark().isEmpty() || needsReview(item);
+    }
+
+    public long toReview() {
+        return items.stream().filter(this::needsReview).count();
     }
 
     /// One answer.

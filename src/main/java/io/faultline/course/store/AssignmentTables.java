@@ -8,6 +8,7 @@ import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentTerms;
 import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.Dates;
+import io.faultline.course.assignments.EditedRubrics;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.PinnedLab;
 import io.faultline.course.assignments.SeedKind;
@@ -36,8 +37,10 @@ public final class AssignmentTables {
     private static final String COLUMNS = """
             select a.id, a.class_id, a.title, a.lab_id, a.lab_revision, a.lab_hash, a.possible, a.mode, a.opens_at,
             a.due_at, a.closes_at, a.attempts, a.factors, a.late_percent, a.seed_kind, a.weight, a.canvas_id,
-            a.released_at from assignment a
+            a.released_at, a.rubrics from assignment a
             """;
+
+    private static final int MAX_RUBRICS_LENGTH = 1_000_000;
 
     private final JdbcClient sql;
 
@@ -101,7 +104,7 @@ public final class AssignmentTables {
     }
 
     public Optional<Assignment> find(AssignmentId id) {
-        return sql.sql(COLUMNS + "where a.id = :id and a.taken_back_at is null")
+        return sql.sql(COLUMNS + "where a.id = :id and a.removed_at is null")
                 .param("id", id.value())
                 .query(AssignmentTables::assignment)
                 .optional();
@@ -109,7 +112,7 @@ public final class AssignmentTables {
 
     /// In the order of their making.
     public List<Assignment> of(ClassId id) {
-        return sql.sql(COLUMNS + "where a.class_id = :class and a.taken_back_at is null order by a.id")
+        return sql.sql(COLUMNS + "where a.class_id = :class and a.removed_at is null order by a.id")
                 .param("class", id.value())
                 .query(AssignmentTables::assignment)
                 .list();
@@ -120,7 +123,7 @@ public final class AssignmentTables {
         return sql.sql(COLUMNS + """
                         join enrolment e on e.class_id = a.class_id
                         join course_class c on c.id = a.class_id and c.deleted_at is null
-                        where e.person_id = :learner and e.left_at is null and a.taken_back_at is null
+                        where e.person_id = :learner and e.left_at is null and a.removed_at is null
                         order by a.id""")
                 .param("learner", learner.value())
                 .query(AssignmentTables::assignment)
@@ -148,8 +151,30 @@ public final class AssignmentTables {
                 .update();
     }
 
+    /// Stores the edited rubrics, and returns false if they do not fit.
+    public boolean changeRubrics(AssignmentId id, EditedRubrics rubrics) {
+        String json = RubricJson.write(rubrics);
+        if (json.length() > MAX_RUBRICS_LENGTH) {
+            return false;
+        }
+        sql.sql("update assignment set rubrics = :rubrics where id = :id")
+                .param("id", id.value())
+                .param("rubrics", json)
+                .update();
+        return true;
+    }
+
+    /// Hides an assignment from every query of this class, or shows it again if the time is empty.
+    public void setRemoved(AssignmentId id, Optional<Instant> at) {
+        sql.sql("update assignment set removed_at = :at where id = :id")
+                .param("id", id.value())
+                .param("at", utc(at))
+                .update();
+    }
+
+    /// Makes a removal final: the attempts become practice.
     public void takeBack(AssignmentId id, Instant now) {
-        sql.sql("update assignment set taken_back_at = :now where id = :id")
+        sql.sql("update assignment set taken_back_at = :now, removed_at = coalesce(removed_at, :now) where id = :id")
                 .param("id", id.value())
                 .param("now", utc(now))
                 .update();
@@ -266,7 +291,8 @@ public final class AssignmentTables {
                 SeedKind.valueOf(row.getString("seed_kind")),
                 row.getBigDecimal("weight"),
                 row.getString("canvas_id"),
-                instant(row, "released_at"));
+                instant(row, "released_at"),
+                RubricJson.read(row.getString("rubrics")));
     }
 
     private static List<Double> factors(String text) {

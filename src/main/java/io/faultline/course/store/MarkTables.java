@@ -1,6 +1,7 @@
 package io.faultline.course.store;
 
 import io.faultline.account.PersonId;
+import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.course.marks.ManualMark;
 import io.faultline.workbench.model.AttemptId;
@@ -113,18 +114,29 @@ public final class MarkTables {
                 .update();
     }
 
-    /// The comments last given for a check of a lab in the courses of one owner, each once, the latest first.
-    public List<String> comments(PersonId owner, String lab, String check, int most) {
+    /// Returns the IDs of the selected rubric items of each score for a question of an assignment.
+    public List<List<String>> selectedItems(AssignmentId assignment, String check) {
+        return sql.sql("""
+                        select m.rubric from manual_mark m join assigned_attempt t on t.attempt_id = m.attempt_id
+                        where t.assignment_id = :assignment and m.check_id = :check""")
+                .param("assignment", assignment.value())
+                .param("check", check)
+                .query((row, number) -> itemIds(row))
+                .list();
+    }
+
+    /// The comments last given for a check of a lab in the classes that a person teaches, each once, the latest first.
+    public List<String> comments(PersonId grader, String lab, String check, int most) {
         return sql.sql("""
                         select m.mark_comment from manual_mark m
                         join assigned_attempt t on t.attempt_id = m.attempt_id
                         join assignment a on a.id = t.assignment_id
-                        join course_class k on k.id = a.class_id
-                        join course c on c.id = k.course_id
-                        where c.owner_id = :owner and a.lab_id = :lab and m.check_id = :check and m.mark_comment <> ''
+                        join course_class k on k.id = a.class_id and k.deleted_at is null
+                        join class_staff s on s.class_id = k.id and s.person_id = :grader
+                        where a.lab_id = :lab and m.check_id = :check and m.mark_comment <> ''
                         group by m.mark_comment order by max(m.marked_at) desc, m.mark_comment
                         fetch first :most rows only""")
-                .param("owner", owner.value())
+                .param("grader", grader.value())
                 .param("lab", lab)
                 .param("check", check)
                 .param("most", most)
@@ -132,12 +144,16 @@ public final class MarkTables {
                 .list();
     }
 
-    private static ManualMark mark(ResultSet row, int number) throws SQLException {
+    private static List<String> itemIds(ResultSet row) throws SQLException {
         var rubric = row.getString("rubric");
+        return rubric.isEmpty() ? List.of() : Arrays.asList(rubric.split(" "));
+    }
+
+    private static ManualMark mark(ResultSet row, int number) throws SQLException {
         return new ManualMark(
                 row.getString("check_id"),
                 row.getBigDecimal("points"),
-                rubric.isEmpty() ? List.of() : Arrays.asList(rubric.split(" ")),
+                itemIds(row),
                 row.getString("mark_comment"),
                 new PersonId(row.getLong("grader_id")),
                 row.getString("grader_name"),

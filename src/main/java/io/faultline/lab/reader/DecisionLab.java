@@ -9,6 +9,7 @@ import io.faultline.lab.Question;
 import io.faultline.lab.RubricItem;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class DecisionLab {
             4 States the cost, the remaining risks, and when to review the decision
             """;
 
-    private static final Pattern ITEM = Pattern.compile("\\s*0*([1-9]\\d{0,2})\\s+(\\S.*?)\\s*");
+    private static final Pattern ITEM = Pattern.compile("\\s*0*(\\d{1,4}(?:[.,]\\d{1,2})?)\\s+(\\S.*?)\\s*");
 
     private DecisionLab() {}
 
@@ -107,6 +108,8 @@ public final class DecisionLab {
                         + " required characters. Generated text does not count.");
     }
 
+    /// Returns the lab for a scenario. The record is worth the total of the rubric, rounded down to whole points.
+    ///
     /// @param rubric at least one item
     /// @throws ProblemException when it makes no lab, or no technology answers the scenario
     public static Lab of(Scenario scenario, String title, String story, List<RubricItem> rubric) {
@@ -118,6 +121,11 @@ public final class DecisionLab {
                             "No technology meets the requirements of this scenario, so learners would have nothing to choose.")
                     .maybe("Add the missing details, such as a second site."));
         }
+        int sum = RubricItem.total(rubric).intValue();
+        if (sum < 1) {
+            throw ProblemException.of(Problem.at("the rubric", 1, "", "The rubric adds up to less than 1 point.")
+                    .maybe("Add an item, or increase the points."));
+        }
         SequencedMap<String, String> files = new TreeMap<>();
         files.put("text/decide.md", TEXT);
         files.put(
@@ -127,7 +135,6 @@ public final class DecisionLab {
                 .map(one -> "      - { id: " + one.id() + ", points: " + one.points() + ", text: " + quoted(one.text())
                         + " }")
                 .collect(Collectors.joining("\n"));
-        int sum = rubric.stream().mapToInt(RubricItem::points).sum();
         String id = PREFIX + named(title + files + points);
         files.put("lab.yaml", String.format(Locale.ROOT, LAB, id, quoted(title), sum, points));
         return LabLibrary.kept(id, files);
@@ -142,8 +149,9 @@ public final class DecisionLab {
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             Matcher line = ITEM.matcher(lines.get(i));
-            if (line.matches()) {
-                items.add(new RubricItem("item-" + (items.size() + 1), Integer.parseInt(line.group(1)), line.group(2)));
+            BigDecimal points = line.matches() ? new BigDecimal(line.group(1).replace(',', '.')) : BigDecimal.ZERO;
+            if (RubricItem.isValidPoints(points)) {
+                items.add(new RubricItem("item-" + (items.size() + 1), points, line.group(2)));
             } else if (!lines.get(i).isBlank()) {
                 problems.add(Problem.at(
                                 "the rubric",
@@ -151,7 +159,8 @@ public final class DecisionLab {
                                 lines.get(i),
                                 "Line " + (i + 1) + " of the rubric has no points: “"
                                         + lines.get(i).strip() + "”.")
-                        .maybe("Start the line with a number from 1 to 999, such as “4 States the requirements”."));
+                        .maybe("Start the line with 0.01 to 1000 points, with at most two decimal places, such as "
+                                + "“4.5 States the requirements”."));
             }
         }
         if (items.isEmpty() && problems.isEmpty()) {

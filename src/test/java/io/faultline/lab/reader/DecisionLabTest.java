@@ -41,6 +41,18 @@ class DecisionLabTest {
     }
 
     @Test
+    void itemsCanHaveDecimalPointsAndTheRecordIsWorthTheWholePointsOfTheirTotal() {
+        var items = DecisionLab.rubric("4,5 Names the witness\n0.25 Is short\n10 Says why");
+        var record = DecisionLab.of(SCENARIO, "A", "B", items).check(DecisionLab.RECORD).orElseThrow();
+        assertThat(record.rubric())
+                .extracting(RubricItem::line)
+                .containsExactly("4.5 Names the witness", "0.25 Is short", "10 Says why");
+        assertThat(record.points()).isEqualTo(14);
+        assertThatThrownBy(() -> DecisionLab.rubric("0 Nothing")).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> DecisionLab.rubric("1,000 Ambiguous")).isInstanceOf(ProblemException.class);
+    }
+
+    @Test
     void itIsReadAgainFromTheFilesThatWereKept() {
         assertThat(LabLibrary.kept(lab.id(), lab.source().files()).hash()).isEqualTo(lab.hash());
         assertThat(DecisionLab.of(SCENARIO, "Ann's {{site}}", "Another story", RUBRIC)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.browserless.SpringBrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.combobox.ComboBox;
 import com.vaadin.flow.component.datepicker.DatePicker;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
@@ -139,17 +138,16 @@ class DeskFormsTest extends SpringBrowserlessTest {
     }
 
     @Test
-    @SuppressWarnings("unchecked")
     void moreTimeIsAWholeNumberOfMinutes() {
         var one = freshClass("More");
-        var ada = join(one);
+        join(one);
         var given = given(one);
         press("Add exception…");
-        ((ComboBox<Member>) find(ComboBox.class).single()).setValue(ada);
+        press("Select all");
         field("Reason").setValue("Ill.");
         field("Extra time").setValue("1:30");
         press("Save exception");
-        assertThat(told()).contains("Nothing was changed.", "Extra time: “1:30” is not a number.");
+        assertThat(told()).contains("Nothing was changed.", "Extra time: “1:30” is not a length of time.");
         assertThat(assignments.allowances(given.id())).isEmpty();
         field("Extra time").setValue("90 min");
         press("Save exception");

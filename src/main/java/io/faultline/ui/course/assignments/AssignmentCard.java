@@ -9,11 +9,14 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.Turnout;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.lab.reader.DecisionLab;
+import io.faultline.ui.course.Count;
 import io.faultline.ui.course.DateLine;
 import io.faultline.ui.course.DatePicture;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.shell.LocalTimes;
+import java.math.BigDecimal;
 import java.time.Instant;
 
 /// An assignment in the list: what, until when, and how far the class is with it.
@@ -22,12 +25,18 @@ final class AssignmentCard extends Article {
     AssignmentCard(CourseClass one, Assignment given, Turnout turnout, LocalTimes times, Instant now) {
         addClassName("given-card");
         var title = new H4(new Anchor(Desk.path(one, "assignments", given.id()), given.title()));
-        var tags = new Div(tag(given.mode().shown()), tag("r" + given.lab().revision()));
+        var tags = new Div(
+                tag(given.mode().shown()),
+                tag(DecisionLab.is(given.lab().id()) ? "scenario" : "r" + given.lab().revision()));
         tags.addClassName("tags");
         if (given.isReleased()) {
             tags.add(tag("released"));
         }
-        var due = new Paragraph(GivenWords.due(given.dates(), given.late(), now));
+        if (given.weight().compareTo(BigDecimal.ONE) != 0) {
+            tags.add(tag("weight " + Count.points(given.weight())));
+        }
+        var due = new Paragraph(
+                one.isOpen() ? GivenWords.due(given.dates(), given.late(), now) : "class closed: no new attempts");
         due.addClassNames("s", "due");
         var head = new Div(title, tags, due);
         head.addClassName("given-head");

@@ -14,21 +14,25 @@ import com.vaadin.flow.router.Route;
 import io.faultline.account.Role;
 import io.faultline.course.Assignments;
 import io.faultline.course.Courses;
+import io.faultline.course.Extensions;
+import io.faultline.course.Rubrics;
+import io.faultline.course.Undo;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
-import io.faultline.course.classes.Member;
+import io.faultline.lab.reader.DecisionLab;
+import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.GivenWords;
-import io.faultline.ui.course.ReasonQuestion;
-import io.faultline.ui.course.Said;
+import io.faultline.ui.course.grades.AttemptLabs;
 import io.faultline.ui.shell.LocalTimes;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Locale;
 
-/// One assignment: its terms, its dates, and for whom something else holds.
+/// One assignment: its settings, weight, dates, exceptions and rubrics.
 @Route(value = Desk.OF_CLASS + "/assignments/:" + Desk.ASSIGNMENT + Desk.NUMBER, layout = DeskLayout.class)
 @RolesAllowed(Role.INSTRUCTORS)
 class AssignmentView extends Div implements BeforeEnterObserver, HasDynamicTitle {
@@ -36,14 +40,22 @@ class AssignmentView extends Div implements BeforeEnterObserver, HasDynamicTitle
     private final Desk desk;
     private final Assignments assignments;
     private final Courses courses;
+    private final Extensions extensions;
+    private final Rubrics rubrics;
+    private final Undo undo;
+    private final AttemptLabs labs;
     private final Preview preview;
     private final InstantSource clock;
     private String title = "Assignment";
 
-    AssignmentView(Desk desk, Assignments assignments, Courses courses, Preview preview, InstantSource clock) {
+    AssignmentView(Desk desk, Assignments assignments, Courses courses, Extensions extensions, Rubrics rubrics, Undo undo, AttemptLabs labs, Preview preview, InstantSource clock) {
         this.desk = desk;
         this.assignments = assignments;
         this.courses = courses;
+        this.extensions = extensions;
+        this.rubrics = rubrics;
+        this.undo = undo;
+        this.labs = labs;
         this.preview = preview;
         this.clock = clock;
         addClassNames("page", "assignment");
@@ -56,15 +68,23 @@ class AssignmentView extends Div implements BeforeEnterObserver, HasDynamicTitle
         var given = desk.assignmentAt(event, one).orElseThrow(NotFoundException::new);
         title = given.title();
         var times = LocalTimes.ofBrowser();
-        var members = courses.roster(one.id()).stream().filter(Member::isIn).toList();
+        boolean editable = desk.allows(one, ClassPermission.MANAGE);
         add(
-                head(one, given),
-                new TermsPane(assignments, given),
-                new DatesPane(assignments, given, times, clock.instant()),
-                new ExceptionsPane(assignments, given, members, times, clock.instant()));
+                head(one, given, editable),
+                new TermsPane(assignments, given, editable),
+                new WeightPane(assignments, given, editable),
+                new DatesPane(assignments, given, times, clock.instant(), editable));
+        var allowances = assignments.allowances(given.id());
+        add(new ExceptionsPane(extensions, given, allowances, courses.roster(one.id()), clock.instant(), editable));
+        if (DecisionLab.is(given.lab().id())) {
+            labs.of(given.lab()).stream()
+                    .flatMap(lab -> lab.situations().pool().stream())
+                    .forEach(situation -> add(new ScenarioPane(situation)));
+        }
+        rubrics.questions(given.id()).forEach(question -> add(new RubricPane(rubrics, one, given, question, editable)));
     }
 
-    private Div head(CourseClass one, Assignment given) {
+    private Div head(CourseClass one, Assignment given, boolean editable) {
         var back = new Anchor(Desk.path(one, "assignments"), "‹ Assignments");
         back.addClassName("back");
         var name = new H3(given.title());
@@ -76,40 +96,29 @@ class AssignmentView extends Div implements BeforeEnterObserver, HasDynamicTitle
         grades.addClassNames("btn", "primary");
         var grow = new Span();
         grow.addClassName("grow");
-        var away = new NativeButton("Remove…", _ -> takeBack(one, given));
+        var away = new NativeButton("Remove…", _ -> RemovalQuestion.open(assignments, undo, one, given));
         away.addClassName("btn");
-        var head = new Div(back, name, grow, away, see, grades);
+        away.setVisible(editable);
+        var duplicate = new NativeButton("Duplicate…", _ -> duplicate(one, given));
+        duplicate.addClassName("btn");
+        duplicate.setVisible(editable && one.isOpen());
+        var head = new Div(back, name, grow, away, duplicate, see, grades);
         head.addClassName("page-head");
         return new Div(head, terms(given));
     }
 
-    private void takeBack(CourseClass one, Assignment given) {
-        new ReasonQuestion(
-                        "Remove “" + given.title() + "”?",
-                        "The assignment will be hidden and excluded from grades. Learners keep their existing "
-                                + "attempts as practice.",
-                        "Cancel",
-                        "Remove assignment",
-                        reason -> {
-                            var fault = assignments.takeBack(given.id(), reason);
-                            if (fault.isEmpty()) {
-                                Said.done("“" + given.title() + "” was removed.");
-                                Desk.go(Desk.path(one, "assignments"));
-                            }
-                            return fault;
-                        })
-                .open();
+    private void duplicate(CourseClass one, Assignment given) {
+        if (getChildren().noneMatch(DuplicateForm.class::isInstance)) {
+            addComponentAtIndex(1, new DuplicateForm(assignments, one, given, clock.instant()));
+        }
     }
 
     private static Paragraph terms(Assignment given) {
-        var words = Stream.of(
-                        List.of(
-                                "Lab revision " + given.lab().revision(),
-                                given.lab().possible() + " points",
-                                given.mode().shown().toLowerCase(java.util.Locale.ROOT)),
-                        List.of(GivenWords.seeds(given.seeds())))
-                .flatMap(List::stream)
-                .toList();
+        var points = Count.of(given.lab().possible(), "point", "points");
+        var mode = given.mode().shown().toLowerCase(Locale.ROOT);
+        var words = DecisionLab.is(given.lab().id())
+                ? List.of("Scenario", points, mode)
+                : List.of("Lab revision " + given.lab().revision(), points, mode, GivenWords.seeds(given.seeds()));
         var terms = new Paragraph(String.join(" · ", words));
         terms.addClassNames("dim", "s", "terms");
         return terms;

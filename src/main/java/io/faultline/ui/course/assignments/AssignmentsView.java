@@ -14,6 +14,7 @@ import io.faultline.account.Role;
 import io.faultline.course.Assignments;
 import io.faultline.course.Attendance;
 import io.faultline.course.assignments.Turnout;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
@@ -49,9 +50,13 @@ class AssignmentsView extends Div implements BeforeEnterObserver {
         removeAll();
         var one = desk.classAt(event);
         var given = assignments.of(one.id());
+        boolean editable = desk.allows(one, ClassPermission.MANAGE);
         if (given.isEmpty()) {
-            add(new Nothing(
-                    "This class has no assignments yet. To create one, choose a lab and set its dates.", fresh(one)));
+            String none = "This class has no assignments yet.";
+            add(
+                    editable
+                            ? new Nothing(none + " To create one, choose a lab and set its dates.", fresh(one))
+                            : new Nothing(none));
             return;
         }
         var times = LocalTimes.ofBrowser();
@@ -61,7 +66,10 @@ class AssignmentsView extends Div implements BeforeEnterObserver {
         zone.addClassNames("dim", "xs");
         var grow = new Span();
         grow.addClassName("grow");
-        var tools = new Div(new H3(Count.of(given.size(), "assignment", "assignments")), zone, grow, fresh(one));
+        var tools = new Div(new H3(Count.of(given.size(), "assignment", "assignments")), zone, grow);
+        if (editable) {
+            tools.add(fresh(one));
+        }
         tools.addClassName("desk-tools");
         var list = new UnorderedList();
         list.addClassName("givens");

@@ -28,11 +28,13 @@ final class DatesPane extends Section {
     private final Assignment given;
     private final LocalTimes times;
     private final Instant now;
+    private final boolean editable;
     private final Div content = new Div();
 
-    DatesPane(Assignments assignments, Assignment given, LocalTimes times, Instant now) {
+    DatesPane(Assignments assignments, Assignment given, LocalTimes times, Instant now, boolean editable) {
         this.assignments = assignments;
         this.given = given;
+        this.editable = editable;
         this.times = times;
         this.now = now;
         addClassName("dates-pane");
@@ -49,6 +51,7 @@ final class DatesPane extends Section {
         zone.addClassNames("dim", "xs");
         var change = new NativeButton("Edit dates…", _ -> edit());
         change.addClassNames("btn", "small");
+        change.setVisible(editable);
         var head = new Div(new H4("Dates"), due, zone, change);
         head.addClassName("group-head");
         content.add(head, new DatePicture(DateLine.of(given.dates(), given.late(), times, now)));

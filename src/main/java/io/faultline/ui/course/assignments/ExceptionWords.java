@@ -2,14 +2,19 @@ package io.faultline.ui.course.assignments;
 
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Dates;
+import io.faultline.course.classes.Member;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.shell.LocalTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /// What a learner is allowed beyond the others, in words.
 final class ExceptionWords {
+
+    static final int MAX_NAMES = 3;
 
     private static final int HOUR = 60;
     private static final int DAY = 24 * HOUR;
@@ -37,7 +42,16 @@ final class ExceptionWords {
         return String.join(", ", parts);
     }
 
-    private static String length(int minutes) {
+    /// Returns the names of a few learners, or the number of many.
+    static String who(List<Member> members) {
+        return members.size() > MAX_NAMES ? Count.learners(members.size()) : names(members);
+    }
+
+    static String names(List<Member> members) {
+        return members.stream().map(member -> member.person().name()).collect(Collectors.joining(" · "));
+    }
+
+    static String length(int minutes) {
         var parts = new ArrayList<String>();
         if (minutes >= DAY) {
             parts.add(Count.of(minutes / DAY, "day", "days"));
@@ -45,7 +59,7 @@ final class ExceptionWords {
         if (minutes % DAY >= HOUR) {
             parts.add(minutes % DAY / HOUR + " h");
         }
-        if (minutes % HOUR > 0) {
+        if (minutes % HOUR > 0 || minutes == 0) {
             parts.add(minutes % HOUR + " min");
         }
         return String.join(" ", parts);

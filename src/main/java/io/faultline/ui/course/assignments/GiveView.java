@@ -12,6 +12,7 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import io.faultline.account.Role;
 import io.faultline.course.Courses;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.shell.MainLayout;
@@ -34,7 +35,10 @@ class GiveView extends Div implements BeforeEnterObserver {
     public void beforeEnter(BeforeEnterEvent event) {
         removeAll();
         var query = event.getLocation().getQueryParameters().getQueryString();
-        var open = courses.classes().stream().filter(CourseClass::isOpen).toList();
+        var open = courses.classes().stream()
+                .filter(CourseClass::isOpen)
+                .filter(one -> courses.access(one.id()).allows(ClassPermission.MANAGE))
+                .toList();
         var list = new UnorderedList();
         open.forEach(one -> {
             var link = new Anchor(Desk.path(one, "assignments", "new") + "?" + query, one.name());
@@ -45,7 +49,7 @@ class GiveView extends Div implements BeforeEnterObserver {
                 new H1("Assign this scenario to a class"),
                 new Paragraph(
                         open.isEmpty()
-                                ? "You have no open classes. Create one on the Teach page first."
+                                ? "You have no open class in which you can create assignments. Create one on the Teach page first."
                                 : "Learners use the advisor, choose a design and submit a decision record. You grade it with a rubric."),
                 list);
     }

@@ -7,9 +7,12 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import io.faultline.advisor.Scenario;
 import io.faultline.lab.Lab;
+import io.faultline.lab.RubricItem;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.source.ProblemException;
+import io.faultline.ui.course.Count;
 import io.faultline.ui.field.LinesField;
+import java.math.BigDecimal;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -22,6 +25,7 @@ final class ScenarioFields extends Section {
                     + "record for their approval.";
 
     private final Scenario scenario;
+    private final Paragraph total = new Paragraph();
     private final LinesField story = new LinesField(4, DecisionLab.LONGEST_STORY);
     private final LinesField rubric = new LinesField(7, LONGEST_RUBRIC);
 
@@ -29,10 +33,13 @@ final class ScenarioFields extends Section {
         this.scenario = scenario;
         addClassName("form-part");
         story.setValue(STORY);
+        total.getElement().setAttribute("role", "status");
+        rubric.addValueChangeListener(_ -> total.setText(totalText()));
         rubric.setValue(DecisionLab.RUBRIC);
         var fields = new Div(
                 lines("story", "Description shown to learners", story),
                 lines("rubric", "Rubric (one item per line: points, then criterion)", rubric),
+                total,
                 new Paragraph("The scenario's inputs appear below the description. Each learner uses the advisor "
                         + "and submits a decision record."));
         fields.addClassName("form-fields");
@@ -49,6 +56,17 @@ final class ScenarioFields extends Section {
                         // it is told when the lab is to be given
                     }
                 }));
+    }
+
+    private String totalText() {
+        try {
+            BigDecimal sum = RubricItem.total(DecisionLab.rubric(rubric.getValue()));
+            return RubricPane.totalNote(sum, sum.intValue())
+                    .map(note -> note + " A question is always worth whole points.")
+                    .orElse("The decision record is worth " + Count.of(sum.intValue(), "point", "points") + ".");
+        } catch (ProblemException unreadable) {
+            return unreadable.problems().getFirst().message();
+        }
     }
 
     private static Div lines(String id, String title, LinesField field) {

@@ -25,11 +25,13 @@ final class TermsPane extends Section {
 
     private final Assignments assignments;
     private final Assignment given;
+    private final boolean editable;
     private final Div content = new Div();
 
-    TermsPane(Assignments assignments, Assignment given) {
+    TermsPane(Assignments assignments, Assignment given, boolean editable) {
         this.assignments = assignments;
         this.given = given;
+        this.editable = editable;
         addClassName("terms-pane");
         add(content);
         show();
@@ -41,6 +43,7 @@ final class TermsPane extends Section {
         words.addClassName("s");
         var change = new NativeButton("Edit settings…", _ -> edit());
         change.addClassNames("btn", "small");
+        change.setVisible(editable);
         var head = new Div(new H4("Settings"), words, change);
         head.addClassName("group-head");
         content.add(head);
@@ -50,7 +53,7 @@ final class TermsPane extends Section {
         content.removeAll();
         var title = new TextField("Title");
         title.setValue(given.title());
-        title.setMaxLength(120);
+        title.setMaxLength(Assignments.LONGEST_TITLE);
         var attempts = new AttemptFields();
         attempts.set(given.attempts());
         var late = new LateFields(_ -> {});

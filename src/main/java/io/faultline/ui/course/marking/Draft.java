@@ -29,11 +29,9 @@ record Draft(Set<String> rubric, Optional<BigDecimal> points, String comment) {
         if (!met.remove(item.id())) {
             met.add(item.id());
         }
-        int sum = all.stream()
-                .filter(one -> met.contains(one.id()))
-                .mapToInt(RubricItem::points)
-                .sum();
-        return new Draft(met, Optional.of(BigDecimal.valueOf(Math.clamp(sum, 0, possible))), comment);
+        BigDecimal sum = RubricItem.total(
+                all.stream().filter(one -> met.contains(one.id())).toList());
+        return new Draft(met, Optional.of(sum.max(BigDecimal.ZERO).min(BigDecimal.valueOf(possible))), comment);
     }
 
     Draft worth(Optional<BigDecimal> other) {

@@ -32,6 +32,7 @@ final class MarkForm extends Div {
     private Draft draft;
     private long version;
     private boolean filling;
+    private boolean readOnly;
 
     /// @param earlier comments given before, the latest first
     /// @param saved   called when the mark is given
@@ -65,21 +66,34 @@ final class MarkForm extends Div {
         save.add(hint);
         var foot = new Div(told, comment, points, save);
         foot.addClassName("mark-foot");
+        given.ifPresent(mark -> add(new ScoreNote(place.queue(), mark)));
         add(keys, new EarlierComments(earlier, this::append), foot);
         fill();
         drafts.at(place.item().attempt(), place.queue().check());
         drafts.read(this::back);
     }
 
+    /// Shows the score without a way to change it.
+    void makeReadOnly() {
+        readOnly = true;
+        keys.setEnabled(false);
+        points.setReadOnly(true);
+        comment.setReadOnly(true);
+        save.setVisible(false);
+    }
+
     /// The key of a rubric item was pressed, counted from 1.
     void press(int number) {
         var rubric = place.queue().rubric();
-        if (number >= 1 && number <= rubric.size()) {
+        if (!readOnly && number >= 1 && number <= rubric.size()) {
             take(draft.toggle(rubric.get(number - 1), rubric, place.queue().points()));
         }
     }
 
     void save() {
+        if (readOnly) {
+            return;
+        }
         var fault = FormField.faults(points);
         if (fault.isPresent()) {
             told.refuse("Nothing was saved.", fault.get());
@@ -110,7 +124,7 @@ final class MarkForm extends Div {
     }
 
     private void back(Draft found) {
-        if (!found.isLike(draft)) {
+        if (!readOnly && !found.isLike(draft)) {
             draft = found;
             fill();
             told.note("Your unsaved draft was restored.", "");

@@ -19,6 +19,7 @@ import io.faultline.account.Role;
 import io.faultline.course.Gradebook;
 import io.faultline.course.Marking;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.marks.MarkGiven;
 import io.faultline.lab.Situation;
@@ -31,6 +32,7 @@ import io.faultline.ui.course.grades.CheckNames;
 import io.faultline.ui.course.grades.ReadLab;
 import io.faultline.workbench.model.AttemptId;
 import jakarta.annotation.security.RolesAllowed;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -95,11 +97,15 @@ class MarkingView extends Div implements BeforeEnterObserver, HasDynamicTitle, D
         }
         var here = at.get();
         var lab = read.get();
+        boolean mayGrade = desk.allows(into, ClassPermission.GRADE);
         var fresh = new MarkForm(
                 here,
-                marking.comments(wanted.id(), here.queue().check()),
+                mayGrade ? marking.comments(wanted.id(), here.queue().check()) : List.of(),
                 mark -> give(here, mark),
                 () -> next(into, wanted, here));
+        if (!mayGrade) {
+            fresh.makeReadOnly();
+        }
         form = fresh;
         var situation = lab.situation(here.queue().check());
         var card = new AnswerCard(
@@ -183,7 +189,13 @@ class MarkingView extends Div implements BeforeEnterObserver, HasDynamicTitle, D
     }
 
     private void next(CourseClass into, Assignment wanted, QueuePlace here) {
-        here.nextUnmarked().ifPresentOrElse(attempt -> Desk.go(path(into, wanted, here, attempt)), () -> {
+        // Read again, so as to skip the answers that other graders have scored since this page was opened.
+        var current = QueuePlace.of(
+                        gradebook.queues(wanted.id()),
+                        Optional.of(here.queue().check()),
+                        Optional.of(here.item().attempt().value()))
+                .orElse(here);
+        current.nextUnmarked().ifPresentOrElse(attempt -> Desk.go(path(into, wanted, here, attempt)), () -> {
             Said.done("All answers to this question are graded.");
             Desk.go(Desk.path(into, "marking", wanted.id()));
         });

@@ -43,7 +43,8 @@ final class QueueList extends Nav {
             add(questions);
         }
         var count = new Span(at.queue().items().size() - at.queue().unmarked() + " of "
-                + Count.of(at.queue().items().size(), "answer", "answers") + " graded");
+                + Count.of(at.queue().items().size(), "answer", "answers") + " graded"
+                + (at.queue().toReview() == 0 ? "" : ", " + at.queue().toReview() + " to review"));
         count.addClassNames("xs", "dim", "queue-count");
         var list = new OrderedList();
         at.queue().items().forEach(item -> list.add(new ListItem(link(one, given, at, item))));
@@ -54,7 +55,10 @@ final class QueueList extends Nav {
         if (queue.items().isEmpty()) {
             return "no answers";
         }
-        return queue.unmarked() == 0 ? "all graded" : queue.unmarked() + " to grade";
+        if (queue.unmarked() > 0) {
+            return queue.unmarked() + " to grade";
+        }
+        return queue.toReview() > 0 ? queue.toReview() + " to review" : "all graded";
     }
 
     private static Anchor link(CourseClass one, Assignment given, QueuePlace at, MarkingQueue.Item item) {
@@ -66,7 +70,11 @@ final class QueueList extends Nav {
         item.mark()
                 .ifPresentOrElse(
                         mark -> {
-                            state.add(new Glyph(Mark.DONE), new Span(Count.points(mark.points())));
+                            boolean review = at.queue().needsReview(item);
+                            state.add(
+                                    new Glyph(review ? Mark.OPEN : Mark.DONE),
+                                    new Span(Count.points(mark.points()) + (review ? ", review" : "")));
+                            link.setTitle("Graded by " + mark.grader());
                             state.addClassName("num");
                         },
                         () -> {

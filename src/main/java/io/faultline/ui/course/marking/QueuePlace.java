@@ -12,13 +12,13 @@ record QueuePlace(MarkingQueue queue, MarkingQueue.Item item) {
     static Optional<QueuePlace> of(List<MarkingQueue> queues, Optional<String> check, Optional<Long> attempt) {
         var queue = check.flatMap(id ->
                         queues.stream().filter(one -> one.check().equals(id)).findFirst())
-                .or(() -> queues.stream().filter(one -> one.unmarked() > 0).findFirst())
+                .or(() -> queues.stream().filter(one -> one.unmarked() + one.toReview() > 0).findFirst())
                 .or(() -> queues.stream().filter(one -> !one.items().isEmpty()).findFirst());
         return queue.flatMap(one -> attempt.flatMap(id -> one.items().stream()
                         .filter(item -> item.attempt().value() == id)
                         .findFirst())
                 .or(() -> one.items().stream()
-                        .filter(item -> item.mark().isEmpty())
+                        .filter(one::isPending)
                         .findFirst())
                 .or(() -> one.items().stream().findFirst())
                 .map(item -> new QueuePlace(one, item)));
@@ -32,10 +32,10 @@ record QueuePlace(MarkingQueue queue, MarkingQueue.Item item) {
     /// The next one that waits, after this one and then from the front; empty when none does.
     Optional<AttemptId> nextUnmarked() {
         var after = queue.items().stream()
-                .filter(one -> one.mark().isEmpty() && one.number() > item.number())
+                .filter(one -> queue.isPending(one) && one.number() > item.number())
                 .findFirst();
         return after.or(() -> queue.items().stream()
-                        .filter(one -> one.mark().isEmpty() && one.number() < item.number())
+                        .filter(one -> queue.isPending(one) && one.number() < item.number())
                         .findFirst())
                 .map(MarkingQueue.Item::attempt);
     }

@@ -5,6 +5,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.lab.RubricItem;
+import io.faultline.ui.course.Count;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,7 +27,7 @@ final class RubricKeys extends OrderedList {
             key.getElement().setAttribute("aria-hidden", "true");
             var words = new Span(item.text());
             words.addClassName("words");
-            var points = new Span((item.points() < 0 ? "−" : "+") + Math.abs(item.points()));
+            var points = new Span((item.points().signum() < 0 ? "−" : "+") + Count.points(item.points().abs()));
             points.addClassName("num");
             var button = new NativeButton("", _ -> toggle.accept(item));
             button.add(key, words, points);

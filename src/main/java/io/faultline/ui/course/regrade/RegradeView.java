@@ -16,10 +16,12 @@ import com.vaadin.flow.shared.Registration;
 import io.faultline.account.Role;
 import io.faultline.course.Regrades;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.regrades.RegradeJob;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
+import io.faultline.ui.course.RequiresPermission;
 import io.faultline.ui.course.grades.AttemptLabs;
 import io.faultline.ui.shell.LocalTimes;
 import jakarta.annotation.security.RolesAllowed;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 @Route(value = Desk.OF_CLASS + "/regrade/:" + Desk.ASSIGNMENT + Desk.NUMBER, layout = DeskLayout.class)
 @PageTitle("Regrade · Faultline")
 @RolesAllowed(Role.INSTRUCTORS)
+@RequiresPermission(ClassPermission.MANAGE)
 class RegradeView extends Div implements BeforeEnterObserver, DeskLayout.Wide {
 
     private static final int HALF_A_SECOND = 500;

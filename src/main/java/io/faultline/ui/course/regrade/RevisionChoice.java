@@ -42,7 +42,8 @@ final class RevisionChoice extends Section {
                 .findFirst()
                 .ifPresent(choice::setValue);
         var says = new Paragraph("Each submitted attempt is replayed command by command and graded with the selected "
-                + "revision. This is a preview: learners do not see it, and no grades change until you publish it.");
+                + "revision. This is a preview: learners do not see it, and no grades change until you publish it."
+                + (given.rubrics().byCheck().isEmpty() ? "" : " Rubrics that you edited stay in use."));
         says.addClassNames("dim", "s");
         var content = new Div(choice, told, deed);
         content.addClassName("revision-content");

@@ -6,12 +6,17 @@ import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.account.PersonId;
+import io.faultline.course.assignments.QuestionRubric;
+import io.faultline.course.marks.ManualMark;
 import io.faultline.course.marks.MarkGiven;
 import io.faultline.course.marks.MarkResult;
 import io.faultline.course.marks.MarkingQueue;
+import io.faultline.lab.RubricItem;
 import io.faultline.testing.Screens;
 import io.faultline.workbench.model.AttemptId;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +63,25 @@ class MarkFormTest extends BrowserlessTest {
         form.save();
         assertThat(given).isEmpty();
         assertThat(Screens.text(form)).contains("Points: Enter the points, or select rubric items.");
+    }
+
+    @Test
+    void aScoreNamesItsGraderAndWhatItSelectedInAnEarlierRubric() {
+        var mark = new ManualMark(
+                "why", BigDecimal.TEN, List.of("old"), "", new PersonId(1), "Tom", Instant.EPOCH, Optional.empty(), 1);
+        var rubric = new QuestionRubric(
+                List.of(new RubricItem("new", 10, "Names the cost")), List.of(new RubricItem("old", 10, "Says why")));
+        var note = new ScoreNote(new MarkingQueue("why", "Why?", 10, rubric, List.of()), mark);
+        assertThat(Screens.text(note)).contains("Graded by Tom", "No longer in the rubric: Says why (10)");
+    }
+
+    @Test
+    void aReadOnlyFormSavesNothing() {
+        var form = form("en-GB");
+        points(form).setValue("4");
+        form.makeReadOnly();
+        form.save();
+        assertThat(given).isEmpty();
     }
 
     private MarkForm form(String place) {
