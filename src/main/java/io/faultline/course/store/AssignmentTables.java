@@ -110,6 +110,14 @@ public final class AssignmentTables {
                 .optional();
     }
 
+    /// Also finds an assignment whose removal can still be undone, because its deadlines remain in force.
+    public Optional<Assignment> findEvenIfRemoved(AssignmentId id) {
+        return sql.sql(COLUMNS + "where a.id = :id and a.taken_back_at is null")
+                .param("id", id.value())
+                .query(AssignmentTables::assignment)
+                .optional();
+    }
+
     /// In the order of their making.
     public List<Assignment> of(ClassId id) {
         return sql.sql(COLUMNS + "where a.class_id = :class and a.removed_at is null order by a.id")
@@ -164,7 +172,7 @@ public final class AssignmentTables {
         return true;
     }
 
-    /// Hides an assignment from every query of this class, or shows it again if the time is empty.
+    /// Hides an assignment from learners and staff, or shows it again if the time is empty.
     public void setRemoved(AssignmentId id, Optional<Instant> at) {
         sql.sql("update assignment set removed_at = :at where id = :id")
                 .param("id", id.value())

@@ -160,7 +160,7 @@ final class RubricPane extends Section {
 
     private void save(RubricPreview.Ready change) {
         rubrics.save(given.id(), change).ifPresentOrElse(this::refuse, () -> {
-            Said.done("The rubric was saved.");
+            Said.done(change.after().equals(change.before()) ? "The rubric is unchanged." : "The rubric was saved.");
             Desk.again();
         });
     }
