@@ -73,7 +73,7 @@ final class QueueList extends Nav {
                             boolean review = at.queue().needsReview(item);
                             state.add(
                                     new Glyph(review ? Mark.OPEN : Mark.DONE),
-                                    new Span(Count.points(mark.points()) + (review ? ", review" : "")));
+                                    new Span(review ? "review" : Count.points(mark.points())));
                             link.setTitle("Graded by " + mark.grader());
                             state.addClassName("num");
                         },

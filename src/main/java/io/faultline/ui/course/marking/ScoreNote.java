@@ -26,7 +26,7 @@ final class ScoreNote extends Div {
             var flag = new Told();
             flag.note(
                     "This score was given with an earlier rubric.",
-                    earlier + "Its points still count. Saving it again completes the review.");
+                    earlier + "The score still counts. Saving it again completes the review.");
             add(flag);
         }
     }
