@@ -7,6 +7,7 @@ import io.faultline.course.store.Chunks;
 import io.faultline.course.store.ResultJson;
 import io.faultline.workbench.Standings;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.AttemptIds;
 import io.faultline.workbench.model.CheckStanding;
 import io.faultline.workbench.model.Standing;
 import java.util.Collection;
@@ -58,8 +59,7 @@ final class AutomaticResults {
         sql.sql("""
                         select t.attempt_id, r.result from assigned_attempt t
                         join regrade_result r on r.job_id = t.judged_by and r.attempt_id = t.attempt_id
-                        where t.attempt_id in (:ids)""")
-                .param("ids", attempts.stream().map(AttemptId::value).toList())
+                        where t.attempt_id in\s""" + AttemptIds.sqlList(attempts))
                 .query(row -> {
                     results.put(new AttemptId(row.getLong("attempt_id")), ResultJson.read(row.getString("result")));
                 });

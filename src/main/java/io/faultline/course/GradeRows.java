@@ -23,10 +23,7 @@ final class GradeRows {
             List<Member> members,
             List<Grades.Basis> attempts,
             Map<PersonId, GradeOverride> awards) {
-        var byLearner = new LinkedHashMap<PersonId, List<AttemptGrade>>();
-        attempts.forEach(basis -> byLearner
-                .computeIfAbsent(basis.attempt().learner(), _ -> new ArrayList<>())
-                .add(basis.grade()));
+        var byLearner = byLearner(attempts);
         return members.stream()
                 .filter(member -> member.isIn()
                         || byLearner.containsKey(member.person().id())
@@ -40,7 +37,15 @@ final class GradeRows {
                 .toList();
     }
 
-    private static GradeRow row(
+    static Map<PersonId, List<AttemptGrade>> byLearner(List<Grades.Basis> attempts) {
+        var byLearner = new LinkedHashMap<PersonId, List<AttemptGrade>>();
+        attempts.forEach(basis -> byLearner
+                .computeIfAbsent(basis.attempt().learner(), _ -> new ArrayList<>())
+                .add(basis.grade()));
+        return byLearner;
+    }
+
+    static GradeRow row(
             Assignment assignment, Member member, List<AttemptGrade> grades, Optional<GradeOverride> award) {
         var counting = grades.stream()
                 .filter(AttemptGrade::counts)

@@ -2,22 +2,26 @@ package io.faultline.course;
 
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
-import io.faultline.course.access.Reason;
-import io.faultline.course.access.ClassRoll;
-import io.faultline.course.access.Audit;
-import io.faultline.course.access.Teaching;
+
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
 import io.faultline.account.PersonId;
+import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.Member;
 import io.faultline.course.grades.AttemptGrade;
+import io.faultline.course.grades.GradeMatrix;
 import io.faultline.course.grades.GradeRow;
+import io.faultline.course.grades.LearnerOrder;
 import io.faultline.course.grades.MyGrade;
 import io.faultline.course.grades.ReleaseResult;
 import io.faultline.course.marks.GradeOverride;
@@ -40,6 +44,7 @@ public class Gradebook {
 
     private final Teaching teaching;
     private final Grades grades;
+    private final GradeMatrices matrices;
     private final Details details;
     private final AwardTable awards;
     private final AssignmentTables assignments;
@@ -53,6 +58,7 @@ public class Gradebook {
     Gradebook(
             Teaching teaching,
             Grades grades,
+            GradeMatrices matrices,
             Details details,
             AwardTable awards,
             AssignmentTables assignments,
@@ -64,6 +70,7 @@ public class Gradebook {
             InstantSource clock) {
         this.teaching = teaching;
         this.grades = grades;
+        this.matrices = matrices;
         this.details = details;
         this.awards = awards;
         this.assignments = assignments;
@@ -73,6 +80,13 @@ public class Gradebook {
         this.audit = audit;
         this.current = current;
         this.clock = clock;
+    }
+
+    /// Returns the grades and totals of a class for all its assignments, in surname order.
+    @ForInstructors
+    public GradeMatrix matrix(ClassId id) {
+        var matrix = matrices.load(teaching.own(id, VIEW), matrices.columns(id));
+        return new GradeMatrix(matrix.columns(), LearnerOrder.SURNAME.sort(matrix.rows(), GradeMatrix.Row::name));
     }
 
     /// A line for everybody in the class, in the order of their names; whoever has left is there as long as

@@ -19,10 +19,12 @@ import io.faultline.course.roster.RosterChoices;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.model.AttemptId;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -193,7 +195,8 @@ class GradebookTest {
         assertThatThrownBy(() -> room.gradebook.history(attempt)).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> room.gradebook.queues(assignment.id())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> room.gradebook.release(assignment.id())).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> room.exports.grades(room.theClass().id(), ExportShape.CANVAS, Locale.ENGLISH))
+        assertThatThrownBy(() -> room.exports.grades(
+                        room.theClass().id(), Set.of(assignment.id()), ExportShape.CANVAS, Locale.ENGLISH))
                 .isInstanceOf(AccessDeniedException.class);
     }
 
@@ -237,15 +240,15 @@ class GradebookTest {
         room.atTheDesk();
         var id = room.theClass().id();
         room.rosters.apply(room.rosters.preview(id, "Name,Email\nZoë,zoe@example.org\nAdam,"), RosterChoices.NONE);
-        var export = room.exports.grades(id, ExportShape.MOODLE_BY_EMAIL, Locale.ENGLISH);
-        assertThat(export.csv().lines())
+        var export = room.exports.grades(id, Set.of(assignment.id()), ExportShape.MOODLE_BY_EMAIL, Locale.ENGLISH);
+        assertThat(new String(export.content(), StandardCharsets.UTF_8).substring(1).lines())
                 .containsExactly("ID number,Username,Email address,Name,A draft", "\"\",,zoe@example.org,Zoë,100.00");
         assertThat(export.leftOut())
                 .extracting(member -> member.person().name())
                 .containsExactly("Adam");
         assertThat(room.audited(AuditKind.EXPORTED))
                 .singleElement()
-                .satisfies(entry -> assertThat(entry.became()).isEqualTo("Moodle, by email address"));
+                .satisfies(entry -> assertThat(entry.became()).isEqualTo("Moodle, by email address (unreleased grades)"));
     }
 
     private Assignment given(Mode mode) {

@@ -1,9 +1,9 @@
 package io.faultline.course.export;
 
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.grades.GradeMatrix;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// For Canvas's gradebook upload: five columns about the person, then one for each assignment, and a second
 /// line with what each is worth. Canvas finds people by its ID, the SIS IDs, or the name, and an assignment
@@ -14,31 +14,25 @@ final class CanvasCsv {
 
     private CanvasCsv() {}
 
-    static String write(GradeTable table) {
+    static String write(GradeMatrix table) {
         var sheet = new Sheet();
         var heading = new ArrayList<>(List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section"));
         var worth = new ArrayList<>(List.of("    Points Possible", "", "", "", ""));
-        var titles = Titles.of(table.columns());
-        for (int i = 0; i < titles.size(); i++) {
-            var column = table.columns().get(i);
-            heading.add(Sheet.text(heading(titles.get(i), column)));
-            worth.add(Integer.toString(column.lab().possible()));
+        for (var column : table.columns()) {
+            heading.add(Sheet.text(heading(column.heading(), column.assignment())));
+            worth.add(Integer.toString(column.maximum()));
         }
         sheet.row(heading);
         sheet.row(worth);
         for (var row : table.rows()) {
-            var identity = row.member().identity();
+            var identity = row.learner().identity();
             var cells = new ArrayList<>(List.of(
-                    Sheet.text(row.member().person().name()),
+                    Sheet.text(row.name()),
                     Sheet.text(identity.canvasId()),
                     Sheet.text(identity.studentId()),
                     Sheet.text(identity.login()),
                     Sheet.text(identity.section())));
-            table.columns()
-                    .forEach(
-                            column -> cells.add(Optional.ofNullable(row.points().get(column.id()))
-                                    .map(Sheet::number)
-                                    .orElse("")));
+            row.cells().forEach(cell -> cells.add(Sheet.points(cell)));
             sheet.row(cells);
         }
         return sheet.toString();

@@ -1,14 +1,53 @@
 package io.faultline.course.export;
 
 import io.faultline.course.classes.Member;
+import io.faultline.course.grades.GradeCell;
+import io.faultline.course.grades.GradeMatrix;
 import java.util.List;
 
-/// A file for another gradebook.
-///
-/// @param leftOut whom that gradebook could not find: their column is empty on our roster
-public record GradeExport(String fileName, String csv, List<Member> leftOut) {
+/// An exported file, with what the instructor should know before downloading it.
+public final class GradeExport {
 
-    public GradeExport {
-        leftOut = List.copyOf(leftOut);
+    private final String fileName;
+    private final String contentType;
+    private final byte[] content;
+    private final List<Member> leftOut;
+    private final List<String> unreleased;
+    private final long incomplete;
+
+    GradeExport(String fileName, String contentType, byte[] content, GradeMatrix matrix, List<Member> leftOut) {
+        this.fileName = fileName;
+        this.contentType = contentType;
+        this.content = content;
+        this.leftOut = List.copyOf(leftOut);
+        this.unreleased = matrix.unreleased();
+        this.incomplete = matrix.count(GradeCell.Status.TO_GRADE);
+    }
+
+    public String fileName() {
+        return fileName;
+    }
+
+    public String contentType() {
+        return contentType;
+    }
+
+    public byte[] content() {
+        return content.clone();
+    }
+
+    /// Returns the learners who are omitted because the roster lacks the identifier that the format requires.
+    public List<Member> leftOut() {
+        return leftOut;
+    }
+
+    /// Returns the headings of the exported assignments whose grades are not released.
+    public List<String> unreleased() {
+        return unreleased;
+    }
+
+    /// Returns the number of grades that can still rise because written answers wait for grading.
+    public long incomplete() {
+        return incomplete;
     }
 }

@@ -2,9 +2,9 @@ package io.faultline.course.export;
 
 import io.faultline.course.classes.Identity;
 import io.faultline.course.classes.Member;
+import io.faultline.course.grades.GradeMatrix;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /// For Moodle's "Import: CSV file". Whoever imports maps one column to the user and each title to a grade item, so
@@ -14,31 +14,27 @@ final class MoodleCsv {
 
     private MoodleCsv() {}
 
-    static List<Member> leftOut(GradeTable table, ExportShape shape) {
+    static List<Member> leftOut(GradeMatrix table, ExportShape shape) {
         return table.rows().stream()
-                .map(GradeTable.Row::member)
+                .map(GradeMatrix.Row::learner)
                 .filter(member -> key(shape).apply(member.identity()).isEmpty())
                 .toList();
     }
 
-    static String write(GradeTable table, ExportShape shape) {
+    static String write(GradeMatrix table, ExportShape shape) {
         var sheet = new Sheet();
         var heading = new ArrayList<>(List.of("ID number", "Username", "Email address", "Name"));
-        Titles.of(table.columns()).forEach(title -> heading.add(Sheet.text(title)));
+        table.columns().forEach(column -> heading.add(Sheet.text(column.heading())));
         sheet.row(heading);
         for (var row : table.rows()) {
-            var identity = row.member().identity();
+            var identity = row.learner().identity();
             if (!key(shape).apply(identity).isEmpty()) {
                 var cells = new ArrayList<>(List.of(
                         Sheet.text(identity.studentId()),
                         Sheet.text(identity.login()),
                         Sheet.text(identity.email()),
-                        Sheet.text(row.member().person().name())));
-                table.columns()
-                        .forEach(column ->
-                                cells.add(Optional.ofNullable(row.points().get(column.id()))
-                                        .map(Sheet::number)
-                                        .orElse("")));
+                        Sheet.text(row.name())));
+                row.cells().forEach(cell -> cells.add(Sheet.points(cell)));
                 sheet.row(cells);
             }
         }
@@ -49,7 +45,7 @@ final class MoodleCsv {
         return switch (shape) {
             case MOODLE_BY_ID_NUMBER -> Identity::studentId;
             case MOODLE_BY_USERNAME -> Identity::login;
-            case MOODLE_BY_EMAIL, CANVAS, SPREADSHEET -> Identity::email;
+            case MOODLE_BY_EMAIL, CANVAS, SPREADSHEET, WORKBOOK -> Identity::email;
         };
     }
 }

@@ -1,8 +1,8 @@
 package io.faultline.course.export;
 
+import io.faultline.course.grades.GradeCell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,10 +14,21 @@ import org.apache.commons.csv.CSVPrinter;
 /// Numbers are our own.
 final class Sheet {
 
-    private static final Pattern FORMULA = Pattern.compile("^\\s*[=+\\-@].*|^[\\t\\r\\n].*", Pattern.DOTALL);
+    private static final String FORMULA_SIGN = "[=+\\-@＝＋－＠]";
 
-    private static final Pattern CONVERTED = Pattern.compile("(?i)0\\d+|\\d{12,}|\\d+e\\d+|\\d{1,4}([-/.]\\d{1,4}){1,2}"
-            + "|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[- ]?\\d{1,4}");
+    private static final Pattern FORMULA =
+            Pattern.compile("^[\\s\\p{Z}\\p{Cf}]*" + FORMULA_SIGN + ".*|^[\\t\\r\\n].*", Pattern.DOTALL);
+
+    /// A spreadsheet that expects semicolons or tabs starts a new cell inside a comma-separated value, quoted or not.
+    private static final Pattern INNER_FORMULA = Pattern.compile("(?<=[;\\t\\r\\n])(?=\"*" + FORMULA_SIGN + ")");
+
+    private static final String MONTH = "(jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?"
+            + "|sep(t|tember)?|oct(ober)?|nov(ember)?|dec(ember)?)";
+
+    /// Numbers, times, dates and truth values, except short whole numbers, which a spreadsheet shows unchanged.
+    private static final Pattern CONVERTED = Pattern.compile("(?i)(?!(0|[1-9]\\d{0,10})$)"
+            + "([($€£.]?\\d[\\d.,:/ -]*(e[+-]?\\d+|[%)€]|[ap]m)?|true|false"
+            + "|" + MONTH + "[- ]?\\d[\\d, -]*|\\d{1,2}[-. ]*" + MONTH + "[\\d -]*)");
 
     private final StringBuilder text = new StringBuilder();
     private final CSVPrinter printer;
@@ -45,7 +56,8 @@ final class Sheet {
     }
 
     static String text(String value) {
-        return FORMULA.matcher(value).matches() ? "'" + value : value;
+        var guarded = INNER_FORMULA.matcher(value).replaceAll("'");
+        return FORMULA.matcher(value).matches() ? "'" + guarded : guarded;
     }
 
     /// The same sign by sign: a spreadsheet would make 7 of `007`, 1.2E+12 of a long number, and a day of `10-12`.
@@ -53,8 +65,11 @@ final class Sheet {
         return CONVERTED.matcher(value).matches() ? "=\"" + value + "\"" : text(value);
     }
 
-    static String number(BigDecimal points) {
-        return points.setScale(2, RoundingMode.HALF_UP).toPlainString();
+    /// Returns the points with two decimal places, or an empty text if there is no grade.
+    static String points(GradeCell cell) {
+        return cell.points()
+                .map(points -> points.setScale(2, RoundingMode.HALF_UP).toPlainString())
+                .orElse("");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.faultline.course.export;
 
+import io.faultline.course.grades.GradeMatrix;
 import java.nio.charset.StandardCharsets;
 import java.text.DecimalFormatSymbols;
 import java.util.ArrayList;
@@ -32,24 +33,21 @@ public final class SpreadsheetCsv {
         return DecimalFormatSymbols.getInstance(country).getDecimalSeparator();
     }
 
-    static String write(GradeTable table, Locale country) {
+    static String write(GradeMatrix table, Locale country) {
         char point = point(country);
         var sheet = sheet(country);
         var heading = new ArrayList<>(List.of("Name", "ID number", "Username", "Email address", "Section"));
-        Titles.of(table.columns()).forEach(title -> heading.add(Sheet.text(title)));
+        table.columns().forEach(column -> heading.add(Sheet.exact(column.heading())));
         sheet.row(heading);
         for (var row : table.rows()) {
-            var identity = row.member().identity();
+            var identity = row.learner().identity();
             var cells = new ArrayList<>(List.of(
-                    Sheet.text(row.member().person().name()),
+                    Sheet.exact(row.name()),
                     Sheet.exact(identity.studentId()),
                     Sheet.exact(identity.login()),
-                    Sheet.text(identity.email()),
+                    Sheet.exact(identity.email()),
                     Sheet.exact(identity.section())));
-            for (var column : table.columns()) {
-                var points = row.points().get(column.id());
-                cells.add(points == null ? "" : Sheet.number(points).replace('.', point));
-            }
+            row.cells().forEach(cell -> cells.add(Sheet.points(cell).replace('.', point)));
             sheet.row(cells);
         }
         return sheet.toString();

@@ -1,5 +1,5 @@
-/// Grades as files that other gradebooks read. Start at [io.faultline.course.export.GradeCsv]. It does not know where
-/// grades come from.
+/// Grades as files that other gradebooks read. Start at [io.faultline.course.export.GradeFiles]. It does not know
+/// where grades come from.
 @NullMarked
 @NamedInterface("export")
 package io.faultline.course.export;

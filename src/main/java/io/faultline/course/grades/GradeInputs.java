@@ -36,15 +36,12 @@ public record GradeInputs(
 
     /// As if the lab had no such checks.
     GradeInputs without(Set<String> ids) {
-        return new GradeInputs(
-                checks.stream().filter(one -> !ids.contains(one.check())).toList(),
-                deductions,
-                voided,
-                marks,
-                overrides,
-                number,
-                worth,
-                late);
+        return withChecks(
+                checks.stream().filter(one -> !ids.contains(one.check())).toList());
+    }
+
+    GradeInputs withChecks(List<CheckResult> others) {
+        return new GradeInputs(others, deductions, voided, marks, overrides, number, worth, late);
     }
 
     public Optional<ManualMark> mark(String check) {

@@ -89,6 +89,13 @@ public record GradeSheet(
         return other.possible.signum() == 0 ? this : other;
     }
 
+    /// Returns the sheet as it would be if every ungraded answer got full points.
+    public GradeSheet bestCase() {
+        return of(inputs.withChecks(checks.stream()
+                .map(line -> line.isWaiting() ? line.result().inFull() : line.result())
+                .toList()));
+    }
+
     /// The attempt that counts: the one worth most, and of equals the first. So trying again never lowers a grade.
     public static Optional<GradeSheet> best(List<GradeSheet> attempts) {
         return attempts.stream().reduce((one, other) -> other.isWorthMoreThan(one) ? other : one);

@@ -17,12 +17,14 @@ final class AwardPart extends Div {
     private final Awards awards;
     private final Assignment given;
     private final GradeRow row;
+    private final boolean editable;
     private final Runnable changed;
 
-    AwardPart(Awards awards, Assignment given, GradeRow row, Runnable changed) {
+    AwardPart(Awards awards, Assignment given, GradeRow row, boolean editable, Runnable changed) {
         this.awards = awards;
         this.given = given;
         this.row = row;
+        this.editable = editable;
         this.changed = changed;
         addClassName("award");
         rest();
@@ -36,6 +38,9 @@ final class AwardPart extends Div {
             words.addClassName("sheet-given");
             add(words);
         });
+        if (!editable) {
+            return;
+        }
         var open = new NativeButton(
                 row.award().isPresent() ? "Edit final grade override…" : "Override final grade…", _ -> edit());
         open.addClassNames("btn", "small", "quiet");

@@ -11,16 +11,16 @@ import io.faultline.course.classes.CourseClass;
 /// Which column of Canvas each assignment goes to. Without a number Canvas makes a new column.
 final class CanvasColumns extends Div {
 
-    CanvasColumns(Assignments assignments, CourseClass one) {
+    CanvasColumns(Assignments assignments, CourseClass one, Runnable changed) {
         addClassName("canvas-columns");
         var says = new Paragraph("Canvas matches columns by assignment ID, the last number in the assignment's URL. "
                 + "Without an ID, it creates a new column.");
         says.addClassNames("dim", "s");
         add(says);
-        assignments.of(one.id()).forEach(given -> add(field(assignments, given)));
+        assignments.of(one.id()).forEach(given -> add(field(assignments, given, changed)));
     }
 
-    private static TextField field(Assignments assignments, Assignment given) {
+    private static TextField field(Assignments assignments, Assignment given, Runnable changed) {
         var number = new TextField(given.title());
         number.setValue(given.canvasId());
         number.setPlaceholder("Canvas ID");
@@ -33,6 +33,7 @@ final class CanvasColumns extends Div {
                     number.setInvalid(true);
                 }
             }
+            changed.run();
         });
         return number;
     }

@@ -4,22 +4,27 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Article;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H4;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.PassMark;
+import io.faultline.course.grades.TaskFailures;
+import io.faultline.lab.Lab;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import java.util.List;
+import java.util.Optional;
 
 /// An assignment in the list of grades: what is done, what waits, who is where between nothing and all points.
 final class GradeSummary extends Article {
 
     private static final int BINS = 10;
 
-    GradeSummary(CourseClass one, Assignment given, List<GradeRow> rows, PassMark pass) {
+    GradeSummary(CourseClass one, Assignment given, List<GradeRow> rows, Optional<Lab> lab) {
+        var pass = PassMark.of(lab);
         addClassName("grade-summary");
         var lines = rows.stream().map(row -> BookLine.of(row, pass)).toList();
         var title = new H4(new Anchor(Desk.path(one, "grades", given.id()), given.title()));
@@ -36,6 +41,14 @@ final class GradeSummary extends Article {
                 state(BookFilter.Only.WAITS.count(lines), "to grade", Mark.UNMONITORED, "isolated"),
                 state(BookFilter.Only.NEEDS_LOOK.count(lines), "to review", Mark.UNMONITORED, "isolated"),
                 spread(rows, pass));
+        var tasks = TaskFailures.of(rows);
+        if (!tasks.isEmpty() && tasks.getFirst().failed() > 0) {
+            var worst = tasks.getFirst();
+            var mostFailed = new Paragraph("Most failed task (" + worst.failed() + " of " + worst.graded() + "): "
+                    + FailedTasksDialog.name(worst, tasks, lab));
+            mostFailed.addClassNames("most-failed", "dim", "s");
+            add(mostFailed);
+        }
     }
 
     private static Span state(long count, String words, Mark mark, String tone) {

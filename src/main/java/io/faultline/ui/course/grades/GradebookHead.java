@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.select.Select;
 import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.ui.course.Desk;
@@ -17,7 +18,14 @@ import java.util.List;
 /// Which assignment this is, and what can be done with all of its grades at once.
 final class GradebookHead extends Div {
 
-    GradebookHead(CourseClass one, Assignment given, List<Assignment> all, Gradebook gradebook, List<GradeRow> rows) {
+    GradebookHead(
+            Desk desk,
+            CourseClass one,
+            Assignment given,
+            List<Assignment> all,
+            Gradebook gradebook,
+            List<GradeRow> rows,
+            Runnable showFailedTasks) {
         addClassName("page-head");
         var back = new Anchor(Desk.path(one, "grades"), "‹ Gradebook");
         back.addClassName("back");
@@ -30,9 +38,21 @@ final class GradebookHead extends Div {
                 .ifPresent(at -> add(tag("released " + LocalTimes.ofBrowser().day(at))));
         var grow = new Span();
         grow.addClassName("grow");
-        var regrade = new Anchor(Desk.path(one, "regrade", given.id()), "Regrade…");
-        regrade.addClassName("btn");
-        add(grow, regrade, marking(one, given, gradebook), release(gradebook, given, rows));
+        var failedTasks = new NativeButton("Most failed tasks", _ -> showFailedTasks.run());
+        failedTasks.addClassName("btn");
+        add(grow, failedTasks);
+        boolean manages = desk.allows(one, ClassPermission.MANAGE);
+        if (manages) {
+            var regrade = new Anchor(Desk.path(one, "regrade", given.id()), "Regrade…");
+            regrade.addClassName("btn");
+            add(regrade);
+        }
+        if (desk.allows(one, ClassPermission.GRADE)) {
+            add(marking(one, given, gradebook));
+        }
+        if (manages) {
+            add(release(gradebook, given, rows));
+        }
     }
 
     private static Select<Assignment> switcher(CourseClass one, Assignment given, List<Assignment> all) {

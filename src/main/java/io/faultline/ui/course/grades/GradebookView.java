@@ -17,6 +17,7 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.PassMark;
+import io.faultline.course.grades.TaskFailures;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Figures;
@@ -83,7 +84,8 @@ class GradebookView extends Div implements BeforeEnterObserver, HasDynamicTitle,
         lines.clear();
         rows.forEach(row -> lines.add(BookLine.of(row, pass)));
         removeAll();
-        add(new GradebookHead(into, wanted, assignments.of(into.id()), gradebook, rows));
+        add(new GradebookHead(
+                desk, into, wanted, assignments.of(into.id()), gradebook, rows, () -> showFailedTasks(wanted)));
         if (rows.isEmpty()) {
             add(new Nothing("This class has no learners yet. Learners are listed here as soon as they join."));
             return;
@@ -102,6 +104,10 @@ class GradebookView extends Div implements BeforeEnterObserver, HasDynamicTitle,
         both.addClassName("master-detail");
         add(tools, both);
         filter(filter);
+    }
+
+    private void showFailedTasks(Assignment wanted) {
+        new FailedTasksDialog(wanted.title(), TaskFailures.of(rows), labs.of(wanted.lab())).open();
     }
 
     private void toggle(BookFilter.Only only) {

@@ -11,6 +11,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.AttemptGrade;
 import io.faultline.course.grades.CheckLine;
@@ -37,6 +38,8 @@ final class SheetPane extends Section {
     private final Assignment given;
     private final GradeRow row;
     private final Runnable changed;
+    private final boolean mayOverride;
+    private final boolean mayGrade;
     private final Div content = new Div();
 
     SheetPane(Sheets sheets, CourseClass one, Assignment given, GradeRow row, Runnable changed) {
@@ -45,6 +48,8 @@ final class SheetPane extends Section {
         this.given = given;
         this.row = row;
         this.changed = changed;
+        mayOverride = sheets.desk().allows(one, ClassPermission.MANAGE);
+        mayGrade = sheets.desk().allows(one, ClassPermission.GRADE);
         addClassName("sheet-pane");
         var person = row.learner().person();
         getElement().setAttribute("aria-label", "Score sheet for " + person.name());
@@ -55,10 +60,11 @@ final class SheetPane extends Section {
         grow.addClassName("grow");
         var head = new Div(new H4(person.name()), grow, close);
         head.addClassName("sheet-head");
-        add(head, new SheetFigure(row), new AwardPart(sheets.awards(), given, row, changed));
+        add(head, new SheetFigure(row), new AwardPart(sheets.awards(), given, row, mayOverride, changed));
         var attempts = sheets.gradebook().attempts(given.id(), person.id());
         if (attempts.isEmpty()) {
-            add(new Nothing("This learner has no attempts. You can still override the final grade."));
+            add(new Nothing(
+                    "This learner has no attempts." + (mayOverride ? " You can still override the final grade." : "")));
             return;
         }
         var first = row.counting().or(row::latest).orElse(attempts.getLast());
@@ -131,7 +137,7 @@ final class SheetPane extends Section {
                 before.isPresent() ? "Edit override…" : "Override…",
                 "Override: " + check,
                 () -> new OverrideForm(line.result().possible(), before, deciding(id, check), changed, () -> show(id)));
-        if (line.isWaiting() || line.mark().isPresent()) {
+        if (mayGrade && (line.isWaiting() || line.mark().isPresent())) {
             var mark = new Anchor(
                     Desk.path(one, "marking", given.id(), check, id), line.isWaiting() ? "Grade" : "Edit score");
             mark.addClassNames("btn", "small");
@@ -156,7 +162,10 @@ final class SheetPane extends Section {
         return place;
     }
 
-    private static void rest(Div place, String words, String label, java.util.function.Supplier<OverrideForm> form) {
+    private void rest(Div place, String words, String label, java.util.function.Supplier<OverrideForm> form) {
+        if (!mayOverride) {
+            return;
+        }
         var open = new NativeButton(words);
         open.addClickListener(_ -> {
             place.removeAll();

@@ -7,11 +7,12 @@ import io.faultline.course.Marking;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.GradeRow;
+import io.faultline.ui.course.Desk;
 import java.time.InstantSource;
 
 /// Makes score sheets: holds what they ask and what they tell.
 @SpringComponent
-record Sheets(Gradebook gradebook, Marking marking, Awards awards, AttemptLabs labs, InstantSource clock) {
+record Sheets(Desk desk, Gradebook gradebook, Marking marking, Awards awards, AttemptLabs labs, InstantSource clock) {
 
     /// @param changed called when somebody decided something in it
     SheetPane of(CourseClass one, Assignment given, GradeRow row, Runnable changed) {

@@ -1,0 +1,116 @@
+package io.faultline.course;
+
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.assignments.Allowance;
+import io.faultline.course.assignments.Assignment;
+import io.faultline.course.assignments.Dates;
+import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.CourseClass;
+import io.faultline.course.classes.Member;
+import io.faultline.course.grades.AttemptGrade;
+import io.faultline.course.grades.GradeCell;
+import io.faultline.course.grades.GradeCell.Status;
+import io.faultline.course.grades.GradeMatrix;
+import io.faultline.course.grades.GradeRow;
+import io.faultline.course.store.AssignmentTables;
+import io.faultline.course.store.AwardTable;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/// Loads the [GradeMatrix] of a class, with a few queries for each assignment and none for each learner.
+@Component
+final class GradeMatrices {
+
+    private final AssignmentTables assignments;
+    private final Grades grades;
+    private final AwardTable awards;
+    private final ClassRoll roll;
+    private final InstantSource clock;
+
+    GradeMatrices(AssignmentTables assignments, Grades grades, AwardTable awards, ClassRoll roll, InstantSource clock) {
+        this.assignments = assignments;
+        this.grades = grades;
+        this.awards = awards;
+        this.roll = roll;
+        this.clock = clock;
+    }
+
+    List<GradeMatrix.Column> columns(ClassId id) {
+        return GradeMatrix.Column.of(assignments.of(id));
+    }
+
+    /// Returns the rows in the order of joining. A withdrawn learner has one only with an attempt or a grade.
+    GradeMatrix load(CourseClass courseClass, List<GradeMatrix.Column> columns) {
+        var members = roll.of(courseClass.id());
+        var now = clock.instant();
+        var cellsByColumn = columns.stream()
+                .map(column -> cells(courseClass, column.assignment(), members, now))
+                .toList();
+        var rows = new ArrayList<GradeMatrix.Row>();
+        for (int i = 0; i < members.size(); i++) {
+            var cells = new ArrayList<GradeCell>();
+            for (var column : cellsByColumn) {
+                cells.add(column.get(i));
+            }
+            if (members.get(i).isIn() || cells.stream().anyMatch(cell -> cell.status() != Status.WITHDRAWN)) {
+                rows.add(GradeMatrix.Row.of(members.get(i), columns, cells));
+            }
+        }
+        return new GradeMatrix(columns, rows);
+    }
+
+    private List<GradeCell> cells(CourseClass courseClass, Assignment assignment, List<Member> members, Instant now) {
+        var attempts = GradeRows.byLearner(grades.of(assignment));
+        var overrides = awards.of(assignment.id());
+        var allowances = assignments.allowances(assignment.id()).stream()
+                .collect(Collectors.toMap(Allowance::learner, Function.identity()));
+        var cells = new ArrayList<GradeCell>();
+        for (var member : members) {
+            var learner = member.person().id();
+            var own = attempts.getOrDefault(learner, List.of());
+            var row = GradeRows.row(assignment, member, own, Optional.ofNullable(overrides.get(learner)));
+            if (row.points().isPresent()) {
+                cells.add(new GradeCell(awaitsGrading(row, own) ? Status.TO_GRADE : Status.GRADED, row.points()));
+            } else {
+                var dates = assignment.datesFor(Optional.ofNullable(allowances.get(learner)));
+                cells.add(GradeCell.of(withoutGrade(member, !own.isEmpty(), isPastDeadline(courseClass, dates, now))));
+            }
+        }
+        return cells;
+    }
+
+    /// An ungraded answer also matters in an attempt that does not count yet, if it can make that attempt the best.
+    private static boolean awaitsGrading(GradeRow row, List<AttemptGrade> attempts) {
+        if (row.award().isPresent()) {
+            return false;
+        }
+        var counted = row.counting().orElseThrow().sheet();
+        return attempts.stream()
+                .filter(attempt -> attempt.isHandedIn() && attempt.sheet().waiting().signum() > 0)
+                .anyMatch(attempt -> attempt.sheet().bestCase().isWorthMoreThan(counted));
+    }
+
+    private static Status withoutGrade(Member member, boolean started, boolean pastDeadline) {
+        if (!member.isIn()) {
+            return started ? Status.IN_PROGRESS : Status.WITHDRAWN;
+        }
+        if (pastDeadline) {
+            return started ? Status.OVERDUE : Status.MISSING;
+        }
+        return started ? Status.IN_PROGRESS : Status.NOT_DUE;
+    }
+
+    /// Closing a class closes the assignments that had opened by then.
+    private static boolean isPastDeadline(CourseClass courseClass, Dates dates, Instant now) {
+        return courseClass
+                .closedAt()
+                .map(closed -> !closed.isBefore(dates.opensAt()))
+                .orElseGet(() -> dates.dueAt().filter(now::isAfter).isPresent() || dates.isClosed(now));
+    }
+}

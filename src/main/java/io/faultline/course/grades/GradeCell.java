@@ -1,0 +1,58 @@
+package io.faultline.course.grades;
+
+import java.math.BigDecimal;
+import java.util.Optional;
+
+/// One learner's result for one assignment.
+///
+/// @param points on the scale of the assignment; present if the status is `GRADED` or `TO_GRADE`
+public record GradeCell(Status status, Optional<BigDecimal> points) {
+
+    /// Decides how a cell enters the [WeightedTotal].
+    public enum Status {
+        GRADED("Graded"),
+        /// Written answers that can still raise the grade have not been graded.
+        TO_GRADE("To grade"),
+        /// The deadline has passed, and the learner has not started.
+        MISSING("Missing"),
+        /// The deadline has passed, and the learner has started but not submitted.
+        OVERDUE("Overdue"),
+        IN_PROGRESS("In progress"),
+        NOT_DUE("Not due"),
+        /// The learner left the class without starting.
+        WITHDRAWN("Withdrawn");
+
+        private final String label;
+
+        Status(String label) {
+            this.label = label;
+        }
+
+        public String label() {
+            return label;
+        }
+    }
+
+    /// Returns a cell without points.
+    public static GradeCell of(Status status) {
+        return new GradeCell(status, Optional.empty());
+    }
+
+    public static GradeCell graded(BigDecimal points) {
+        return new GradeCell(Status.GRADED, Optional.of(points));
+    }
+
+    /// Returns the points that enter the total, or nothing if the total leaves this assignment out.
+    public Optional<BigDecimal> countedPoints() {
+        return switch (status) {
+            case GRADED -> points;
+            case MISSING, OVERDUE -> Optional.of(BigDecimal.ZERO);
+            case TO_GRADE, IN_PROGRESS, NOT_DUE, WITHDRAWN -> Optional.empty();
+        };
+    }
+
+    /// Returns whether the learner has done work that should count by now but has no final grade.
+    public boolean isPending() {
+        return status == Status.TO_GRADE || status == Status.OVERDUE;
+    }
+}

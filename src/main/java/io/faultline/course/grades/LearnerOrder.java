@@ -1,0 +1,106 @@
+package io.faultline.course.grades;
+
+import io.faultline.account.PersonName;
+import java.lang.Character.UnicodeScript;
+import java.text.CollationKey;
+import java.text.Collator;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/// An alphabetical order of names that is the same in every locale.
+public enum LearnerOrder {
+    /// By the surname, which is derived from the name because the roster stores a name as one text.
+    SURNAME,
+    /// By the name as shown.
+    NAME;
+
+    private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]+");
+
+    /// The ID that tells namesakes apart, or a nickname.
+    private static final Pattern PARENTHESES = Pattern.compile("\\([^()]*\\)");
+
+    /// Case matters for the short ones: Ma, Ba and Ii are surnames.
+    private static final Pattern SUFFIX = Pattern.compile(
+            "(,\\s*|\\s+)((?i:jr|sr|esq|ph\\.? ?d|[bm]\\.? ?sc)|II|III|IV|M\\.?D|MBA|[BM]\\.A|[BM]\\.?Eng)\\.?$"
+                    + "|,\\s*(V|VI|VII|Dr|[BM]A)\\.?$");
+
+    private static final Set<String> PARTICLES = Set.of(
+            "al", "da", "das", "de", "del", "della", "den", "der", "di", "dos", "du", "el", "la", "le", "st.", "ten",
+            "ter", "van", "von", "zu");
+
+    private static final Set<UnicodeScript> SURNAME_FIRST =
+            Set.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA, UnicodeScript.KATAKANA, UnicodeScript.HANGUL);
+
+    private record Keyed<T>(T item, List<CollationKey> words, CollationKey accents, String name) {}
+
+    /// Returns the items in this order. Items with identical names keep their order.
+    public <T> List<T> sort(List<T> items, Function<T, String> nameOf) {
+        var collator = Collator.getInstance(Locale.ROOT);
+        collator.setDecomposition(Collator.CANONICAL_DECOMPOSITION);
+        return items.stream()
+                .map(item -> keyed(item, nameOf.apply(item), collator))
+                .sorted(Comparator.<Keyed<T>, List<CollationKey>>comparing(Keyed::words, LearnerOrder::compare)
+                        .thenComparing(Keyed::accents)
+                        .thenComparing(Keyed::name))
+                .map(Keyed::item)
+                .toList();
+    }
+
+    private <T> Keyed<T> keyed(T item, String name, Collator collator) {
+        // The JDK's collator ignores spaces and puts Ł and Ø after Z, so it gets single words with these folded.
+        var keys = (this == SURNAME ? surnameFirst(name) : words(name))
+                .stream()
+                        .map(word -> collator.getCollationKey(PersonName.keyOf(word)))
+                        .toList();
+        return new Keyed<>(item, keys, collator.getCollationKey(name), name);
+    }
+
+    private static int compare(List<CollationKey> one, List<CollationKey> other) {
+        return Arrays.compare(one.toArray(CollationKey[]::new), other.toArray(CollationKey[]::new));
+    }
+
+    /// Returns the surname, followed by the other words of the name.
+    private static List<String> surnameFirst(String name) {
+        var bare = PARENTHESES.matcher(name).replaceAll(" ").strip();
+        for (var suffix = SUFFIX.matcher(bare); suffix.find(); suffix = SUFFIX.matcher(bare)) {
+            bare = bare.substring(0, suffix.start()).strip();
+        }
+        if (bare.isEmpty() || SURNAME_FIRST.contains(UnicodeScript.of(bare.codePointAt(0)))) {
+            return words(name);
+        }
+        int comma = bare.indexOf(',');
+        if (comma > 0) {
+            var surname = SUFFIX.matcher(bare.substring(0, comma).strip()).replaceFirst("");
+            return arrange(words(bare.substring(comma + 1)), words(surname));
+        }
+        var words = words(bare);
+        int start = words.size() - 1;
+        while (start > 1 && PARTICLES.contains(words.get(start - 1).toLowerCase(Locale.ROOT))) {
+            start--;
+        }
+        return start < 0 ? words : arrange(words.subList(0, start), words.subList(start, words.size()));
+    }
+
+    /// Lower-case particles go last, so that van der Berg is under B and De Luca is under D.
+    private static List<String> arrange(List<String> given, List<String> surname) {
+        int start = 0;
+        while (start < surname.size() - 1 && PARTICLES.contains(surname.get(start))) {
+            start++;
+        }
+        var arranged = new ArrayList<String>();
+        arranged.add(String.join(" ", surname.subList(start, surname.size())));
+        arranged.addAll(given);
+        arranged.addAll(surname.subList(0, start));
+        return arranged;
+    }
+
+    private static List<String> words(String text) {
+        return SPACES.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
+    }
+}
