@@ -64,6 +64,8 @@ final class GradeMatrixGrid extends Grid<GradeMatrix.Row> {
             addAssignment(courseClass, columns.get(i), i);
         }
         var details = appendHeaderRow();
+        details.getCell(getColumns().get(0)).setText("Name");
+        details.getCell(getColumns().get(1)).setText("weighted average");
         for (int i = 0; i < columns.size(); i++) {
             details.getCell(getColumns().get(i + 2)).setComponent(details(courseClass, columns.get(i)));
         }
