@@ -1,32 +1,31 @@
 package io.faultline.course;
 
 import io.faultline.course.access.PeriodicJob;
+import io.faultline.course.exams.ExamSchedules;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.workbench.Collector;
-import io.faultline.workbench.Standings;
+import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Standing;
 import java.time.InstantSource;
-import java.util.stream.Collectors;
+import java.util.ArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hands in what is still open when its assignment closes, so that a learner who forgot the button loses
-/// nothing, and one who goes on gains nothing. It comes by a little later than the minute, and may be late
-/// after a restart: what counts is the time at which the assignment closed ([Grades]).
+/// Submits the attempts whose time is up or whose assignment has closed, whether or not a page is open. The workbench
+/// has accepted nothing since the deadline, and [Grades] counts them as submitted then.
 final class Deadlines implements PeriodicJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(Deadlines.class);
     private static final int AT_ONCE = 500;
 
     private final AssignedAttempts attempts;
-    private final Standings standings;
+    private final ExamSchedules schedules;
     private final Collector collector;
     private final InstantSource clock;
 
-    Deadlines(AssignedAttempts attempts, Standings standings, Collector collector, InstantSource clock) {
+    Deadlines(AssignedAttempts attempts, ExamSchedules schedules, Collector collector, InstantSource clock) {
         this.attempts = attempts;
-        this.standings = standings;
+        this.schedules = schedules;
         this.collector = collector;
         this.clock = clock;
     }
@@ -34,32 +33,28 @@ final class Deadlines implements PeriodicJob {
     /// To be called now and then. Returns at once; what is handed in is in the journal a moment later.
     @Override
     public void runPeriodically() {
-        var now = clock.instant();
-        var due = attempts.closing(now, AT_ONCE).stream()
-                .filter(closing -> !closing.at().isAfter(now))
-                .map(AssignedAttempts.Closing::attempt)
-                .toList();
-        if (due.isEmpty()) {
-            return;
+        var due = new ArrayList<AttemptId>();
+        schedules.accessTo(attempts.closing(clock.instant())).forEach((id, access) -> {
+            if (access.state() == AttemptAccess.State.TIME_UP) {
+                due.add(id);
+            }
+        });
+        int submitted = 0;
+        for (int i = 0; i < due.size() && submitted < AT_ONCE; i++) {
+            submitted += collect(due.get(i)) ? 1 : 0;
         }
-        var handedIn = standings.of(due).stream()
-                .filter(standing -> standing.handedIn().isPresent())
-                .map(Standing::attempt)
-                .collect(Collectors.toSet());
-        due.stream().filter(handedIn::contains).forEach(this::done);
-        due.stream().filter(id -> !handedIn.contains(id)).forEach(this::collect);
     }
 
     /// Tried again the next time when it goes wrong; one bad attempt does not stop the others.
-    private void collect(AttemptId id) {
+    boolean collect(AttemptId id) {
         try {
-            collector.handIn(id).ifPresentOrElse(receipt -> receipt.thenRun(() -> done(id)), () -> done(id));
+            if (collector.handIn(id).isEmpty()) {
+                attempts.collected(id, clock.instant()); // it is closed, and can never be submitted
+            }
+            return true;
         } catch (RuntimeException | Error fault) {
-            LOG.warn("Attempt {} could not be submitted when its assignment closed", id, fault);
+            LOG.warn("Attempt {} could not be submitted at its deadline", id, fault);
+            return false;
         }
-    }
-
-    private void done(AttemptId id) {
-        attempts.collected(id, clock.instant());
     }
 }

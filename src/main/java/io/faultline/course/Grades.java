@@ -4,8 +4,10 @@ import io.faultline.account.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
-import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.Lateness;
+import io.faultline.course.exams.ExamSchedule;
+import io.faultline.course.exams.ExamSchedules;
+import io.faultline.course.exams.LearnerTiming;
 import io.faultline.course.grades.AttemptGrade;
 import io.faultline.course.grades.AutomaticResult;
 import io.faultline.course.grades.GradeInputs;
@@ -19,10 +21,8 @@ import io.faultline.course.store.MarkTables;
 import io.faultline.workbench.Standings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Standing;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -35,13 +35,16 @@ final class Grades {
     private final Standings standings;
     private final AutomaticResults results;
     private final MarkTables marks;
+    private final ExamSchedules schedules;
 
     Grades(
             AssignedAttempts attempts,
             AssignmentTables assignments,
             Standings standings,
             AutomaticResults results,
-            MarkTables marks) {
+            MarkTables marks,
+            ExamSchedules schedules) {
+        this.schedules = schedules;
         this.attempts = attempts;
         this.assignments = assignments;
         this.standings = standings;
@@ -95,6 +98,11 @@ final class Grades {
         }
     }
 
+    /// Returns the deadlines of all learners, after extra time, pauses and downtime.
+    ExamSchedule schedule(Assignment assignment) {
+        return schedules.of(assignment);
+    }
+
     /// Learner by learner, each one's attempts in their order.
     List<Basis> of(Assignment assignment) {
         return basis(assignment, attempts.of(assignment.id()));
@@ -120,6 +128,7 @@ final class Grades {
         var automatic = results.of(stands.values());
         var allowances = assignments.allowances(assignment.id()).stream()
                 .collect(Collectors.toMap(Allowance::learner, Function.identity()));
+        var schedule = all.size() == 1 ? schedules.of(assignment, all.getFirst().learner()) : schedule(assignment);
         return all.stream()
                 .flatMap(attempt -> Optional.ofNullable(stands.get(attempt.id()))
                         .map(standing -> basis(
@@ -130,7 +139,7 @@ final class Grades {
                                         .orElse(new AutomaticResult(List.of(), List.of(), false)),
                                 given.getOrDefault(attempt.id(), List.of()),
                                 overrides.getOrDefault(attempt.id(), List.of()),
-                                allowances))
+                                schedule.of(attempt, Optional.ofNullable(allowances.get(attempt.learner())))))
                         .stream())
                 .toList();
     }
@@ -142,10 +151,8 @@ final class Grades {
             AutomaticResult automatic,
             List<ManualMark> given,
             List<GradeOverride> overrides,
-            Map<PersonId, Allowance> allowances) {
-        var dates = assignment.datesFor(Optional.ofNullable(allowances.get(attempt.learner())));
-        var late = standing.handedIn()
-                .flatMap(receipt -> assignment.late().lateness(dates.dueAt(), taken(dates, receipt.at())));
+            LearnerTiming timing) {
+        var late = standing.handedIn().flatMap(receipt -> timing.lateness(receipt.at()));
         return new Basis(
                 attempt,
                 standing,
@@ -161,8 +168,5 @@ final class Grades {
                         late));
     }
 
-    /// What was still open when the assignment closed was taken then, whenever somebody came round to it.
-    private static Instant taken(Dates dates, Instant handedIn) {
-        return dates.closesAt().filter(handedIn::isAfter).orElse(handedIn);
-    }
+    
 }

@@ -1,22 +1,33 @@
 package io.faultline.course;
 
-import io.faultline.course.access.Teaching;
 import io.faultline.account.CurrentPerson;
+import io.faultline.course.access.Teaching;
+import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
+import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.Dates;
+import io.faultline.course.assignments.ExamConditions;
 import io.faultline.course.assignments.LateRule;
+import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
 import io.faultline.course.assignments.StartResult;
+import io.faultline.course.classes.CourseClass;
+import io.faultline.course.exams.ExamPolicy;
+import io.faultline.course.exams.ExamSchedules;
+import io.faultline.course.exams.ExamTables;
+import io.faultline.course.exams.LearnerTiming;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.CourseTables;
+import io.faultline.lab.Mode;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.Receipt;
+import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
 import java.time.Instant;
@@ -29,6 +40,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.dao.DuplicateKeyException;
 
 /// Opens a learner's attempts at an assignment.
 final class Starting {
@@ -37,6 +49,8 @@ final class Starting {
     private final AssignedAttempts attempts;
     private final CourseTables courses;
     private final Workbench workbench;
+    private final ExamSchedules schedules;
+    private final ExamTables exams;
     private final CurrentPerson current;
     private final RandomGenerator random;
     private final InstantSource clock;
@@ -49,6 +63,8 @@ final class Starting {
             AssignedAttempts attempts,
             CourseTables courses,
             Workbench workbench,
+            ExamSchedules schedules,
+            ExamTables exams,
             CurrentPerson current,
             RandomGenerator random,
             InstantSource clock) {
@@ -56,6 +72,8 @@ final class Starting {
         this.attempts = attempts;
         this.courses = courses;
         this.workbench = workbench;
+        this.schedules = schedules;
+        this.exams = exams;
         this.current = current;
         this.random = random;
         this.clock = clock;
@@ -68,8 +86,54 @@ final class Starting {
                 .findFirst()
                 .orElseThrow(() -> Teaching.noSuch("assignment"));
         synchronized (turns.get((int) (learner.value() % turns.size()))) {
-            return start(given);
+            try {
+                return start(given);
+            } catch (DuplicateKeyException startedOnAnotherServer) {
+                return start(given);
+            } catch (RestrictedException refused) {
+                return new StartResult.Unavailable(String.valueOf(refused.getMessage()));
+            }
         }
+    }
+
+    /// Returns an assignment of the caller with the dates and conditions that hold for them now.
+    MyAssignment describe(Assignment given, String className, Optional<Allowance> allowance, List<MyAttempt> tried) {
+        var courseClass = classOf(given);
+        var state = courseClass.isArchived()
+                ? ClassState.ARCHIVED
+                : courseClass.isOpen() ? ClassState.OPEN : ClassState.CLOSED;
+        var mine = MyAssignment.of(given, className, allowance, tried);
+        if (given.mode() != Mode.EXAM) {
+            return mine.with(mine.dates(), state, ExamConditions.NONE);
+        }
+        var timing = timing(given, allowance);
+        var settings = exams.settings(given);
+        return mine.with(
+                timing.dates(),
+                state,
+                new ExamConditions(
+                        timing.timeLimit(),
+                        mine.open().flatMap(_ -> timing.access().remaining(clock.instant())),
+                        timing.isPaused(),
+                        settings.closeAdvisor(),
+                        settings.closeSandbox()));
+    }
+
+    /// A deleted class is refused as if its assignments did not exist.
+    private CourseClass classOf(Assignment given) {
+        return courses.classesWith(current.require().id()).stream()
+                .filter(one -> one.id().equals(given.classId()))
+                .findFirst()
+                .orElseThrow(() -> Teaching.noSuch("assignment"));
+    }
+
+    /// Returns the deadlines of the caller's unsubmitted attempt, or else of their next one.
+    private LearnerTiming timing(Assignment given, Optional<Allowance> allowance) {
+        var learner = current.require().id();
+        var schedule = schedules.of(given, learner);
+        return attempts.unsubmitted(given.id(), learner)
+                .map(open -> schedule.of(open, allowance))
+                .orElseGet(() -> schedule.beforeStart(learner, allowance));
     }
 
     /// The caller's own attempts, by assignment; those that we lost are left out.
@@ -99,8 +163,15 @@ final class Starting {
 
     private StartResult start(Assignment given) {
         var learner = current.require().id();
+        var courseClass = classOf(given);
+        if (courseClass.isArchived()) {
+            return new StartResult.Unavailable(ExamPolicy.ARCHIVED);
+        }
+        RestrictedException.throwIf(
+                workbench.restrictions().ofAssignment(new Task.OfLab(given.lab().id()), given.mode()));
         var allowance = assignments.allowance(given.id(), learner);
-        var dates = given.datesFor(allowance);
+        var timing = timing(given, allowance);
+        var dates = timing.dates();
         var now = clock.instant();
         if (now.isBefore(dates.opensAt())) {
             return new StartResult.NotYet(dates.opensAt());
@@ -120,12 +191,12 @@ final class Starting {
         if (lost.isPresent()) {
             return goOn(lost.get());
         }
-        var closed = courses.classesWith(learner).stream()
-                .filter(one -> one.id().equals(given.classId()))
-                .flatMap(one -> one.closedAt().stream())
-                .findFirst();
+        var closed = courseClass.closedAt();
         if (closed.isPresent()) {
             return new StartResult.Closed(closed.get());
+        }
+        if (timing.isPaused()) {
+            return new StartResult.Unavailable("Your supervisor has paused the exam. Start it when it is resumed.");
         }
         var rule = given.attemptsFor(allowance);
         int number = all.size() + 1;
@@ -158,8 +229,11 @@ final class Starting {
         try {
             var attempt = workbench.open(
                     new Task.OfLab(given.lab().id()),
-                    new Terms(given.mode(), seed, given.lab().hash()));
-            attempts.add(new AssignedAttempt(attempt, given.id(), learner, number, clock.instant()));
+                    new Terms(given.mode(), seed, given.lab().hash()),
+                    added -> {
+                        attempts.add(new AssignedAttempt(added, given.id(), learner, number, clock.instant()));
+                        exams.applyLimit(added);
+                    });
             return new StartResult.At(attempt, number, true);
         } catch (ProblemException unreadable) {
             return new StartResult.OurFault(String.valueOf(unreadable.getMessage()));

@@ -9,6 +9,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Variant;
 import io.faultline.workbench.live.LiveAttempt;
+import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.BenchView;
@@ -18,6 +19,8 @@ import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Receipt;
+import io.faultline.workbench.model.RestrictedException;
+import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Subscription;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.springframework.security.access.AccessDeniedException;
 
 /// A place in front of an attempt, given by [Workbench#enter] to its owner, or read-only to an instructor. It may be
@@ -135,6 +139,21 @@ public final class Attempt {
         return closed;
     }
 
+    /// Returns whether the owner may work in it now, and for how long.
+    public AttemptAccess access() {
+        return attempts.inMemory(opening.id())
+                .map(live -> live.presence().gate().current())
+                .orElse(AttemptAccess.UNRESTRICTED);
+    }
+
+    /// Returns why the caller could not see this attempt under the given restrictions, if so.
+    public Optional<String> withheldBy(Restrictions restrictions) {
+        if (isReadOnly()) {
+            return Optional.empty();
+        }
+        return purpose == Purpose.PRACTICE ? restrictions.ofPractice(task()) : restrictions.ofAssignment(task(), mode());
+    }
+
     /// Runs the command of a menu or form. It does not wait for the prompt, block or ask for confirmation.
     ///
     /// @return completed once what the line did is in the journal; at once when it did nothing
@@ -156,25 +175,24 @@ public final class Attempt {
 
     /// Ends the line that has not come back yet and clears the queue, as Ctrl+C does.
     public CompletableFuture<Void> interrupt() {
-        return mine().interrupt();
+        return ifAccepted(LiveAttempt::interrupt);
     }
 
     /// Answers a question of the lab.
     public CompletableFuture<Void> answer(String check, String value) {
-        return mine().answer(check, value);
+        return ifAccepted(live -> live.answer(check, value));
     }
 
     /// Reads a hint of the lab, which may cost points.
     ///
     /// @return fails with an [IllegalStateException] in an exam, and for a hint that is not offered yet
     public CompletableFuture<Void> hint(String step, int number) {
-        LiveAttempt live = mine();
-        return look().thenCompose(view -> {
+        return ifAccepted(live -> look().thenCompose(view -> {
             if (view.sheet().filter(sheet -> offersHint(step, number, sheet)).isEmpty()) {
                 throw new IllegalStateException("Hint " + number + " of step '" + step + "' is not available.");
             }
             return live.hint(step, number);
-        });
+        }));
     }
 
     private boolean offersHint(String step, int number, Sheet sheet) {
@@ -194,7 +212,7 @@ public final class Attempt {
     /// Passes a check that an upgrade has made impossible; see [io.faultline.grading.Sheet#passable]. Others stay as
     /// they are.
     public CompletableFuture<Void> pass(String check) {
-        return mine().pass(check);
+        return ifAccepted(live -> live.pass(check));
     }
 
     /// Where upgrades led it elsewhere, in order.
@@ -206,24 +224,24 @@ public final class Attempt {
     ///
     /// @return completed once that is in the journal; the same receipt each time
     public CompletableFuture<Receipt> handIn() {
-        return mine().handIn();
+        return access().state() == AttemptAccess.State.TIME_UP ? mine().handIn() : ifAccepted(LiveAttempt::handIn);
     }
 
     public CompletableFuture<Void> pause() {
-        return mine().change(Pace::paused);
+        return ifAccepted(live -> live.change(Pace::paused));
     }
 
     public CompletableFuture<Void> start() {
-        return mine().change(Pace::started);
+        return ifAccepted(live -> live.change(Pace::started));
     }
 
     public CompletableFuture<Void> speed(Speed speed) {
-        return mine().change(pace -> pace.at(speed));
+        return ifAccepted(live -> live.change(pace -> pace.at(speed)));
     }
 
     /// Stops the clock and moves to the next event.
     public CompletableFuture<Void> step() {
-        return mine().step();
+        return ifAccepted(LiveAttempt::step);
     }
 
     /// Views from now on, the first one in full and at once. They come one after the other on a thread of the
@@ -234,19 +252,19 @@ public final class Attempt {
 
     /// Does the same as [#subscribe(Consumer)], and calls `deleted` if the attempt is deleted. No view follows that.
     public Subscription subscribe(Consumer<BenchView> screen, Runnable deleted) {
-        return live().subscribe(!isReadOnly(), view -> screen.accept(disclose(view)), deleted);
+        return visible().subscribe(!isReadOnly(), view -> screen.accept(disclose(view)), deleted);
     }
 
     /// The attempt as it stands now, in full. Looking is not watching: no clock goes on for it.
     public CompletableFuture<BenchView> look() {
         CompletableFuture<BenchView> seen = new CompletableFuture<>();
-        Subscription once = live().subscribe(false, view -> seen.complete(disclose(view)));
+        Subscription once = visible().subscribe(false, view -> seen.complete(disclose(view)));
         return seen.whenComplete((view, fault) -> once.close());
     }
 
     /// The attempt as it was at a time that has passed, to be looked at.
     public CompletableFuture<BenchView> viewAt(SimTime time) {
-        return live().viewAt(time)
+        return visible().viewAt(time)
                 .thenApply(view -> disclosed.map(of -> of.past(view)).orElse(view));
     }
 
@@ -256,7 +274,25 @@ public final class Attempt {
 
     /// The whole simulation as it stands now, to be gone on with elsewhere.
     public CompletableFuture<Snapshot<FabricState>> snapshot() {
-        return live().snapshot();
+        return visible().snapshot();
+    }
+
+    /// Fails the request while the attempt accepts nothing. Commands are refused in the console instead.
+    private <T> CompletableFuture<T> ifAccepted(Function<LiveAttempt, CompletableFuture<T>> request) {
+        LiveAttempt live = mine();
+        Optional<String> refusal = live.presence().gate().current().refusal();
+        return refusal.isPresent()
+                ? CompletableFuture.failedFuture(new RestrictedException(refusal.get()))
+                : request.apply(live);
+    }
+
+    private LiveAttempt visible() {
+        LiveAttempt live = live();
+        AttemptAccess access = live.presence().gate().current();
+        if (!isReadOnly() && purpose == Purpose.PRACTICE && access.state() == AttemptAccess.State.WITHHELD) {
+            throw new RestrictedException(access.reason());
+        }
+        return live;
     }
 
     private LiveAttempt mine() {

@@ -3,6 +3,7 @@ package io.faultline.workbench;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Receipt;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,6 +14,16 @@ public final class Collector {
 
     Collector(OpenAttempts attempts) {
         this.attempts = attempts;
+    }
+
+    /// Applies the [AttemptPolicy] to the attempts in memory and to open pages, and returns those whose time is up.
+    public List<AttemptId> refreshAccess() {
+        return attempts.monitor().refresh(attempts.all());
+    }
+
+    /// Pauses the running exams until the next [#refreshAccess], because the database is unavailable.
+    public void pauseExams() {
+        attempts.monitor().pauseExams(attempts.all());
     }
 
     /// @return completed once it is in the journal; empty for an attempt that is closed

@@ -4,6 +4,7 @@ import io.faultline.source.ProblemException;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Slots;
 import io.faultline.workbench.live.Surroundings;
+import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Opening.Closure;
@@ -27,9 +28,15 @@ final class OpenAttempts {
     private final Set<AttemptId> deleting = ConcurrentHashMap.newKeySet();
     private final Surroundings around;
     private final Reopening reopening;
+    private final AccessMonitor monitor;
     private volatile boolean wasLate;
 
     OpenAttempts(Surroundings around) {
+        this(around, AttemptPolicy.NONE);
+    }
+
+    OpenAttempts(Surroundings around, AttemptPolicy policy) {
+        this.monitor = new AccessMonitor(policy, around.wall());
         this.around = around;
         this.reopening = new Reopening(around);
     }
@@ -48,6 +55,7 @@ final class OpenAttempts {
 
     /// Adds an attempt that has just been stored, unless somebody has loaded it already.
     void adopt(LiveAttempt attempt) {
+        AccessMonitor.apply(attempt, monitor.policy().accessTo(attempt.opening()));
         attempt.presence().touch();
         live.putIfAbsent(attempt.opening().id(), attempt);
     }
@@ -77,6 +85,14 @@ final class OpenAttempts {
             deleting.removeAll(ids);
             removed.forEach(LiveAttempt::discard);
         }
+    }
+
+    AccessMonitor monitor() {
+        return monitor;
+    }
+
+    List<LiveAttempt> all() {
+        return List.copyOf(live.values());
     }
 
     int count() {
@@ -124,7 +140,10 @@ final class OpenAttempts {
 
     private Optional<LiveAttempt> load(Opening opening) {
         try {
-            return Optional.of(reopening.of(opening, around.tasks().of(opening)));
+            AttemptAccess access = monitor.policy().accessTo(opening);
+            LiveAttempt attempt = reopening.of(opening, around.tasks().of(opening));
+            AccessMonitor.apply(attempt, access);
+            return Optional.of(attempt);
         } catch (ProblemException gone) {
             LOG.warn(
                     "Cannot load the original lab or blueprint of attempt {}: {}",

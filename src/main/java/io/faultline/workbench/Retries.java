@@ -44,6 +44,11 @@ final class Retries {
         if (current.closure().isPresent()) {
             return Optional.of("This attempt is closed.");
         }
+        Optional<String> restricted =
+                attempts.monitor().policy().accessTo(current).refusal();
+        if (restricted.isPresent()) {
+            return restricted;
+        }
         if (current.handedIn().isPresent() && isAssigned(current.id())) {
             return Optional.of("This assignment attempt has been submitted.");
         }

@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import io.faultline.account.Accounts;
 import io.faultline.account.CurrentPerson;
+import io.faultline.account.ForAnyone;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
 import io.faultline.account.GuestLimitException;
@@ -11,6 +12,7 @@ import io.faultline.account.PersonId;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Surroundings;
+import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.AttemptTry;
@@ -20,8 +22,11 @@ import io.faultline.workbench.model.CommandLine;
 import io.faultline.workbench.model.ImportedSandbox;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.model.RestrictedException;
+import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Sitting;
+import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
 import io.faultline.workbench.model.TrySummary;
@@ -34,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -59,6 +65,7 @@ public class Workbench {
     private final Accounts accounts;
     private final Retries retries;
     private final Sandboxes sandboxes;
+    private final AttemptPolicy policy;
 
     Workbench(
             OpenAttempts attempts,
@@ -75,6 +82,7 @@ public class Workbench {
         this.accounts = accounts;
         this.retries = new Retries(attempts, around, givens, Thread::startVirtualThread);
         this.sandboxes = new Sandboxes(attempts, around);
+        this.policy = attempts.monitor().policy();
     }
 
     /// Begins a new attempt for the caller, guided.
@@ -103,11 +111,38 @@ public class Workbench {
     /// @throws io.faultline.source.ProblemException when there is no such lab or blueprint
     @ForSignedIn
     public AttemptId open(Task task, Terms terms) {
+        return open(task, terms, _ -> {});
+    }
+
+    /// Begins a new attempt for the caller, and lets them assign it in the same transaction.
+    ///
+    /// @throws RestrictedException if the attempt is then still not allowed, for example as practice of a withheld lab
+    @ForSignedIn
+    public AttemptId open(Task task, Terms terms, Consumer<AttemptId> assign) {
         Beginning beginning = around.tasks().of(task, terms);
-        AttemptId id = around.attempts()
-                .add(newOwner(), beginning, Optional.empty(), around.wall().instant());
+        PersonId owner = newOwner();
+        AttemptId id = around.journal().inTransaction(() -> {
+            AttemptId added = around.attempts()
+                    .add(owner, beginning, Optional.empty(), around.wall().instant());
+            assign.accept(added);
+            RestrictedException.throwIf(
+                    policy.accessTo(around.attempts().find(added).orElseThrow()).refusal());
+            return added;
+        });
         attempts.find(id);
         return id;
+    }
+
+    /// Returns what exams keep from the caller; nothing for a visitor who is not signed in.
+    @ForAnyone
+    public Restrictions restrictions() {
+        return current.get().map(caller -> policy.restrictionsOf(caller.id())).orElse(Restrictions.NONE);
+    }
+
+    /// Passes the caller's restrictions to a listener about once a second, on a thread that it must not hold up.
+    @ForSignedIn
+    public Subscription watchRestrictions(Consumer<Restrictions> listener) {
+        return attempts.monitor().watch(current.require().id(), listener);
     }
 
     /// Begins a free bench for the caller that has a past already. Its clock stands.
@@ -115,7 +150,7 @@ public class Workbench {
     /// @throws io.faultline.source.ProblemException when its blueprint cannot be read
     @ForSignedIn
     public AttemptId open(Prepared prepared) {
-        return sandboxes.open(newOwner(), prepared);
+        return sandboxes.open(newSandboxOwner(), prepared);
     }
 
     /// Opens a blueprint as a sandbox for the caller, after running its script.
@@ -123,7 +158,7 @@ public class Workbench {
     /// @return completed with a [io.faultline.source.ProblemException] if the file cannot be used
     @ForSignedIn
     public CompletableFuture<ImportedSandbox> openFile(String name, String text) {
-        PersonId owner = newOwner();
+        PersonId owner = newSandboxOwner();
         return CompletableFuture.supplyAsync(() -> sandboxes.open(owner, name, text), IMPORT_THREAD);
     }
 
@@ -133,7 +168,7 @@ public class Workbench {
     ///     than a minute; its message may quote the blueprint, so it must not be logged
     @ForSignedIn
     public CompletableFuture<AttemptId> openLarge(Prepared prepared) {
-        PersonId owner = newOwner();
+        PersonId owner = newSandboxOwner();
         return CompletableFuture.supplyAsync(() -> sandboxes.openLarge(owner, prepared), IMPORT_THREAD);
     }
 
@@ -267,13 +302,32 @@ public class Workbench {
         return caller.id();
     }
 
+    private PersonId newSandboxOwner() {
+        RestrictedException.throwIf(restrictions().sandbox());
+        return newOwner();
+    }
+
     private Opening mayBeSeen(AttemptId id) {
         Person caller = current.require();
-        return around.attempts()
+        Opening found = around.attempts()
                 .find(id)
                 .filter(opening -> opening.owner().equals(caller.id())
                         || (!opening.isConfidential() && oversight.mayLookAt(caller, opening.owner())))
                 .orElseThrow(Workbench::notYours);
+        if (found.owner().equals(caller.id())) {
+            AttemptAccess access =
+                    policy.accessTo(around.attempts().find(currentTry(found)).orElse(found));
+            if (access.state() == AttemptAccess.State.WITHHELD) {
+                throw new RestrictedException(access.reason());
+            }
+        }
+        return found;
+    }
+
+    private AttemptId currentTry(Opening opening) {
+        return opening.replaced()
+                ? around.attempts().retries().triesOf(opening.id()).getLast().id()
+                : opening.id();
     }
 
     private Closed closed(Opening opening) {
@@ -285,9 +339,7 @@ public class Workbench {
     }
 
     private Purpose purpose(Opening opening) {
-        AttemptId id = opening.replaced()
-                ? around.attempts().retries().triesOf(opening.id()).getLast().id()
-                : opening.id();
+        AttemptId id = currentTry(opening);
         if (givens.of(List.of(id)).isEmpty()) {
             return Purpose.PRACTICE;
         }

@@ -119,8 +119,8 @@ class WorkbenchConfiguration {
     }
 
     @Bean
-    OpenAttempts openAttempts(Surroundings benchSurroundings) {
-        return new OpenAttempts(benchSurroundings);
+    OpenAttempts openAttempts(Surroundings benchSurroundings, AttemptPolicy policy) {
+        return new OpenAttempts(benchSurroundings, policy);
     }
 
     @Bean

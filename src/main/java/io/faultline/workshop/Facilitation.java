@@ -63,6 +63,7 @@ public class Facilitation {
     /// Creates a workshop that asks for live migration and failover, with an open invitation.
     @ForSignedIn
     public WorkshopId create(String title) {
+        store.requireAdvisor();
         Person owner = current.require();
         int owned = store.workshops().list(Optional.of(owner.id()), "").size();
         if (owner.isGuest() && owned >= MAX_GUEST_WORKSHOPS) {
@@ -150,6 +151,7 @@ public class Facilitation {
     /// Returns the sandboxes that were opened from the workshop.
     @ForSignedIn
     public List<AttemptId> sandboxes(WorkshopId id) {
+        store.requireAdvisor();
         requireOwner(store.workshops().find(id).orElseThrow(WorkshopStore::noAccess));
         return store.workshops().sandboxes(id);
     }
@@ -157,6 +159,7 @@ public class Facilitation {
     /// Opens a sandbox that is deleted with the inventory.
     @ForSignedIn
     public CompletableFuture<AttemptId> openSandbox(WorkshopId id, Prepared prepared) {
+        store.requireAdvisor();
         requireOwner(store.workshops().find(id).orElseThrow(WorkshopStore::noAccess));
         return workbench.openLarge(prepared).thenApply(sandbox -> {
             store.workshops().addSandbox(id, sandbox);

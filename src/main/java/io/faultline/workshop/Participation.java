@@ -26,6 +26,7 @@ public class Participation {
 
     @ForAnyone
     public Optional<Invitation> findInvitation(String secret) {
+        store.requireAdvisor();
         return Optional.of(secret)
                 .filter(text -> text.matches("[A-Za-z0-9_-]{1,64}"))
                 .flatMap(store.workshops()::findByInvitation)

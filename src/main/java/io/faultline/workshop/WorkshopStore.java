@@ -2,6 +2,8 @@ package io.faultline.workshop;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.inventory.InventoryJson;
+import io.faultline.workbench.Workbench;
+import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workshop.WorkshopRepository.Header;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,14 +26,26 @@ final class WorkshopStore {
     private final TransactionOperations transactions;
     private final WorkshopChanges changes;
     private final InstantSource clock;
+    private final Workbench workbench;
     private final SequencedMap<WorkshopId, WorkshopInputs> inputs = new LinkedHashMap<>(16, 0.75f, true);
 
-    WorkshopStore(JdbcClient sql, TransactionOperations transactions, WorkshopChanges changes, InstantSource clock) {
+    WorkshopStore(
+            JdbcClient sql,
+            TransactionOperations transactions,
+            WorkshopChanges changes,
+            InstantSource clock,
+            Workbench workbench) {
+        this.workbench = workbench;
         this.workshops = new WorkshopRepository(sql);
         this.participants = new ParticipantRepository(sql);
         this.transactions = transactions;
         this.changes = changes;
         this.clock = clock;
+    }
+
+    /// Refuses a caller who is sitting an exam that closes the advisor.
+    void requireAdvisor() {
+        RestrictedException.throwIf(workbench.restrictions().advisor());
     }
 
     WorkshopRepository workshops() {
@@ -48,6 +62,7 @@ final class WorkshopStore {
 
     /// Runs a change in one transaction, one at a time for each workshop, and then tells the open pages.
     void change(WorkshopId id, Consumer<Header> work) {
+        requireAdvisor();
         transactions.executeWithoutResult(_ -> {
             workshops.touch(id, now());
             work.accept(workshops.find(id).orElseThrow(WorkshopStore::noAccess));

@@ -25,6 +25,7 @@ public class Workshops {
 
     @ForAnyone
     public List<Workshop.Summary> list(BrowserToken browser) {
+        store.requireAdvisor();
         return store.workshops().list(current.get().map(Person::id), browser.hash());
     }
 
@@ -66,6 +67,7 @@ public class Workshops {
     }
 
     private Optional<Header> accessible(WorkshopId id, BrowserToken browser) {
+        store.requireAdvisor();
         return store.workshops()
                 .find(id)
                 .filter(header -> facilitates(header)

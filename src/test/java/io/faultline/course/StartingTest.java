@@ -155,7 +155,7 @@ class StartingTest {
         assertThat(handedIn(attempt)).contains(closes().plusSeconds(20));
         room.atTheDesk();
         assertThat(room.gradebook.sheet(attempt).late().orElseThrow().days()).isEqualTo(6);
-        assertThat(room.attempts.closing(room.accounts.clock.instant(), 10)).isEmpty();
+        assertThat(room.attempts.closing(room.accounts.clock.instant())).isEmpty();
     }
 
     @Test

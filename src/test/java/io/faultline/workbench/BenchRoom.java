@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Oversight;
+import io.faultline.course.exams.ExamPolicy;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.reader.LabLibrary;
@@ -65,7 +66,7 @@ public final class BenchRoom {
                 new Overload(),
                 new ScriptScheduler(Runnable::run, 1),
                 ScriptMemoryPool.forHeap());
-        attempts = new OpenAttempts(around);
+        attempts = new OpenAttempts(around, accounts.wiring().get(ExamPolicy.class));
         standings = new Standings(accounts.database.sql(), attempts);
         regrader = new Regrader(around);
         collector = new Collector(attempts);
@@ -140,6 +141,13 @@ public final class BenchRoom {
                     throw new AssertionError(failure);
                 })
                 .append(writes, () -> {});
+        commit();
+    }
+
+    /// Lets the simulation of the attempts that are watched run for a second of wall time.
+    public void tick() {
+        nanos += 1_000_000_000L;
+        attempts.tick(nanos);
         commit();
     }
 

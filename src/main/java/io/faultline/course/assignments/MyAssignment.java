@@ -19,7 +19,9 @@ public record MyAssignment(
         AttemptRule rule,
         LateRule late,
         List<MyAttempt> tried,
-        boolean released) {
+        boolean released,
+        ClassState classState,
+        ExamConditions exam) {
 
     public MyAssignment {
         tried = List.copyOf(tried);
@@ -37,7 +39,14 @@ public record MyAssignment(
                 given.attemptsFor(allowance),
                 given.late(),
                 tried,
-                given.isReleased());
+                given.isReleased(),
+                ClassState.OPEN,
+                ExamConditions.NONE);
+    }
+
+    /// Returns a copy with the state of the class and the effects of an exam.
+    public MyAssignment with(Dates shifted, ClassState state, ExamConditions conditions) {
+        return new MyAssignment(id, className, title, lab, mode, shifted, rule, late, tried, released, state, conditions);
     }
 
     /// The attempt that is neither handed in nor lost.

@@ -15,6 +15,9 @@ public sealed interface StartResult {
 
     record Closed(Instant since) implements StartResult {}
 
+    /// The exam is paused, the class is archived, or a running exam withholds the lab.
+    record Unavailable(String why) implements StartResult {}
+
     record NoneLeft(int attempts) implements StartResult {}
 
     /// The lab cannot be read now. That is our fault, and costs nobody anything.

@@ -6,7 +6,6 @@ import io.faultline.course.assignments.AssignmentId;
 import io.faultline.workbench.model.AttemptId;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -19,6 +18,11 @@ public final class AssignedAttempts {
 
     private static final String COLUMNS =
             "select attempt_id, assignment_id, learner_id, attempt_no, opened_at from assigned_attempt ";
+
+    private static final String UNSUBMITTED = COLUMNS + """
+            t where assignment_id = :assignment
+            and exists (select 1 from attempt p where p.id = t.attempt_id and p.handed_in_at is null)
+            """;
 
     private final JdbcClient sql;
 
@@ -46,6 +50,9 @@ public final class AssignedAttempts {
                     .param("lost", lost.value())
                     .update();
         }
+        sql.sql("update assigned_attempt set collected_at = null where attempt_id = ?")
+                .param(by.value())
+                .update();
     }
 
     public Optional<AssignedAttempt> find(AttemptId id) {
@@ -80,28 +87,37 @@ public final class AssignedAttempts {
                 .list();
     }
 
-    /// Those of assignments that closed before a time, as far as nobody has seen to them, and what more time
-    /// their learners have.
-    public List<Closing> closing(Instant before, int most) {
-        return sql.sql("""
-                        select t.attempt_id, a.closes_at, coalesce(al.extra_minutes, 0) extra from assigned_attempt t
-                        join assignment a on a.id = t.assignment_id
-                        left join assignment_allowance al
-                        on al.assignment_id = t.assignment_id and al.learner_id = t.learner_id
-                        where t.collected_at is null and a.closes_at <= :before and a.taken_back_at is null
-                        order by t.attempt_id fetch first :most rows only""")
-                .param("before", before.atOffset(ZoneOffset.UTC))
-                .param("most", most)
-                .query((row, number) -> new Closing(
-                        new AttemptId(row.getLong("attempt_id")),
-                        row.getObject("closes_at", OffsetDateTime.class)
-                                .toInstant()
-                                .plus(Duration.ofMinutes(row.getInt("extra")))))
+    /// Returns the attempts at an assignment that are not submitted.
+    public List<AssignedAttempt> unsubmitted(AssignmentId assignment) {
+        return sql.sql(UNSUBMITTED)
+                .param("assignment", assignment.value())
+                .query(AssignedAttempts::attempt)
                 .list();
     }
 
-    /// An attempt, and when it closes for its learner.
-    public record Closing(AttemptId attempt, Instant at) {}
+    /// Returns a learner's first attempt at an assignment that is not submitted.
+    public Optional<AssignedAttempt> unsubmitted(AssignmentId assignment, PersonId learner) {
+        return sql.sql(UNSUBMITTED + "and learner_id = :learner order by attempt_no fetch first 1 rows only")
+                .param("assignment", assignment.value())
+                .param("learner", learner.value())
+                .query(AssignedAttempts::attempt)
+                .optional();
+    }
+
+    /// Returns all open attempts whose time may be up: those with a time limit, and those of closed assignments.
+    /// Whether it is depends on exceptions and pauses, so a limit on the rows could hide the ones that are due.
+    public List<AssignedAttempt> closing(Instant now) {
+        return sql.sql("""
+                        select t.attempt_id, t.assignment_id, t.learner_id, t.attempt_no, t.opened_at
+                        from assigned_attempt t join assignment a on a.id = t.assignment_id
+                        join attempt p on p.id = t.attempt_id
+                        where t.collected_at is null and p.handed_in_at is null and a.taken_back_at is null
+                          and (a.closes_at <= :now or t.limit_minutes is not null)
+                        order by t.attempt_id""")
+                .param("now", now.atOffset(ZoneOffset.UTC))
+                .query(AssignedAttempts::attempt)
+                .list();
+    }
 
     public void collected(AttemptId attempt, Instant now) {
         sql.sql("update assigned_attempt set collected_at = :now where attempt_id = :id")
@@ -110,7 +126,7 @@ public final class AssignedAttempts {
                 .update();
     }
 
-    private static AssignedAttempt attempt(ResultSet row, int number) throws SQLException {
+    public static AssignedAttempt attempt(ResultSet row, int number) throws SQLException {
         return new AssignedAttempt(
                 new AttemptId(row.getLong("attempt_id")),
                 new AssignmentId(row.getLong("assignment_id")),

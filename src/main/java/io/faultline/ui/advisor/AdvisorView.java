@@ -22,6 +22,7 @@ import io.faultline.ui.advisor.form.FormPane;
 import io.faultline.ui.advisor.link.Asking;
 import io.faultline.ui.advisor.link.ScenarioLink;
 import io.faultline.ui.advisor.simulation.RunPlayer;
+import io.faultline.ui.exam.ScenarioExamBanners;
 import io.faultline.ui.shell.HasHead;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
@@ -42,11 +43,14 @@ public class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicT
     private final Errands errands;
     private final RunPlayer player;
     private final Visitor visitor;
+    private final ScenarioExamBanners banners;
     private final Projector projector = new Projector();
     private final Anchor give = new Anchor("", "Assign to a class");
     private String title = "Advisor";
 
-    AdvisorView(Advisors advisors, AnalysisQueue queue, Errands errands, Workbench workbench, Visitor visitor) {
+    AdvisorView(Advisors advisors, AnalysisQueue queue, Errands errands, Workbench workbench, Visitor visitor,
+            ScenarioExamBanners banners) {
+        this.banners = banners;
         this.advisors = advisors;
         this.queue = queue;
         this.errands = errands;
@@ -78,6 +82,7 @@ public class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicT
 
     private void show(Asking asking) {
         removeAll();
+        banners.addTo(this);
         title = "Advisor";
         projector.setVisible(false);
         give.setVisible(false);

@@ -9,6 +9,7 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.ui.lab.tries.RetryStepButton;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.BenchView;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +126,10 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
         }
         if (last().filter(glance -> glance.view().isReplaced()).isPresent()) {
             return Optional.of("A later try has replaced this one. Open the current try to make changes.");
+        }
+        AttemptAccess access = attempt.access();
+        if (access.state() == AttemptAccess.State.READ_ONLY) {
+            return access.refusal();
         }
         boolean handedIn = last().flatMap(glance -> glance.view().sheet())
                 .map(sheet -> sheet.handedIn())

@@ -13,19 +13,25 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.signals.Signal;
 import io.faultline.kernel.SimTime;
+import io.faultline.ui.exam.ExamBanner;
 import io.faultline.ui.lab.sandbox.SandboxTools;
 import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.ui.shell.HasHead;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.ui.shell.PageGuard;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Drafts;
 import io.faultline.workbench.Errands;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
+import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.model.RestrictedException;
 import jakarta.annotation.security.RolesAllowed;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.AccessDeniedException;
@@ -38,15 +44,18 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     private final Advisors advisors;
     private final Errands errands;
     private final Drafts drafts;
+    private final InstantSource clock;
     private final Div head = new Div();
     private final Div act = new Div();
     private @Nullable BenchFace open;
     private @Nullable Feed feed;
+    private @Nullable ExamBanner banner;
     private String title = "Lab";
     private long visits;
     private boolean emptiedByDetach;
 
-    BenchScreen(Workbench workbench, Advisors advisors, Errands errands, Drafts drafts) {
+    BenchScreen(Workbench workbench, Advisors advisors, Errands errands, Drafts drafts, InstantSource clock) {
+        this.clock = clock;
         this.workbench = workbench;
         this.drafts = drafts;
         this.advisors = advisors;
@@ -76,6 +85,8 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
             } else {
                 enter(event.getUI(), workbench.enter(id.get()), at(event));
             }
+        } catch (RestrictedException withheld) {
+            event.rerouteToError(withheld, withheld.getMessage());
         } catch (AccessDeniedException notTheirs) {
             add(ClosedBench.unknown());
         }
@@ -92,13 +103,14 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
 
     private void enter(UI ui, Attempt attempt, Optional<SimTime> at) {
         title = attempt.title();
+        PageGuard.closeWhen(ui, workbench, attempt::withheldBy);
         if (attempt.closed().isPresent()) {
             add(ClosedBench.of(attempt, attempt.closed().get(), () -> workbench.goOnFrom(attempt.id())));
         } else if (attempt.lab().filter(lab -> !lab.hasFabric()).isPresent()) {
             open(ui, new SituationBench(attempt));
         } else if (isOnCall(attempt)) {
             open(ui, new OnCallBench(attempt));
-        } else if (at.isPresent()) {
+        } else if (at.isPresent() && (attempt.isReadOnly() || attempt.access().state() != AttemptAccess.State.PAUSED)) {
             lookBack(ui, attempt, at.get());
         } else {
             open(ui, new OpenBench(attempt));
@@ -123,6 +135,10 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
             bench.layout().text(bench.slot(new SandboxTools(workbench, attempt, bench, retries)));
         }
         open = bench;
+        if (attempt.purpose() != Purpose.PRACTICE) {
+            banner = new ExamBanner(attempt, clock);
+            add(banner);
+        }
         show(bench, workbench.tries(attempt.id()).size());
         if (isAttached()) {
             listen(ui, bench);
@@ -135,6 +151,9 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         int tries = workbench.tries(attempt.id()).size();
         Later.show(ui, attempt.viewAt(time).thenCombine(attempt.look(), Looked::new), looked -> {
             if (visit == visits) {
+                if (attempt.purpose() != Purpose.PRACTICE) {
+                    add(ExamBanner.following(attempt, clock));
+                }
                 show(new PastBench(attempt, looked.past(), looked.now(), retries), tries);
             }
         });
@@ -152,7 +171,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
             act.add(compare);
         }
         if (bench instanceof BenchPage withFabric) {
-            act.add(new ReviewButton(withFabric, advisors, errands));
+            act.add(new ReviewButton(withFabric, advisors, errands, workbench));
         }
         act.add(bench.act());
         add(bench);
@@ -179,7 +198,23 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     }
 
     private void listen(UI ui, BenchFace bench) {
-        feed = Feed.of(ui, bench.attempt(), bench::show);
+        ExamBanner above = banner;
+        feed = Feed.of(ui, bench.attempt(), view -> {
+            bench.show(view);
+            if (above != null) {
+                above.show(view);
+                cover(bench, above.isPaused());
+            }
+        });
+    }
+
+    /// A paused exam cannot be read either, because that would be free time.
+    private void cover(BenchFace bench, boolean paused) {
+        if (paused != hasClassName("exam-paused")) {
+            setClassName("exam-paused", paused);
+            bench.getElement().setAttribute("inert", paused);
+            bench.act().getElement().setAttribute("inert", paused);
+        }
     }
 
     @Override
@@ -197,6 +232,8 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         }
         feed = null;
         open = null;
+        banner = null;
+        removeClassName("exam-paused");
         visits++;
         removeAll();
         head.removeAll();

@@ -9,7 +9,9 @@ import io.faultline.ui.advisor.simulation.Breaking;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.Errands;
+import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
+import io.faultline.workbench.model.RestrictedException;
 import java.time.Duration;
 
 /// Asks the rules about the fabric as it is shown now. An exam gives no such help.
@@ -21,13 +23,16 @@ final class ReviewButton extends NativeButton {
     private final Advisors advisors;
     private final Errands errands;
 
-    ReviewButton(BenchPage bench, Advisors advisors, Errands errands) {
+    ReviewButton(BenchPage bench, Advisors advisors, Errands errands, Workbench workbench) {
         super("Check configuration");
         this.bench = bench;
         this.advisors = advisors;
         this.errands = errands;
         addClassNames("btn", "review-fabric");
-        addClickListener(_ -> bench.last().ifPresent(this::open));
+        addClickListener(_ -> {
+            RestrictedException.throwIf(workbench.restrictions().advisor());
+            bench.last().ifPresent(this::open);
+        });
         setVisible(bench.attempt().lab().isEmpty() || bench.attempt().mode() != Mode.EXAM);
     }
 

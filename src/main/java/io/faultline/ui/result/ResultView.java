@@ -13,6 +13,7 @@ import io.faultline.lab.Mode;
 import io.faultline.ui.shell.AssignedLabs;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.ui.shell.PageGuard;
 import io.faultline.ui.shell.Wish;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Standings;
@@ -60,6 +61,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         }
         Attempt attempt = workbench.enter(id.get());
         title = attempt.title();
+        PageGuard.closeWhen(event.getUI(), workbench, attempt::withheldBy);
         if (attempt.task() instanceof Task.FreeBench) {
             event.forwardTo("bench/" + attempt.id());
         } else if (attempt.closed().isPresent()) {

@@ -26,6 +26,14 @@ public final class ModeWords {
         List<String> said = new ArrayList<>();
         said.add("The exam takes about " + lab.minutes()
                 + " minutes. There is no time limit; submit it when you are finished.");
+        said.addAll(examRules(lab));
+        said.add("You can leave at any time and continue later.");
+        return said;
+    }
+
+    /// Returns the rules of an exam that hold with and without a time limit.
+    public static List<String> examRules(Lab lab) {
+        List<String> said = new ArrayList<>();
         if (lab.scoring().rules() != MarkingRules.FIRST) {
             said.add("You can answer each question once. You can change written answers and predictions.");
         }
@@ -33,7 +41,6 @@ public final class ModeWords {
                 + "simulator-only commands are still shown.");
         said.add("Your score is hidden until you submit.");
         said.add("A step appears after you have answered the questions in the steps before it.");
-        said.add("You can leave at any time and continue later.");
         return said;
     }
 }

@@ -48,7 +48,7 @@ final class CommandInput {
             enter(run, answer, result);
             return;
         }
-        if (given.isAsking() && !run.isReadOnly()) {
+        if (given.isAsking() && lab.acceptsInput(run)) {
             console.reply(run, StorableText.clean(answer, CommandHistoryLimit.LONGEST_COMMAND));
         }
         result.complete(new Outcome.Told(""));

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,7 @@ public final class GivenLines {
     private final LateAnswers answers = new LateAnswers();
     private final PredictionGuard predictions = new PredictionGuard();
     private TypedLine line = TypedLine.none();
+    private Supplier<Optional<String>> restriction = Optional::empty;
 
     public GivenLines(AttemptId attempt, List<JournalLine> before, Notices notices, ScriptHost host) {
         this(attempt, before, notices, host, ConsoleOptions.DEFAULT);
@@ -53,6 +55,11 @@ public final class GivenLines {
         this.attempt = attempt;
         this.lines = new ArrayList<>(before);
         this.notices = notices;
+    }
+
+    /// Ends a script that was still computing when the attempt stopped accepting commands.
+    void restrictBy(AccessGate gate) {
+        restriction = gate::refusal;
     }
 
     /// Returns a console that shares the processor time and memory of this attempt.
@@ -167,6 +174,11 @@ public final class GivenLines {
 
     /// Gives the commands of a step, unless one of them could not be stored.
     private TypedLine.Given give(TypedLine typed, ScriptStep step, Run run, String by, List<Write> writes) {
+        Optional<String> restricted = by.isEmpty() ? restriction.get() : Optional.empty();
+        if (restricted.isPresent()) {
+            typed.end();
+            return new TypedLine.Given(new Outcome.Told(restricted.get()), step.commands());
+        }
         Optional<String> forfeit = by.isEmpty() ? predictions.check(run, step.commands()) : Optional.empty();
         if (forfeit.isPresent()) {
             typed.end();

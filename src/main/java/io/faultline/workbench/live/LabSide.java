@@ -20,12 +20,14 @@ final class LabSide {
     private final Opening opening;
     private final GivenLines given;
     private final Wall wall;
+    private final AccessGate gate;
     private final Optional<Allow> allow;
     private final SheetKeeper sheets;
     private @Nullable Receipt receipt;
     private long keptAt = -1;
 
-    LabSide(Opening opening, Beginning beginning, GivenLines given, Wall wall) {
+    LabSide(Opening opening, Beginning beginning, GivenLines given, Wall wall, AccessGate gate) {
+        this.gate = gate;
         this.opening = opening;
         this.given = given;
         this.wall = wall;
@@ -45,13 +47,18 @@ final class LabSide {
         if (run.isHandedIn()) {
             return Optional.of("This attempt has been submitted. Start a new attempt to run more commands.");
         }
-        return allow.flatMap(
-                of -> of.refused(typed).map(cmdlet -> cmdlet + " is not allowed in this lab. " + of.why()));
+        return gate.refusal()
+                .or(() -> allow.flatMap(
+                        of -> of.refused(typed).map(cmdlet -> cmdlet + " is not allowed in this lab. " + of.why())));
     }
 
     /// An answer, or a hint that was read; nothing once it was handed in.
     List<Write> say(Run run, JournalLine.Kind kind, String text) {
-        return run.isReadOnly() ? List.of() : List.of(given.say(run, kind, text));
+        return acceptsInput(run) ? List.of(given.say(run, kind, text)) : List.of();
+    }
+
+    boolean acceptsInput(Run run) {
+        return !run.isReadOnly() && gate.refusal().isEmpty();
     }
 
     HandedIn handIn(Run run) {

@@ -10,6 +10,7 @@ final class Pacer {
 
     private Pace pace;
     private boolean held;
+    private boolean suspended;
     private long wall;
 
     /// @param held stands still whatever the pace says, until [#release]
@@ -24,7 +25,22 @@ final class Pacer {
     }
 
     boolean isMoving() {
-        return pace.running() && !held;
+        return pace.running() && !held && !suspended;
+    }
+
+    /// Returns the pace for screens, whose own clocks must stop during a suspension.
+    Pace shownPace() {
+        return suspended ? pace.paused() : pace;
+    }
+
+    boolean isSuspended() {
+        return suspended;
+    }
+
+    /// Stops time without changing the pace, or lets it go on from now.
+    void suspend(boolean stop, long wallNanos) {
+        suspended = stop;
+        wall = wallNanos;
     }
 
     /// The virtual time that `wallNanos` asks for, from where the simulation stands. What is asked for must then be

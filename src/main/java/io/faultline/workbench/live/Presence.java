@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// changed by the attempt's own letters only, but for [#arrives] and [#touch].
 public final class Presence {
     private final Wall wall;
+    private final AccessGate gate;
     private volatile long unwatchedSince;
     private volatile long touchedAt;
     private volatile boolean present;
@@ -17,8 +18,14 @@ public final class Presence {
 
     Presence(Wall wall) {
         this.wall = wall;
+        this.gate = new AccessGate(wall);
         this.unwatchedSince = wall.nanos();
         this.touchedAt = unwatchedSince;
+    }
+
+    /// Returns whether the owner may work in the attempt.
+    public AccessGate gate() {
+        return gate;
     }
 
     public boolean isOwnerThere() {

@@ -62,7 +62,7 @@ final class Showing {
     private void send(boolean onlyFresh, Run run, Pacer pacer, Notices notices, ConsoleLog console) {
         SimTime now = run.now();
         List<Notice> open = notices.open(now, around.journal().isLate());
-        audience.send(id, run, pacer.pace(), open, console, onlyFresh);
+        audience.send(id, run, pacer.shownPace(), open, console, onlyFresh);
     }
 
     private void sent(long wall) {

@@ -78,7 +78,8 @@ public final class Turns {
         this.given = new GivenLines(opening.id(), written.lines(), notices, host, options);
         ConsoleLog log = new ConsoleLog(loaded.typed());
         this.console = new ConsoleSide(opening.id(), given, log, showing, this::write, post);
-        this.lab = new LabSide(opening, beginning, given, around.wall());
+        this.lab = new LabSide(opening, beginning, given, around.wall(), presence.gate());
+        given.restrictBy(presence.gate());
         this.tasks = new TaskTyping(opening.id(), given, lab::refusal, log, console::typed);
         this.input = new CommandInput(given, console, lab, notices);
         this.marks =
@@ -162,7 +163,7 @@ public final class Turns {
     /// Stops the clock and moves to the next event.
     void step(Runnable committed) {
         act();
-        if (!run.isReadOnly()) {
+        if (lab.acceptsInput(run)) {
             guarded(() -> stops.step(run));
         }
         setPace(pacer.pace().paused(), Mark.Why.STEP, committed);
@@ -225,6 +226,7 @@ public final class Turns {
 
     void turn(Runnable letter) {
         long wall = around.wall().nanos();
+        followGate(wall);
         SimTime target = pacer.target(run.now(), wall);
         if (target.isAfter(run.now())) {
             long before = run.events();
@@ -234,9 +236,11 @@ public final class Turns {
             }
         }
         letter.run();
-        tasks.type(run);
+        if (!pacer.isSuspended()) {
+            tasks.type(run);
+        }
         // Only one next step is queued. If every turn added one, Ctrl+C would wait behind an ever longer queue.
-        if (!stepQueued && (console.goOn(run) || startQueued())) {
+        if (!stepQueued && !pacer.isSuspended() && (console.goOn(run) || startQueued())) {
             stepQueued = true;
             post.accept(() -> stepQueued = false); // whoever waits comes first
         }
@@ -252,6 +256,18 @@ public final class Turns {
         }
         showing.publish(wall, run, pacer, notices, console.log());
         dueAt = nextTurn(wall);
+    }
+
+    /// Stops the clock, scripts and queued lines while the owner may not work.
+    private void followGate(long wall) {
+        boolean closed = presence.gate().refusal().isPresent();
+        if (closed != pacer.isSuspended()) {
+            if (pacer.isMoving()) {
+                mark(pacer.pace(), Mark.Why.CLOCK, () -> {});
+            }
+            pacer.suspend(closed, wall);
+            showing.answered();
+        }
     }
 
     private void advanceClock(SimTime target) {

@@ -43,6 +43,11 @@ final class HandIn extends Div {
             Optional<String> refusal = markdown.isEmpty()
                     ? Optional.of("The record is too long for an answer. Remove some workloads from the scenario.")
                     : attempt.lab().flatMap(lab -> DecisionLab.whyTooShort(lab, markdown.get()));
+            if (attempt.handedIn().isPresent()) {
+                refusal = Optional.of("This attempt has been submitted, so its answer cannot be changed.");
+            } else if (attempt.access().refusal().isPresent()) {
+                refusal = attempt.access().refusal();
+            }
             if (refusal.isEmpty()) {
                 attempt.answer(DecisionLab.RECORD, markdown.orElseThrow());
             }

@@ -13,6 +13,7 @@ import io.faultline.ui.advisor.link.Asking;
 import io.faultline.ui.advisor.link.Decision;
 import io.faultline.ui.advisor.link.DesignSelection;
 import io.faultline.ui.advisor.link.Seal;
+import io.faultline.ui.exam.ScenarioExamBanners;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
@@ -36,6 +37,7 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
     private final Visitor visitor;
     private final Assignments assignments;
     private final Workbench workbench;
+    private final ScenarioExamBanners banners;
     private String title = "Decision";
 
     RecordView(
@@ -44,7 +46,9 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
             InstantSource clock,
             Visitor visitor,
             Assignments assignments,
-            Workbench workbench) {
+            Workbench workbench,
+            ScenarioExamBanners banners) {
+        this.banners = banners;
         this.visitor = visitor;
         this.assignments = assignments;
         this.workbench = workbench;
@@ -79,6 +83,7 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
                 page.beside(new HandIn(assignments, workbench, page::markdown));
             }
             title = page.title();
+            banners.addTo(this);
             add(page);
         } else {
             event.forwardTo(AdvisorView.ROUTE, query);

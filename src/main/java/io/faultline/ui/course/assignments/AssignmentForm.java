@@ -12,10 +12,12 @@ import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.renderer.ComponentRenderer;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.SeedKind;
+import io.faultline.course.exams.ExamSettings;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.GivenWords;
+import io.faultline.ui.course.exam.ExamFields;
 import io.faultline.ui.field.FormField;
 import io.faultline.ui.shell.LocalTimes;
 import java.math.BigDecimal;
@@ -35,13 +37,15 @@ final class AssignmentForm extends Div {
     private final RadioButtonGroup<Mode> mode = new RadioButtonGroup<>("Mode");
     private final DateFields dates;
     private final LateFields late;
+    private final ExamFields restrictions;
     private final AttemptFields attempts = new AttemptFields();
     private final RadioButtonGroup<SeedKind> seeds = new RadioButtonGroup<>("Variants");
 
     /// The mode to return to after a lab that does not offer it.
     private Optional<Mode> preferredMode = Optional.empty();
 
-    AssignmentForm(List<Lab> labs, LocalTimes times, Instant now) {
+    AssignmentForm(List<Lab> labs, ExamFields restrictions, LocalTimes times, Instant now) {
+        this.restrictions = restrictions;
         addClassName("assignment-form");
         dates = new DateFields(times, now);
         late = new LateFields(dates::late);
@@ -62,7 +66,8 @@ final class AssignmentForm extends Div {
         add(
                 section("Lab and mode", lab, pinned, title, mode),
                 section("Dates and late penalty", dates, late),
-                section("Attempts and variants", attempts, seeds));
+                section("Attempts and variants", attempts, seeds),
+                section("Restrictions", restrictions));
         dates.set(DateFields.usual(times, now));
         offer(labs);
     }
@@ -81,9 +86,13 @@ final class AssignmentForm extends Div {
         return mode.getOptionalValue().orElse(Mode.GUIDED);
     }
 
+    ExamSettings restrictions() {
+        return restrictions.settings();
+    }
+
     /// Why it cannot be given, field by field.
     Optional<String> faults() {
-        return FormField.faults(Stream.of(dates.fields(), late.fields(), attempts.fields())
+        return FormField.faults(Stream.of(dates.fields(), late.fields(), attempts.fields(), restrictions.fields())
                 .flatMap(List::stream)
                 .toList());
     }
@@ -118,6 +127,7 @@ final class AssignmentForm extends Div {
         if (now != null) {
             preferredMode = Optional.of(now);
             lab().ifPresent(chosen -> attempts.usual(now, chosen.scoring()));
+            lab().ifPresent(chosen -> restrictions.suit(chosen.id(), now));
         }
     }
 

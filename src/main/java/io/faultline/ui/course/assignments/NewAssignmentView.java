@@ -10,17 +10,22 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import io.faultline.account.Role;
 import io.faultline.course.Assignments;
+import io.faultline.course.Exams;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentResult;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.exams.ExamSettings;
 import io.faultline.lab.Lab;
 import io.faultline.source.ProblemException;
 import io.faultline.ui.advisor.link.ScenarioLink;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Nothing;
+import io.faultline.ui.course.RequiresPermission;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
+import io.faultline.ui.course.exam.ExamFields;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.workbench.library.Labs;
 import jakarta.annotation.security.RolesAllowed;
@@ -34,6 +39,7 @@ import java.util.stream.Collectors;
 @Route(value = Desk.OF_CLASS + "/assignments/new", layout = DeskLayout.class)
 @PageTitle("New assignment · Faultline")
 @RolesAllowed(Role.INSTRUCTORS)
+@RequiresPermission(ClassPermission.MANAGE)
 class NewAssignmentView extends Div implements BeforeEnterObserver {
 
     /// A scenario that is to be given, as [ScenarioLink] has it.
@@ -42,12 +48,15 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
 
     private final Desk desk;
     private final Assignments assignments;
+    private final Exams exams;
     private final Labs labs;
     private final Preview preview;
     private final InstantSource clock;
     private final Told told = new Told();
 
-    NewAssignmentView(Desk desk, Assignments assignments, Labs labs, Preview preview, InstantSource clock) {
+    NewAssignmentView(Desk desk, 
+            Assignments assignments, Exams exams, Labs labs, Preview preview, InstantSource clock) {
+        this.exams = exams;
         this.desk = desk;
         this.assignments = assignments;
         this.labs = labs;
@@ -76,14 +85,19 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
             add(new Nothing("No labs are available. A lab can be assigned after it passes validation."));
             return;
         }
-        var form = new AssignmentForm(offered, LocalTimes.ofBrowser(), clock.instant());
+        var form = form(one, offered);
         add(form, foot(one, form, form::lab));
+    }
+
+    private AssignmentForm form(CourseClass one, List<Lab> offered) {
+        var restrictions = new ExamFields(assignments.of(one.id()), exams.withholding(one.id()));
+        return new AssignmentForm(offered, restrictions, LocalTimes.ofBrowser(), clock.instant());
     }
 
     private void scenario(CourseClass one, String link) {
         try {
             var fields = new ScenarioFields(ScenarioLink.read(link));
-            var form = new AssignmentForm(List.of(fields.lab()), LocalTimes.ofBrowser(), clock.instant());
+            var form = form(one, List.of(fields.lab()));
             fields.changed(made -> form.offer(List.of(made)));
             add(fields, form, foot(one, form, () -> made(fields)));
         } catch (ProblemException unreadable) {
@@ -125,12 +139,18 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
         form.faults()
                 .ifPresentOrElse(
                         why -> told.refuse(NOT_GIVEN, why),
-                        () -> lab.get().flatMap(form::plan).ifPresent(plan -> give(one, plan)));
+                        () -> lab.get().flatMap(form::plan).ifPresent(plan -> give(one, plan, form.restrictions())));
     }
 
-    private void give(CourseClass one, AssignmentPlan plan) {
+    private void give(CourseClass one, AssignmentPlan plan, ExamSettings restrictions) {
+        var problem = restrictions.problem(plan.lab(), plan.mode());
+        if (problem.isPresent()) {
+            told.refuse(NOT_GIVEN, problem.get());
+            return;
+        }
         switch (assignments.create(one.id(), plan)) {
             case AssignmentResult.Done(var made) -> {
+                exams.configure(made.id(), restrictions);
                 Said.done("“" + made.title() + "” was assigned to “" + one.name() + "”.");
                 Desk.go(Desk.path(one, "assignments", made.id()));
             }

@@ -1,6 +1,7 @@
 package io.faultline.ui.course.live;
 
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
@@ -9,11 +10,13 @@ import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.router.Location;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.lab.Mode;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Figures;
 import io.faultline.ui.course.Nothing;
 import io.faultline.ui.course.Poster;
 import io.faultline.ui.course.Segments;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,9 @@ final class LivePane extends Div {
     private final Wall wall = new Wall();
     private final SeatTable table = new SeatTable();
     private final Div nobody = new Div();
+    private final Div exams = new Div();
     private LiveChoice choice;
+    private List<Assignment> linked = List.of();
     private @Nullable Room last;
     private @Nullable LiveChoice lastChoice;
 
@@ -55,7 +60,26 @@ final class LivePane extends Div {
         wall.onMore(refresh);
         var top = new Div(figures, chart);
         top.addClassName("live-top");
-        add(top, tools(), nobody, wall, table);
+        exams.addClassNames("act", "live-exams");
+        add(top, exams, tools(), nobody, wall, table);
+    }
+
+    /// Links to the supervision of the exam that is watched, and of those that have opened and are not released.
+    void linkExams(Instant now) {
+        var links = given.stream()
+                .filter(exam -> exam.mode() == Mode.EXAM)
+                .filter(exam -> watched().equals(Optional.of(exam))
+                        || (!exam.isReleased() && !now.isBefore(exam.dates().opensAt())))
+                .toList();
+        if (!links.equals(linked)) {
+            linked = links;
+            exams.removeAll();
+            for (Assignment exam : links) {
+                var link = new Anchor(Desk.path(one, "exam", exam.id()), "Supervise “" + exam.title() + "”");
+                link.addClassNames("btn", "small");
+                exams.add(link);
+            }
+        }
     }
 
     CourseClass shownClass() {

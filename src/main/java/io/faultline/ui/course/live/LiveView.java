@@ -77,6 +77,7 @@ class LiveView extends Div implements BeforeEnterObserver {
         if (pane == null) {
             return;
         }
+        pane.linkExams(clock.instant());
         var choice = pane.choice();
         var presences = pane.watched()
                 .map(assignment -> attendance.at(assignment.id()))

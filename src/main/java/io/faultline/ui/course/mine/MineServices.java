@@ -5,7 +5,8 @@ import io.faultline.course.Assignments;
 import io.faultline.course.Gradebook;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Labs;
+import java.time.InstantSource;
 
 /// What the learner's cards ask.
 @SpringComponent
-record MineServices(Assignments assignments, Gradebook gradebook, Workbench workbench, Labs labs) {}
+record MineServices(Assignments assignments, Gradebook gradebook, Workbench workbench, Labs labs, InstantSource clock) {}

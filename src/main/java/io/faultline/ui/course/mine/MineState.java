@@ -1,5 +1,6 @@
 package io.faultline.ui.course.mine;
 
+import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
@@ -18,8 +19,14 @@ record MineState(Optional<String> act, String why, String left) {
 
     static MineState of(MyAssignment given, LocalTimes times, Instant now) {
         var left = left(given);
+        if (given.classState() == ClassState.ARCHIVED) {
+            return new MineState(Optional.empty(), "This class is archived.", left);
+        }
         if (given.open().isPresent() && !isOver(given, now)) {
             return new MineState(Optional.of("Continue"), "", left);
+        }
+        if (given.classState() == ClassState.CLOSED) {
+            return new MineState(Optional.empty(), "This class is closed.", left);
         }
         if (now.isBefore(given.dates().opensAt())) {
             return new MineState(
@@ -35,6 +42,9 @@ record MineState(Optional<String> act, String why, String left) {
                     given.rule().most() == 1 ? "You have used your only attempt." : "You have used all your attempts.",
                     left);
         }
+        if (given.exam().paused()) {
+            return new MineState(Optional.empty(), "Your supervisor has paused the exam.", left);
+        }
         var worth = given.rule().factor(next);
         return new MineState(
                 Optional.of(
@@ -45,6 +55,12 @@ record MineState(Optional<String> act, String why, String left) {
                                         : "Try again, worth " + percent(worth) + "%"),
                 "",
                 left);
+    }
+
+    /// Returns whether the state of the class makes the dates meaningless.
+    static boolean isEndedByClass(MyAssignment given) {
+        return given.classState() == ClassState.ARCHIVED
+                || (given.classState() == ClassState.CLOSED && given.open().isEmpty());
     }
 
     /// The attempt that was handed in last.
@@ -70,7 +86,7 @@ record MineState(Optional<String> act, String why, String left) {
     }
 
     /// Where nothing late counts, nothing is begun that could only be late.
-    private static Optional<Instant> end(MyAssignment given) {
+    static Optional<Instant> end(MyAssignment given) {
         return given.late() instanceof LateRule.NotAccepted
                         && given.dates().dueAt().isPresent()
                 ? given.dates().dueAt()

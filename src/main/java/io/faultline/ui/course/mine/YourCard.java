@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
 import io.faultline.course.assignments.StartResult;
@@ -19,10 +20,10 @@ import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Told;
+import io.faultline.ui.exam.DurationText;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.shell.LocalTimes;
-import io.faultline.ui.verdict.ModeWords;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.Receipt;
 import java.math.BigDecimal;
@@ -48,14 +49,25 @@ final class YourCard extends Article {
         this.now = now;
         addClassName("your-card");
         var state = MineState.of(given, times, now);
-        var due = new Span(GivenWords.due(given.dates(), given.late(), now));
+        boolean ended = MineState.isEndedByClass(given);
+        var due = new Span(
+                !ended
+                        ? GivenWords.due(given.dates(), given.late(), now)
+                        : given.classState() == ClassState.ARCHIVED ? "class archived" : "class closed");
+        String limit = given.exam()
+                .timeLimit()
+                .map(time -> " · time limit " + DurationText.of(time))
+                .orElse("");
         due.addClassName("due");
-        var terms = new Paragraph(given.mode().shown().toLowerCase(Locale.ROOT) + " · " + state.left() + " · "
+        var terms = new Paragraph(given.mode().shown().toLowerCase(Locale.ROOT) + limit + " · " + state.left() + " · "
                 + GivenWords.late(given.late()) + " · " + given.className());
         terms.addClassNames("dim", "s");
         var about = new Div(new H3(given.title()), terms);
         about.addClassName("about");
-        var line = new Div(due, new DatePicture(DateLine.of(given.dates(), given.late(), times, now)));
+        var line = new Div(due);
+        if (!ended) {
+            line.add(new DatePicture(DateLine.of(given.dates(), given.late(), times, now)));
+        }
         line.addClassName("when");
         var side = new Div(standing(), acts(state));
         side.addClassName("your-side");
@@ -90,7 +102,12 @@ final class YourCard extends Article {
         var state = new Span();
         state.addClassName("st");
         if (given.open().isPresent()) {
-            state.add(new Glyph(Mark.BOOTING), new Span("In progress"));
+            String left = given.exam()
+                    .remaining()
+                    .filter(_ -> given.exam().timeLimit().isPresent() && given.classState() != ClassState.ARCHIVED)
+                    .map(time -> ", " + DurationText.of(time) + " left")
+                    .orElse("");
+            state.add(new Glyph(Mark.BOOTING), new Span((given.exam().paused() ? "Paused" : "In progress") + left));
         } else if (!given.tried().isEmpty()) {
             state.add(new Glyph(Mark.DONE), new Span("Submitted"));
         } else {
@@ -133,11 +150,15 @@ final class YourCard extends Article {
             start();
             return;
         }
-        String facts = services.labs().offered().stream()
-                .filter(lab -> lab.id().equals(given.lab()))
+        var lab = services.labs().offered().stream()
+                .filter(one -> one.id().equals(given.lab()))
+                .findFirst();
+        // The page may have been open for a long time, and the limit is a promise.
+        var current = services.assignments().mine().stream()
+                .filter(one -> one.id().equals(given.id()))
                 .findFirst()
-                .map(lab -> String.join(" ", ModeWords.beforeExam(lab)))
-                .orElse(ModeWords.of(Mode.EXAM));
+                .orElse(given);
+        String facts = ExamBriefing.of(current, lab, services.clock().instant());
         new Question(
                         "Start the exam “" + given.title() + "”?",
                         facts + " You have " + state.left() + ".",
@@ -154,6 +175,7 @@ final class YourCard extends Article {
                 told.refuse("This assignment is not open yet.", "It opens " + times.words(opens, now) + ".");
             case StartResult.Closed(var since) ->
                 told.refuse("This assignment is closed.", "It closed " + times.words(since, now) + ".");
+            case StartResult.Unavailable(var why) -> told.refuse("This assignment is not available.", why);
             case StartResult.NoneLeft(int most) ->
                 told.refuse(
                         "You have no attempts left.", "The limit is " + Count.of(most, "attempt", "attempts") + ".");

@@ -17,6 +17,7 @@ import com.vaadin.flow.router.Route;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.ui.shell.PageGuard;
 import io.faultline.ui.verdict.PurposeLabel;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Standings;
@@ -55,6 +56,7 @@ class TriesView extends Div implements BeforeEnterObserver {
         List<AttemptTry> tries = workbench.tries(id.get());
         AttemptTry current = tries.getLast();
         Attempt attempt = workbench.enter(current.id());
+        PageGuard.closeWhen(event.getUI(), workbench, attempt::withheldBy);
         var back = new Anchor("/bench/" + current.id(), "Open current try");
         back.addClassNames("btn", "primary");
         var head = new Div(new H1("Tries of “" + attempt.title() + "”"), back);

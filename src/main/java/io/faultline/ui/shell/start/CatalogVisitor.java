@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.NativeButton;
 import io.faultline.lab.Lab;
+import io.faultline.workbench.model.Restrictions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -20,7 +21,8 @@ record CatalogVisitor(
         Function<Lab, LabProgress> progress,
         Set<String> assigned,
         LabWays.Begin begin,
-        Optional<Consumer<String>> startAsGuest) {
+        Optional<Consumer<String>> startAsGuest,
+        Restrictions restrictions) {
 
     /// Returns a link to a page that needs an account, or a button if the click creates a guest.
     ///

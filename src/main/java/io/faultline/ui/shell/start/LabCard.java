@@ -13,7 +13,9 @@ import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.shell.signin.JoinView;
 import io.faultline.workbench.library.LearningPath;
+import io.faultline.workbench.model.Task;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jsoup.nodes.Element;
 
@@ -29,7 +31,10 @@ final class LabCard extends Article {
         boolean assigned = visitor.assigned().contains(lab.id());
         addClassName("lab");
         setClassName("go", progress.open().isPresent());
-        var link = visitor.opener(title(lab), way(lab, progress, assigned), "/" + JoinView.ROUTE + "?lab=" + lab.id());
+        Optional<String> withheld = visitor.restrictions().ofPractice(new Task.OfLab(lab.id()));
+        var link = withheld.isPresent() && !assigned
+                ? new Span(title(lab))
+                : visitor.opener(title(lab), way(lab, progress, assigned), "/" + JoinView.ROUTE + "?lab=" + lab.id());
         var heading = new Div(new H4(link));
         heading.addClassName("heading");
         if (!item.entry().feature().isEmpty()) {
@@ -43,10 +48,16 @@ final class LabCard extends Article {
         picture.getElement().setAttribute("aria-hidden", "true");
         var minutes = new Span(lab.minutes() + " min");
         minutes.addClassName("num");
-        var state = assigned ? st("isolated", Mark.OPEN, "Assigned to you") : state(progress, visitor);
+        var state = assigned
+                ? st("isolated", Mark.OPEN, "Assigned to you")
+                : withheld.isPresent() ? st("paused", Mark.SAVED, "Unavailable") : state(progress, visitor);
         add(heading, about, picture, outline(item, prerequisites, visitor));
         add(new Footer(minutes, level(lab.level()), state));
-        if (visitor.signedIn()) {
+        if (withheld.isPresent()) {
+            var reason = new Paragraph(withheld.get());
+            reason.addClassName("withheld");
+            add(reason);
+        } else if (visitor.signedIn()) {
             add(new LabWays(lab, progress, visitor.begin()));
         }
     }

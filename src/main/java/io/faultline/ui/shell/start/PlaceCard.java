@@ -25,14 +25,20 @@ final class PlaceCard extends Article {
     static List<PlaceCard> all(CatalogVisitor visitor) {
         var bench = new PlaceCard(
                 visitor.opener("Sandbox", "/?free", "/" + JoinView.ROUTE),
-                "Four hosts, one SAN and ten VMs, with no tasks or grading. Inject any fault and watch the result.",
+                visitor.restrictions()
+                        .sandbox()
+                        .orElse("Four hosts, one SAN and ten VMs, with no tasks or grading. Inject any fault and "
+                                + "watch the result."),
                 "bench");
         return Stream.of(
                         Stream.of(bench),
                         place(
                                 "advisor",
                                 "Advisor",
-                                "Enter your requirements and environment to get a recommended technology, with reasons.",
+                                visitor.restrictions()
+                                        .advisor()
+                                        .orElse("Enter your requirements and environment to get a recommended "
+                                                + "technology, with reasons."),
                                 "advice"),
                         place(
                                 "ledger",

@@ -28,6 +28,7 @@ import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Labs;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptRow;
+import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Task;
 import java.time.InstantSource;
 import java.util.List;
@@ -125,7 +126,8 @@ public class StartView extends Div implements BeforeEnterObserver {
                 lab -> LabProgress.of(lab, practice, stand, checks),
                 visitor.isIn() ? assigned.open() : Set.of(),
                 this::startAgain,
-                startAsGuest);
+                startAsGuest,
+                workbench.restrictions());
         add(new LabShelf(labs.path(), viewer, PlaceCard.all(viewer)));
         if (!mine.isEmpty()) {
             add(new AttemptList(mine, clock.instant()));
@@ -177,7 +179,8 @@ public class StartView extends Div implements BeforeEnterObserver {
 
     private void offerAssignment(Lab lab, Runnable practice) {
         removeAll();
-        add(new AssignmentChoice(lab, assigned.assignmentsOf(lab.id()), practice));
+        var withheld = workbench.restrictions().ofPractice(new Task.OfLab(lab.id()));
+        add(new AssignmentChoice(lab, assigned.assignmentsOf(lab.id()), withheld, practice));
     }
 
     /// Continues the open practice attempt, or starts one.
@@ -191,6 +194,7 @@ public class StartView extends Div implements BeforeEnterObserver {
 
     /// An exam asks first.
     private void begin(Lab lab, Mode mode, Consumer<String> go) {
+        RestrictedException.throwIf(workbench.restrictions().ofPractice(new Task.OfLab(lab.id())));
         if (mode == Mode.EXAM) {
             removeAll();
             add(new ExamDoor(lab, () -> UI.getCurrent().navigate(fresh(lab, mode))));

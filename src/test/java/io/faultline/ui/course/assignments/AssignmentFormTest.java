@@ -9,6 +9,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.testing.DraftLab;
 import io.faultline.testing.Screens;
+import io.faultline.ui.course.exam.ExamFields;
 import io.faultline.ui.shell.LocalTimes;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,7 +25,7 @@ class AssignmentFormTest {
         Lab first = lab(folder.resolve("a"), "scoring: { exam: [1.0, 0.8] }");
         Lab second = lab(folder.resolve("b"), "scoring: { exam: [1.0, 0.5, 0.25] }");
         Lab withoutExam = lab(folder.resolve("c"), "modes: [guided]");
-        var form = new AssignmentForm(List.of(first), new LocalTimes(ZoneOffset.UTC), Instant.EPOCH);
+        var form = new AssignmentForm(List.of(first), new ExamFields(List.of(), List.of()), new LocalTimes(ZoneOffset.UTC), Instant.EPOCH);
         chooseExam(form);
         assertThat(rule(form)).isEqualTo(new AttemptRule(2, List.of(1.0, 0.8)));
 

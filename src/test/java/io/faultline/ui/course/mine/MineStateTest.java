@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.AttemptRule;
+import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.Dates;
+import io.faultline.course.assignments.ExamConditions;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
@@ -64,6 +66,21 @@ class MineStateTest {
                 .containsExactly(next, later, coming, closed);
     }
 
+    @Test
+    void aClosedClassLetsOnlyAnOpenAttemptContinueAndAnArchivedOneNothing() {
+        var dates = Dates.of(in(-1), in(7), in(8));
+        var open = new MyAttempt(new AttemptId(1), 1, in(-1), Optional.empty());
+
+        assertThat(inClass(ClassState.CLOSED, dates).why()).isEqualTo("This class is closed.");
+        assertThat(inClass(ClassState.CLOSED, dates, open).act()).contains("Continue");
+        assertThat(inClass(ClassState.ARCHIVED, dates, open).why()).isEqualTo("This class is archived.");
+    }
+
+    private static MineState inClass(ClassState state, Dates dates, MyAttempt... tried) {
+        var given = given(dates, new LateRule.PerDay(10), tried).with(dates, state, ExamConditions.NONE);
+        return MineState.of(given, times(), NOW);
+    }
+
     private static MineState state(Dates dates, MyAttempt... tried) {
         return MineState.of(given(dates, new LateRule.PerDay(10), tried), times(), NOW);
     }
@@ -79,7 +96,9 @@ class MineStateTest {
                 new AttemptRule(2, List.of(1.0, 0.8)),
                 late,
                 List.of(tried),
-                false);
+                false,
+                ClassState.OPEN,
+                ExamConditions.NONE);
     }
 
     private static LocalTimes times() {

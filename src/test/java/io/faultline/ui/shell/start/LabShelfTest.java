@@ -12,6 +12,7 @@ import io.faultline.lab.reader.CatalogEntry;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.Screens;
 import io.faultline.workbench.library.LearningPath;
+import io.faultline.workbench.model.Restrictions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class LabShelfTest {
         return new LabCard(
                 new LearningPath.Item(lab, entry),
                 List.of(),
-                new CatalogVisitor(true, _ -> progress, Set.of(), begin, Optional.empty()));
+                new CatalogVisitor(true, _ -> progress, Set.of(), begin, Optional.empty(), Restrictions.NONE));
     }
 
     @Test
@@ -115,7 +116,8 @@ class LabShelfTest {
                         lab -> LabProgress.of(lab, List.of(), List.of(), List.of()),
                         assigned,
                         (_, _) -> {},
-                        asGuest),
+                        asGuest,
+                        Restrictions.NONE),
                 List.of());
     }
 }

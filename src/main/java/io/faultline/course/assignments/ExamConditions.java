@@ -1,0 +1,19 @@
+package io.faultline.course.assignments;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/// What a learner is told about an assignment besides its dates.
+///
+/// @param timeLimit for one attempt, including the learner's extra time
+/// @param remaining the time left in the open attempt, if it has a deadline
+/// @param paused whether a supervisor has paused the exam for this learner
+public record ExamConditions(
+        Optional<Duration> timeLimit,
+        Optional<Duration> remaining,
+        boolean paused,
+        boolean closesAdvisor,
+        boolean closesSandbox) {
+
+    public static final ExamConditions NONE = new ExamConditions(Optional.empty(), Optional.empty(), false, false, false);
+}

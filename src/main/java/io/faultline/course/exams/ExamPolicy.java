@@ -1,0 +1,100 @@
+package io.faultline.course.exams;
+
+import io.faultline.account.PersonId;
+import io.faultline.course.assignments.AssignedAttempt;
+import io.faultline.course.store.AssignedAttempts;
+import io.faultline.course.store.Chunks;
+import io.faultline.workbench.AttemptPolicy;
+import io.faultline.workbench.model.AttemptAccess;
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.Opening;
+import io.faultline.workbench.model.Restrictions;
+import io.faultline.workbench.model.Task;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// Decides from the database what learners may do in their attempts, and what exams keep from them.
+@Component
+public final class ExamPolicy implements AttemptPolicy {
+
+    public static final String ARCHIVED = "This class is archived, so its assignments are read-only.";
+    private static final String DELETED = "This class has been deleted, so its assignments are read-only.";
+
+    private record Assigned(AssignedAttempt attempt, boolean submitted, boolean archived, boolean deleted) {}
+
+    private final JdbcClient sql;
+    private final ExamSchedules schedules;
+    private final RestrictionQuery restrictions;
+
+    ExamPolicy(JdbcClient sql, ExamSchedules schedules) {
+        this.sql = sql;
+        this.schedules = schedules;
+        this.restrictions = new RestrictionQuery(sql);
+    }
+
+    @Override
+    public Map<PersonId, Restrictions> restrictionsOf(Collection<PersonId> people) {
+        return restrictions.of(people);
+    }
+
+    @Override
+    public Map<AttemptId, AttemptAccess> accessTo(Collection<Opening> attempts) {
+        var byOwner = restrictionsOf(attempts.stream().map(Opening::owner).collect(Collectors.toSet()));
+        var assigned = assigned(attempts);
+        Map<AttemptId, AttemptAccess> access = new HashMap<>();
+        List<AssignedAttempt> running = new ArrayList<>();
+        for (Opening opening : attempts) {
+            var ofOwner = byOwner.getOrDefault(opening.owner(), Restrictions.NONE);
+            Assigned one = assigned.get(opening.id());
+            var withheld = one == null
+                    ? ofOwner.ofPractice(opening.task())
+                    : ofOwner.ofAssignment(opening.task(), opening.mode());
+            if (withheld.isPresent()) {
+                access.put(opening.id(), AttemptAccess.refused(AttemptAccess.State.WITHHELD, withheld.get()));
+            } else if (one != null && !one.submitted()) {
+                if (one.archived() || one.deleted()) {
+                    String reason = one.deleted() ? DELETED : ARCHIVED;
+                    access.put(opening.id(), AttemptAccess.refused(AttemptAccess.State.READ_ONLY, reason));
+                } else {
+                    running.add(one.attempt());
+                }
+            }
+        }
+        access.putAll(schedules.accessTo(running));
+        return access;
+    }
+
+    private Map<AttemptId, Assigned> assigned(Collection<Opening> attempts) {
+        var labAttempts = attempts.stream()
+                .filter(opening -> opening.task() instanceof Task.OfLab)
+                .map(opening -> opening.id().value())
+                .toList();
+        Map<AttemptId, Assigned> assigned = new HashMap<>();
+        for (var ids : Chunks.of(labAttempts)) {
+            sql.sql("""
+                            select t.attempt_id, t.assignment_id, t.learner_id, t.attempt_no, t.opened_at,
+                              p.handed_in_at, c.archived_at, c.deleted_at
+                            from assigned_attempt t join attempt p on p.id = t.attempt_id
+                            join assignment a on a.id = t.assignment_id join course_class c on c.id = a.class_id
+                            where t.attempt_id in (:ids) and a.taken_back_at is null""")
+                    .param("ids", ids)
+                    .query(row -> {
+                        var attempt = AssignedAttempts.attempt(row, 0);
+                        assigned.put(
+                                attempt.id(),
+                                new Assigned(
+                                        attempt,
+                                        row.getObject("handed_in_at") != null,
+                                        row.getObject("archived_at") != null,
+                                        row.getObject("deleted_at") != null));
+                    });
+        }
+        return assigned;
+    }
+}

@@ -1,0 +1,75 @@
+package io.faultline.course.exams;
+
+import io.faultline.account.PersonId;
+import io.faultline.course.assignments.Allowance;
+import io.faultline.course.assignments.AssignedAttempt;
+import io.faultline.course.assignments.Assignment;
+import io.faultline.workbench.model.AttemptId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Everything that decides the deadlines of one assignment, as read at one instant. Outside Exam mode, only the
+/// learner's exception does.
+public final class ExamSchedule {
+
+    private final Assignment assignment;
+    private final Optional<Integer> limitMinutes;
+    private final Map<PersonId, Integer> extraPercent;
+    private final Map<AttemptId, TimeLimit> attemptLimits;
+    private final Map<Optional<PersonId>, List<ExamTables.Pause>> pauses;
+    private final Stoppages downtime;
+    private final Instant now;
+
+    ExamSchedule(
+            Assignment assignment,
+            Optional<Integer> limitMinutes,
+            Map<PersonId, Integer> extraPercent,
+            Map<AttemptId, TimeLimit> attemptLimits,
+            List<ExamTables.Pause> pauses,
+            Stoppages downtime,
+            Instant now) {
+        this.assignment = assignment;
+        this.limitMinutes = limitMinutes;
+        this.extraPercent = extraPercent;
+        this.attemptLimits = attemptLimits;
+        this.pauses = pauses.stream().collect(Collectors.groupingBy(ExamTables.Pause::learner));
+        this.downtime = downtime;
+        this.now = now;
+    }
+
+    /// Returns the deadlines of an attempt.
+    public LearnerTiming of(AssignedAttempt attempt, Optional<Allowance> allowance) {
+        return timing(
+                attempt.learner(),
+                allowance,
+                Optional.ofNullable(attemptLimits.get(attempt.id())),
+                Optional.of(attempt.openedAt()));
+    }
+
+    /// Returns the deadlines of a learner who has no open attempt.
+    public LearnerTiming beforeStart(PersonId learner, Optional<Allowance> allowance) {
+        var limit = limitMinutes.map(minutes -> new TimeLimit(minutes, extraPercent(learner)));
+        return timing(learner, allowance, limit, Optional.empty());
+    }
+
+    public int extraPercent(PersonId learner) {
+        return extraPercent.getOrDefault(learner, 0);
+    }
+
+    /// Returns whether a pause of one learner lasts, or without a learner one of the whole exam.
+    public boolean isPaused(Optional<PersonId> learner) {
+        return pauses.getOrDefault(learner, List.of()).stream()
+                .anyMatch(pause -> pause.endedAt().isEmpty());
+    }
+
+    private LearnerTiming timing(
+            PersonId learner, Optional<Allowance> allowance, Optional<TimeLimit> limit, Optional<Instant> begun) {
+        var own = new ArrayList<>(pauses.getOrDefault(Optional.<PersonId>empty(), List.of()));
+        own.addAll(pauses.getOrDefault(Optional.of(learner), List.of()));
+        return new LearnerTiming(assignment.datesFor(allowance), assignment.late(), limit, begun, own, downtime, now);
+    }
+}

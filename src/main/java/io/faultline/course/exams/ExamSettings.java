@@ -1,0 +1,43 @@
+package io.faultline.course.exams;
+
+import io.faultline.lab.Mode;
+import io.faultline.lab.reader.DecisionLab;
+import java.util.Optional;
+
+/// The restrictions of an assignment. Only `withholdLab` is available outside Exam mode.
+///
+/// @param limitMinutes the time for one attempt, before extra time
+/// @param withholdLab whether the class and all guests cannot practice the lab until the grades are released
+/// @param closeAdvisor whether the advisor and workshops are closed to a learner who has an open attempt
+/// @param closeSandbox the same for the sandbox
+public record ExamSettings(
+        Optional<Integer> limitMinutes, boolean withholdLab, boolean closeAdvisor, boolean closeSandbox) {
+
+    public static final int MAX_MINUTES = 24 * 60;
+    public static final int MAX_EXTRA_PERCENT = 300;
+
+    public static ExamSettings defaults(Mode mode) {
+        return new ExamSettings(Optional.empty(), mode == Mode.EXAM, false, false);
+    }
+
+    /// Returns why an assignment of this lab and mode cannot have these settings, if so.
+    public Optional<String> problem(String lab, Mode mode) {
+        if (mode != Mode.EXAM && (limitMinutes.isPresent() || closeAdvisor || closeSandbox)) {
+            return Optional.of("Only an exam can have a time limit or close the advisor and the sandbox.");
+        }
+        if (closeAdvisor && DecisionLab.is(lab)) {
+            return Optional.of("Learners need the advisor to answer a scenario, so it cannot be closed.");
+        }
+        return limitMinutes
+                .filter(minutes -> minutes < 1 || minutes > MAX_MINUTES)
+                .map(_ -> "The time limit must be between 1 and " + MAX_MINUTES + " minutes.");
+    }
+
+    /// Returns the settings as text for the audit log.
+    public String describe() {
+        return limitMinutes.map(minutes -> "time limit " + minutes + " min").orElse("no time limit")
+                + (withholdLab ? ", lab withheld" : ", lab open for practice")
+                + (closeAdvisor ? ", advisor closed" : "")
+                + (closeSandbox ? ", sandbox closed" : "");
+    }
+}

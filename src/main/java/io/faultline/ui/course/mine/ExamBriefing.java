@@ -1,0 +1,44 @@
+package io.faultline.ui.course.mine;
+
+import io.faultline.course.assignments.MyAssignment;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
+import io.faultline.ui.exam.DurationText;
+import io.faultline.ui.verdict.ModeWords;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What a learner is told about the time and the restrictions of an exam before starting it.
+final class ExamBriefing {
+
+    private ExamBriefing() {}
+
+    /// @param lab empty if it is no longer in the catalog
+    static String of(MyAssignment given, Optional<Lab> lab, Instant now) {
+        List<String> facts = new ArrayList<>();
+        given.exam().timeLimit().ifPresent(limit -> {
+            facts.add("You have " + DurationText.of(limit)
+                    + " from when you start. The time keeps running if you leave the page, and the attempt is "
+                    + "submitted automatically when it is up.");
+            MineState.end(given)
+                    .map(end -> Duration.between(now, end))
+                    .filter(left -> left.compareTo(limit) < 0)
+                    .ifPresent(left -> facts.add("The exam closes in " + DurationText.of(left)
+                            + ", so you will not have the full time."));
+        });
+        if (given.exam().closesAdvisor()) {
+            facts.add("The advisor and workshops are closed to you until you submit.");
+        }
+        if (given.exam().closesSandbox()) {
+            facts.add("The sandbox is closed to you until you submit.");
+        }
+        boolean timed = given.exam().timeLimit().isPresent();
+        lab.ifPresentOrElse(
+                found -> facts.addAll(timed ? ModeWords.examRules(found) : ModeWords.beforeExam(found)),
+                () -> facts.add(ModeWords.of(Mode.EXAM)));
+        return String.join(" ", facts);
+    }
+}

@@ -1,0 +1,105 @@
+package io.faultline.ui.exam;
+
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.grading.Sheet;
+import io.faultline.lab.Mode;
+import io.faultline.ui.shell.Later;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.model.AttemptAccess;
+import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.model.Subscription;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Shows the remaining time of an attempt, or why it accepts nothing. The browser counts down from the duration that it
+/// was sent, so its own clock may be wrong. Screen readers hear the two warnings and each change of state, but not the
+/// seconds.
+public final class ExamBanner extends Div {
+
+    private static final Duration SHOWN_IN_EXAM = Duration.ofHours(100);
+    private static final Duration SHOWN_OTHERWISE = Duration.ofMinutes(15);
+    private static final String COUNT_DOWN = """
+            const [time, warning, left, running, shownBelow] = [$0, $1, $2, $3, $4];
+            clearInterval(this.ticker);
+            const end = Date.now() + left;
+            const two = number => String(number).padStart(2, '0');
+            const show = () => {
+              if (!this.isConnected) clearInterval(this.ticker);
+              const millis = running ? Math.max(0, end - Date.now()) : left;
+              const s = Math.ceil(millis / 1000);
+              const minutes = s < 3600 ? Math.floor(s / 60) : Math.floor(s / 3600) + ':' + two(Math.floor(s / 60) % 60);
+              time.textContent = left < 0 || millis > shownBelow ? '' : 'Time left: ' + minutes + ':' + two(s % 60);
+              const text = !running || s > 300 || s === 0 ? ''
+                : (s > 60 ? 'Less than 5 minutes' : 'Less than 1 minute') + ' left. Save your answers now. '
+                  + 'The attempt is submitted automatically.';
+              if (warning.textContent !== text) warning.textContent = text;
+              this.toggleAttribute('data-warning', text !== '');
+            };
+            show();
+            if (running) this.ticker = setInterval(show, 250);""";
+
+    private final Attempt attempt;
+    private final InstantSource clock;
+    private final Span time = new Span();
+    private final Span warning = new Span();
+    private final Span state = new Span();
+    private @Nullable AttemptAccess shown;
+    private @Nullable Subscription views;
+
+    public ExamBanner(Attempt attempt, InstantSource clock) {
+        this.attempt = attempt;
+        this.clock = clock;
+        addClassName("exam-banner");
+        time.addClassNames("time-left", "num");
+        time.getElement().setAttribute("role", "timer");
+        warning.getElement().setAttribute("role", "alert");
+        state.getElement().setAttribute("role", "alert");
+        add(time, warning, state);
+    }
+
+    /// Returns a banner that keeps itself up to date, for a page that does not follow the attempt otherwise.
+    public static ExamBanner following(Attempt attempt, InstantSource clock) {
+        var banner = new ExamBanner(attempt, clock);
+        banner.addAttachListener(event -> {
+            UI ui = event.getUI();
+            banner.views = attempt.subscribe(view -> Later.show(ui, CompletableFuture.completedFuture(view), banner::show));
+        });
+        banner.addDetachListener(_ -> Optional.ofNullable(banner.views).ifPresent(Subscription::close));
+        return banner;
+    }
+
+    /// Updates the banner after a view of the attempt. It sends nothing unless the access has changed.
+    public void show(BenchView view) {
+        boolean submitted = view.sheet().filter(Sheet::handedIn).isPresent();
+        AttemptAccess access = submitted ? AttemptAccess.UNRESTRICTED : attempt.access();
+        if (access.equals(shown)) {
+            return;
+        }
+        boolean first = shown == null;
+        boolean timedOut = submitted && shown != null && shown.at(clock.instant()).equals(AttemptAccess.TIME_UP);
+        shown = access;
+        state.setText(timedOut ? "Time is up. The attempt has been submitted." : access.reason());
+        setClassName("stopped", timedOut || access.refusal().isPresent());
+        Optional<Duration> remaining = access.remaining(clock.instant());
+        if (remaining.isPresent() || !first) {
+            getElement()
+                    .executeJs(
+                            COUNT_DOWN,
+                            time.getElement(),
+                            warning.getElement(),
+                            (double) remaining.map(Duration::toMillis).orElse(-1L),
+                            access.endsAt().isPresent(),
+                            (double) (attempt.mode() == Mode.EXAM ? SHOWN_IN_EXAM : SHOWN_OTHERWISE).toMillis());
+        }
+    }
+
+    /// Returns whether the learner's exam is paused.
+    public boolean isPaused() {
+        return !attempt.isReadOnly() && shown != null && shown.state() == AttemptAccess.State.PAUSED;
+    }
+}

@@ -1,0 +1,83 @@
+package io.faultline.ui.shell;
+
+import com.vaadin.flow.component.ComponentUtil;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.router.BeforeEnterEvent;
+import com.vaadin.flow.server.ServiceInitEvent;
+import com.vaadin.flow.server.VaadinServiceInitListener;
+import com.vaadin.flow.spring.annotation.SpringComponent;
+import io.faultline.workbench.Workbench;
+import io.faultline.workbench.model.RestrictedException;
+import io.faultline.workbench.model.Restrictions;
+import io.faultline.workbench.model.Subscription;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+
+/// Closes the pages that an exam withholds: the routes of the advisor and the workshops, and any page that was already
+/// open when the restriction began.
+@SpringComponent
+public final class PageGuard implements VaadinServiceInitListener {
+
+    private static final long serialVersionUID = 1L;
+    private static final List<String> ADVISOR_PACKAGES = List.of("io.faultline.ui.advisor", "io.faultline.ui.workshop");
+
+    private final transient Workbench workbench;
+    private final transient Visitor visitor;
+
+    PageGuard(Workbench workbench, Visitor visitor) {
+        this.workbench = workbench;
+        this.visitor = visitor;
+    }
+
+    @Override
+    public void serviceInit(ServiceInitEvent service) {
+        service.getSource().addUIInitListener(init -> {
+            UI ui = init.getUI();
+            ui.addBeforeEnterListener(this::beforeEnter);
+            ui.addDetachListener(_ -> stopWatching(ui));
+        });
+    }
+
+    private void beforeEnter(BeforeEnterEvent event) {
+        stopWatching(event.getUI());
+        String target = event.getNavigationTarget().getPackageName();
+        if (ADVISOR_PACKAGES.stream().anyMatch(target::startsWith) && visitor.isIn() && !visitor.teaches()) {
+            workbench
+                    .restrictions()
+                    .advisor()
+                    .ifPresentOrElse(
+                            reason -> event.rerouteToError(new RestrictedException(reason), reason),
+                            () -> closeWhen(event.getUI(), workbench, Restrictions::advisor));
+        }
+    }
+
+    /// Reloads the page that is being entered as soon as there is a reason to refuse it.
+    public static void closeWhen(UI ui, Workbench workbench, Function<Restrictions, Optional<String>> reason) {
+        stopWatching(ui);
+        var closing = new AtomicBoolean();
+        Subscription watch = workbench.watchRestrictions(restrictions -> {
+            if (reason.apply(restrictions).isPresent() && closing.compareAndSet(false, true)) {
+                Later.show(ui, CompletableFuture.completedFuture(ui), PageGuard::close);
+            }
+        });
+        ComponentUtil.setData(ui, Subscription.class, watch);
+    }
+
+    /// Disabled first, so that a browser that ignores the reload can do nothing more.
+    private static void close(UI ui) {
+        stopWatching(ui);
+        ui.setEnabled(false);
+        ui.getPage().reload();
+    }
+
+    private static void stopWatching(UI ui) {
+        Subscription watch = ComponentUtil.getData(ui, Subscription.class);
+        if (watch != null) {
+            watch.close();
+            ComponentUtil.setData(ui, Subscription.class, null);
+        }
+    }
+}

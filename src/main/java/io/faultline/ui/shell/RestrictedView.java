@@ -1,0 +1,43 @@
+package io.faultline.ui.shell;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.router.BeforeEnterEvent;
+import com.vaadin.flow.router.ErrorParameter;
+import com.vaadin.flow.router.HasDynamicTitle;
+import com.vaadin.flow.router.HasErrorParameter;
+import com.vaadin.flow.router.ParentLayout;
+import com.vaadin.flow.server.auth.AnonymousAllowed;
+import io.faultline.workbench.model.RestrictedException;
+import jakarta.servlet.http.HttpServletResponse;
+
+/// Shown in place of a lab, the sandbox or the advisor while an exam withholds it.
+@ParentLayout(MainLayout.class)
+@AnonymousAllowed
+class RestrictedView extends Div implements HasErrorParameter<RestrictedException>, HasDynamicTitle {
+
+    RestrictedView() {
+        addClassName("trouble");
+    }
+
+    @Override
+    public int setErrorParameter(BeforeEnterEvent event, ErrorParameter<RestrictedException> error) {
+        removeAll();
+        var back = new Anchor("/", "Go to labs and assignments");
+        back.addClassNames("btn", "primary", "big");
+        var actions = new Div(back);
+        actions.addClassName("act");
+        add(
+                new H1("Not available right now"),
+                new Paragraph(String.valueOf(error.getException().getMessage())),
+                actions);
+        return HttpServletResponse.SC_FORBIDDEN;
+    }
+
+    @Override
+    public String getPageTitle() {
+        return "Not available · Faultline";
+    }
+}

@@ -1,0 +1,33 @@
+package io.faultline.workbench.live;
+
+import io.faultline.workbench.model.AttemptAccess;
+import io.faultline.workbench.model.Wall;
+import java.util.Optional;
+
+/// The last known [AttemptAccess] of an attempt in memory. A command costs one volatile read, and one look at the wall
+/// clock if there is a deadline, so the deadline holds exactly however late the next refresh is. Thread-safe.
+public final class AccessGate {
+
+    private final Wall wall;
+    private volatile AttemptAccess access = AttemptAccess.UNRESTRICTED;
+
+    AccessGate(Wall wall) {
+        this.wall = wall;
+    }
+
+    public AttemptAccess current() {
+        AttemptAccess known = access;
+        return known.endsAt().isEmpty() ? known : known.at(wall.instant());
+    }
+
+    /// Replaces the access, and returns whether it has changed.
+    public synchronized boolean set(AttemptAccess next) {
+        boolean changed = !next.equals(access);
+        access = next;
+        return changed;
+    }
+
+    Optional<String> refusal() {
+        return current().refusal();
+    }
+}
