@@ -255,6 +255,11 @@ public final class Attempt {
         return visible().subscribe(!isReadOnly(), view -> screen.accept(disclose(view)), deleted);
     }
 
+    /// Passes on views as [#subscribe(Consumer)] does, but does not keep the clock going.
+    public Subscription observe(Consumer<BenchView> screen) {
+        return visible().subscribe(false, view -> screen.accept(disclose(view)));
+    }
+
     /// The attempt as it stands now, in full. Looking is not watching: no clock goes on for it.
     public CompletableFuture<BenchView> look() {
         CompletableFuture<BenchView> seen = new CompletableFuture<>();

@@ -23,6 +23,11 @@ public interface AttemptPolicy {
         public Map<PersonId, Restrictions> restrictionsOf(Collection<PersonId> people) {
             return Map.of();
         }
+
+        @Override
+        public Restrictions restrictionsOfGuests() {
+            return Restrictions.NONE;
+        }
     };
 
     /// Returns the owners' access to their attempts. Unrestricted attempts may be left out.
@@ -30,6 +35,8 @@ public interface AttemptPolicy {
 
     /// Returns the restrictions of people. Those who have none may be left out.
     Map<PersonId, Restrictions> restrictionsOf(Collection<PersonId> people);
+
+    Restrictions restrictionsOfGuests();
 
     default AttemptAccess accessTo(Opening attempt) {
         return accessTo(List.of(attempt)).getOrDefault(attempt.id(), AttemptAccess.UNRESTRICTED);

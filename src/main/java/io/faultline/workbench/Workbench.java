@@ -133,10 +133,10 @@ public class Workbench {
         return id;
     }
 
-    /// Returns what exams keep from the caller; nothing for a visitor who is not signed in.
+    /// Returns what exams keep from the caller; for a visitor who is not signed in, what they keep from guests.
     @ForAnyone
     public Restrictions restrictions() {
-        return current.get().map(caller -> policy.restrictionsOf(caller.id())).orElse(Restrictions.NONE);
+        return current.get().map(caller -> policy.restrictionsOf(caller.id())).orElseGet(policy::restrictionsOfGuests);
     }
 
     /// Passes the caller's restrictions to a listener about once a second, on a thread that it must not hold up.

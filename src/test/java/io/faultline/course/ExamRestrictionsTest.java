@@ -61,6 +61,8 @@ class ExamRestrictionsTest {
         assertThat(school.enter(earlier, "Get-VM").toString()).contains("not available for practice");
         assertThat(school.start(exam, school.zoe).access().refusal()).isEmpty();
 
+        room.accounts.actAsNobody();
+        assertThat(workbench.restrictions().ofPractice(ExamClass.LAB)).isPresent();
         room.accounts.actAs(room.accounts.guests.create());
         assertRestricted(() -> workbench.open(ExamClass.LAB), "Guests cannot open it");
 

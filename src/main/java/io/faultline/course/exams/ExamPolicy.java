@@ -44,6 +44,11 @@ public final class ExamPolicy implements AttemptPolicy {
     }
 
     @Override
+    public Restrictions restrictionsOfGuests() {
+        return restrictions.ofGuests();
+    }
+
+    @Override
     public Map<AttemptId, AttemptAccess> accessTo(Collection<Opening> attempts) {
         var byOwner = restrictionsOf(attempts.stream().map(Opening::owner).collect(Collectors.toSet()));
         var assigned = assigned(attempts);

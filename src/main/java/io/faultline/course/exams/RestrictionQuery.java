@@ -58,6 +58,10 @@ final class RestrictionQuery {
         return restrictions;
     }
 
+    Restrictions ofGuests() {
+        return of(sources(), true, Set.of(), Set.of());
+    }
+
     private static Restrictions of(List<Source> sources, boolean guest, Set<Long> classes, Set<Long> openAssignments) {
         Map<String, String> withheld = new HashMap<>();
         Map<String, String> examLabs = new HashMap<>();

@@ -67,7 +67,7 @@ public final class ExamBanner extends Div {
         var banner = new ExamBanner(attempt, clock);
         banner.addAttachListener(event -> {
             UI ui = event.getUI();
-            banner.views = attempt.subscribe(view -> Later.show(ui, CompletableFuture.completedFuture(view), banner::show));
+            banner.views = attempt.observe(view -> Later.show(ui, CompletableFuture.completedFuture(view), banner::show));
         });
         banner.addDetachListener(_ -> Optional.ofNullable(banner.views).ifPresent(Subscription::close));
         return banner;
@@ -84,6 +84,7 @@ public final class ExamBanner extends Div {
         boolean timedOut = submitted && shown != null && shown.at(clock.instant()).equals(AttemptAccess.TIME_UP);
         shown = access;
         state.setText(timedOut ? "Time is up. The attempt has been submitted." : access.reason());
+        setClassName("paused", isPaused());
         setClassName("stopped", timedOut || access.refusal().isPresent());
         Optional<Duration> remaining = access.remaining(clock.instant());
         if (remaining.isPresent() || !first) {

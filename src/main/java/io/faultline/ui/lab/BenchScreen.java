@@ -13,6 +13,7 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.signals.Signal;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Mode;
 import io.faultline.ui.exam.ExamBanner;
 import io.faultline.ui.lab.sandbox.SandboxTools;
 import io.faultline.ui.lab.tries.RetryDialogs;
@@ -151,7 +152,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         int tries = workbench.tries(attempt.id()).size();
         Later.show(ui, attempt.viewAt(time).thenCombine(attempt.look(), Looked::new), looked -> {
             if (visit == visits) {
-                if (attempt.purpose() != Purpose.PRACTICE) {
+                if (attempt.purpose() != Purpose.PRACTICE && attempt.mode() == Mode.EXAM) {
                     add(ExamBanner.following(attempt, clock));
                 }
                 show(new PastBench(attempt, looked.past(), looked.now(), retries), tries);
@@ -209,9 +210,8 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     }
 
     /// A paused exam cannot be read either, because that would be free time.
-    private void cover(BenchFace bench, boolean paused) {
-        if (paused != hasClassName("exam-paused")) {
-            setClassName("exam-paused", paused);
+    private static void cover(BenchFace bench, boolean paused) {
+        if (paused != bench.getElement().hasAttribute("inert")) {
             bench.getElement().setAttribute("inert", paused);
             bench.act().getElement().setAttribute("inert", paused);
         }
@@ -233,7 +233,6 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         feed = null;
         open = null;
         banner = null;
-        removeClassName("exam-paused");
         visits++;
         removeAll();
         head.removeAll();

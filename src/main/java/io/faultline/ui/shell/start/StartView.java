@@ -29,6 +29,7 @@ import io.faultline.workbench.library.Labs;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.RestrictedException;
+import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
 import java.time.InstantSource;
 import java.util.List;
@@ -127,7 +128,7 @@ public class StartView extends Div implements BeforeEnterObserver {
                 visitor.isIn() ? assigned.open() : Set.of(),
                 this::startAgain,
                 startAsGuest,
-                workbench.restrictions());
+                visitor.isIn() || startAsGuest.isPresent() ? workbench.restrictions() : Restrictions.NONE);
         add(new LabShelf(labs.path(), viewer, PlaceCard.all(viewer)));
         if (!mine.isEmpty()) {
             add(new AttemptList(mine, clock.instant()));
