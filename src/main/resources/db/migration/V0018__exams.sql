@@ -31,12 +31,11 @@ create table exam_pause (
 );
 create index exam_pause_by_assignment on exam_pause (assignment_id);
 
--- One row for all servers: when one of them last wrote to the database. Null while there is no exam.
+-- One row for all servers: when one of them last wrote to the database. No row while there is no exam.
 create table server_heartbeat (
     id      integer primary key,
-    beat_at timestamp with time zone
+    beat_at timestamp with time zone not null
 );
-insert into server_heartbeat (id) values (1);
 
 -- The gaps between heartbeats.
 create table server_downtime (

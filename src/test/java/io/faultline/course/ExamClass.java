@@ -71,10 +71,9 @@ final class ExamClass {
     /// Lets time pass while another server keeps the heartbeat going.
     void passWhileUp(int minutes) {
         pass(minutes);
-        room.accounts
-                .database
-                .sql()
-                .sql("update server_heartbeat set beat_at = ?")
+        var sql = room.accounts.database.sql();
+        sql.sql("delete from server_heartbeat").update();
+        sql.sql("insert into server_heartbeat (id, beat_at) values (1, ?)")
                 .param(room.accounts.clock.instant().atOffset(ZoneOffset.UTC))
                 .update();
     }

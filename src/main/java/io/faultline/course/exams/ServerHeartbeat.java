@@ -8,6 +8,9 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -17,6 +20,7 @@ import org.springframework.transaction.support.TransactionOperations;
 @Component
 public final class ServerHeartbeat {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ServerHeartbeat.class);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration LONGEST_GAP = Duration.ofSeconds(5);
 
@@ -37,7 +41,11 @@ public final class ServerHeartbeat {
                 .map(last -> !needed || !clock.instant().isBefore(last.plus(INTERVAL)))
                 .orElse(needed);
         if (due) {
-            transactions.executeWithoutResult(_ -> record(needed));
+            try {
+                transactions.executeWithoutResult(_ -> record(needed));
+            } catch (DuplicateKeyException concurrent) {
+                LOG.debug("Another server wrote the first heartbeat", concurrent);
+            }
         }
     }
 
@@ -51,9 +59,16 @@ public final class ServerHeartbeat {
                 .ifPresent(gap -> sql.sql("insert into server_downtime (started_at, ended_at) values (?, ?)")
                         .params(gap.start().atOffset(ZoneOffset.UTC), gap.end().atOffset(ZoneOffset.UTC))
                         .update());
-        sql.sql("update server_heartbeat set beat_at = :now where id = 1")
-                .param("now", needed ? now.atOffset(ZoneOffset.UTC) : null)
-                .update();
+        if (needed) {
+            sql.sql(
+                            last.isPresent()
+                                    ? "update server_heartbeat set beat_at = ? where id = 1"
+                                    : "insert into server_heartbeat (id, beat_at) values (1, ?)")
+                    .param(now.atOffset(ZoneOffset.UTC))
+                    .update();
+        } else {
+            sql.sql("delete from server_heartbeat").update();
+        }
     }
 
     /// Returns all downtime, including a gap that no heartbeat has ended yet.
@@ -77,8 +92,8 @@ public final class ServerHeartbeat {
 
     private Optional<Instant> lastBeat(String lock) {
         return sql.sql("select beat_at from server_heartbeat where id = 1" + lock)
-                .query((row, _) -> Optional.ofNullable(row.getObject("beat_at", OffsetDateTime.class)))
-                .single()
+                .query(OffsetDateTime.class)
+                .optional()
                 .map(OffsetDateTime::toInstant);
     }
 
