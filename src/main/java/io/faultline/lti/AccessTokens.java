@@ -1,0 +1,104 @@
+package io.faultline.lti;
+
+import io.faultline.lti.PlatformException.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.http.converter.FormHttpMessageConverter;
+import org.springframework.http.converter.HttpMessageConversionException;
+import org.springframework.security.oauth2.client.endpoint.NimbusJwtClientAuthenticationParametersConverter;
+import org.springframework.security.oauth2.client.endpoint.OAuth2ClientCredentialsGrantRequest;
+import org.springframework.security.oauth2.client.endpoint.RestClientClientCredentialsTokenResponseClient;
+import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.core.AuthorizationGrantType;
+import org.springframework.security.oauth2.core.ClientAuthenticationMethod;
+import org.springframework.security.oauth2.core.OAuth2AccessToken;
+import org.springframework.security.oauth2.core.OAuth2AuthorizationException;
+import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.client.RestClientResponseException;
+
+/// Obtains access tokens for a platform's services with a signed client assertion, and reuses them until they expire.
+@Component
+final class AccessTokens {
+
+    private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(30);
+
+    /// Has the settings, so that a changed registration never finds the old token.
+    private record Key(PlatformSettings platform, String scope) {}
+
+    private record Token(String value, Instant usableUntil) {}
+
+    private final Map<Key, Token> tokens = new ConcurrentHashMap<>();
+    private final ToolKeys keys;
+    private final PlatformHttp http;
+    private final InstantSource clock;
+
+    AccessTokens(ToolKeys keys, PlatformHttp http, InstantSource clock) {
+        this.keys = keys;
+        this.http = http;
+        this.clock = clock;
+    }
+
+    String get(Platform platform, String scope) {
+        tokens.values().removeIf(token -> !token.usableUntil().isAfter(clock.instant()));
+        Token token = tokens.get(new Key(platform.settings(), scope));
+        return token == null ? renew(platform, scope) : token.value();
+    }
+
+    String renew(Platform platform, String scope) {
+        OAuth2AccessToken token = request(platform.settings(), scope);
+        Duration lifetime = Duration.between(
+                Objects.requireNonNull(token.getIssuedAt()), Objects.requireNonNull(token.getExpiresAt()));
+        tokens.put(
+                new Key(platform.settings(), scope),
+                new Token(token.getTokenValue(), clock.instant().plus(lifetime).minus(EXPIRY_MARGIN)));
+        return token.getTokenValue();
+    }
+
+    private OAuth2AccessToken request(PlatformSettings platform, String scope) {
+        var registration = ClientRegistration.withRegistrationId("lti")
+                .clientId(platform.clientId())
+                .clientAuthenticationMethod(ClientAuthenticationMethod.PRIVATE_KEY_JWT)
+                .authorizationGrantType(AuthorizationGrantType.CLIENT_CREDENTIALS)
+                .tokenUri(platform.tokenUrl())
+                .scope(scope)
+                .build();
+        var client = new RestClientClientCredentialsTokenResponseClient();
+        client.addParametersConverter(new NimbusJwtClientAuthenticationParametersConverter<>(_ -> keys.signingKey()));
+        client.setRestClient(http.builder()
+                .configureMessageConverters(converters -> converters
+                        .disableDefaults()
+                        .addCustomConverter(new FormHttpMessageConverter())
+                        .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
+                .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+                .build());
+        try {
+            return client.getTokenResponse(new OAuth2ClientCredentialsGrantRequest(registration)).getAccessToken();
+        } catch (OAuth2AuthorizationException refused) {
+            if (refused.getCause() instanceof ResourceAccessException unreachable) {
+                throw PlatformHttp.unreachable(platform.tokenUrl(), unreachable);
+            }
+            if (refused.getCause() instanceof RestClientResponseException failed
+                    && failed.getStatusCode().is5xxServerError()) {
+                throw new PlatformException(
+                        Kind.UNAVAILABLE, "The platform is unavailable (HTTP " + failed.getStatusCode().value() + ").");
+            }
+            throw noToken(Json.shorten(refused.getError().getErrorCode(), 100));
+        } catch (HttpMessageConversionException unreadable) {
+            throw noToken("unreadable response");
+        }
+    }
+
+    private static PlatformException noToken(String error) {
+        return new PlatformException(
+                Kind.UNAVAILABLE,
+                "The platform did not issue an access token (" + error + "). Check the registration, that the service"
+                        + " is turned on for the tool, and that the platform can reach Faultline's public key set.");
+    }
+}

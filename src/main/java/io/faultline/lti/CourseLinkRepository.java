@@ -1,0 +1,125 @@
+package io.faultline.lti;
+
+import io.faultline.account.PersonId;
+import io.faultline.course.classes.ClassId;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// The tables `lti_course` and `lti_staff`.
+@Component
+final class CourseLinkRepository {
+
+    private final JdbcClient sql;
+
+    CourseLinkRepository(JdbcClient sql) {
+        this.sql = sql;
+    }
+
+    List<CourseLink> findByPlatform(long platformId) {
+        return sql.sql("select * from lti_course where platform_id = ? order by id")
+                .param(platformId)
+                .query(CourseLinkRepository::link)
+                .list();
+    }
+
+    Optional<CourseLink> findByClass(ClassId id) {
+        return sql.sql("select * from lti_course where class_id = ?").param(id.value()).query(CourseLinkRepository::link).optional();
+    }
+
+    Optional<CourseLink> findByCourse(PlatformCourse course) {
+        return sql.sql("select * from lti_course where platform_id = ? and deployment_id = ? and context_id = ?")
+                .params(course.platformId(), course.deploymentId(), course.contextId())
+                .query(CourseLinkRepository::link)
+                .optional();
+    }
+
+    /// Links a course and a class.
+    ///
+    /// @throws LtiException if one of them is linked already; the transaction must be rolled back then
+    CourseLink insert(ClassId classId, PlatformCourse course) {
+        try {
+            sql.sql("""
+                    insert into lti_course (platform_id, deployment_id, context_id, class_id, title, members_url,
+                        line_items_url, grade_scopes)
+                    values (?, ?, ?, ?, ?, ?, ?, ?)""")
+                    .params(course.platformId(), course.deploymentId(), course.contextId(), classId.value())
+                    .params(details(course))
+                    .update();
+        } catch (DuplicateKeyException linked) {
+            throw new LtiException("The course or the class has been linked in the meantime.");
+        }
+        return findByClass(classId).orElseThrow();
+    }
+
+    void update(long id, PlatformCourse course) {
+        sql.sql("update lti_course set title = ?, members_url = ?, line_items_url = ?, grade_scopes = ? where id = ?")
+                .params(details(course))
+                .param(id)
+                .update();
+    }
+
+    void delete(long id) {
+        sql.sql("delete from lti_course where id = ?").param(id).update();
+    }
+
+    /// Locks a link until the transaction ends, and returns whether it still exists.
+    boolean lock(long id) {
+        return sql.sql("select id from lti_course where id = ? for update").param(id).query(Long.class).optional().isPresent();
+    }
+
+    Optional<String> findGradeRevision(long id) {
+        return sql.sql("select grade_revision from lti_course where id = ?").param(id).query(String.class).optional();
+    }
+
+    void setGradeRevision(long id, String revision) {
+        sql.sql("update lti_course set grade_revision = ? where id = ?").params(revision, id).update();
+    }
+
+    void setRosterSyncedAt(long id, Instant time) {
+        sql.sql("update lti_course set roster_synced_at = ? where id = ?").params(time.atOffset(ZoneOffset.UTC), id).update();
+    }
+
+    /// Returns the role with which a member of the staff last opened a class from a platform.
+    Optional<PlatformRole> findStaffRole(ClassId classId, PersonId person) {
+        return sql.sql("select platform_role from lti_staff where class_id = ? and person_id = ?")
+                .params(classId.value(), person.value())
+                .query(String.class)
+                .optional()
+                .map(PlatformRole::valueOf);
+    }
+
+    void setStaffRole(ClassId classId, PersonId person, PlatformRole role) {
+        sql.sql("delete from lti_staff where class_id = ? and person_id = ?").params(classId.value(), person.value()).update();
+        sql.sql("insert into lti_staff (class_id, person_id, platform_role) values (?, ?, ?)")
+                .params(classId.value(), person.value(), role.name())
+                .update();
+    }
+
+    private static List<String> details(PlatformCourse course) {
+        return List.of(course.title(), course.membersUrl(), course.lineItemsUrl(), String.join(" ", course.gradeScopes()));
+    }
+
+    private static CourseLink link(ResultSet row, int number) throws SQLException {
+        var course = new PlatformCourse(
+                row.getLong("platform_id"),
+                row.getString("deployment_id"),
+                row.getString("context_id"),
+                row.getString("title"),
+                row.getString("members_url"),
+                row.getString("line_items_url"),
+                PlatformSettings.split(row.getString("grade_scopes")));
+        return new CourseLink(
+                row.getLong("id"),
+                new ClassId(row.getLong("class_id")),
+                course,
+                Optional.ofNullable(row.getObject("roster_synced_at", OffsetDateTime.class)).map(OffsetDateTime::toInstant));
+    }
+}

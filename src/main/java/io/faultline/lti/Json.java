@@ -1,0 +1,31 @@
+package io.faultline.lti;
+
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Reads the JSON values of a platform, which may be missing or of any type.
+final class Json {
+
+    static final JsonMapper MAPPER = JsonMapper.shared();
+
+    private Json() {}
+
+    /// Returns a string or number as text, and the empty string for anything else.
+    static String text(JsonNode node) {
+        return node.isString() || node.isNumber() ? node.asString() : "";
+    }
+
+    static List<String> texts(JsonNode array) {
+        return array.valueStream().map(Json::text).toList();
+    }
+
+    /// Returns text for display, on one line and with at most the given number of UTF-16 characters.
+    static String shorten(String text, int maxLength) {
+        String line = text.replaceAll("[\\p{Cc}\\s]+", " ").strip();
+        if (line.length() <= maxLength) {
+            return line;
+        }
+        return line.substring(0, Character.isLowSurrogate(line.charAt(maxLength)) ? maxLength - 1 : maxLength);
+    }
+}

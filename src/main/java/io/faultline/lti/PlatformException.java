@@ -1,0 +1,57 @@
+package io.faultline.lti;
+
+/// A request to a platform that failed.
+final class PlatformException extends LtiException {
+    private static final long serialVersionUID = 1;
+
+    enum Kind {
+        /// Other requests would fail too, for now.
+        UNAVAILABLE,
+        /// This request may succeed later.
+        TEMPORARY,
+        NOT_FOUND,
+        /// This request fails until somebody changes something.
+        PERMANENT
+    }
+
+    private final Kind kind;
+
+    PlatformException(Kind kind, String message) {
+        super(message);
+        this.kind = kind;
+    }
+
+    static PlatformException ofStatus(int status) {
+        String code = " (HTTP " + status + ").";
+        return switch (status) {
+            case 400, 422 ->
+                new PlatformException(
+                        Kind.PERMANENT,
+                        "The platform rejected the request" + code
+                                + " For a grade, check that the learner is enrolled in the platform's course.");
+            case 401 ->
+                new PlatformException(
+                        Kind.UNAVAILABLE,
+                        "The platform did not accept Faultline's access token" + code
+                                + " Check that the service is turned on for the tool.");
+            case 403 -> new PlatformException(Kind.PERMANENT, "The platform denied access" + code);
+            case 404, 410 ->
+                new PlatformException(Kind.NOT_FOUND, "The platform did not find the course or grade column" + code);
+            case 409 ->
+                new PlatformException(Kind.TEMPORARY, "The platform has a grade with the same or a later time" + code);
+            case 408, 429, 502, 503, 504 -> new PlatformException(Kind.UNAVAILABLE, "The platform is unavailable" + code);
+            default -> {
+                if (status >= 300 && status < 400) {
+                    yield new PlatformException(
+                            Kind.UNAVAILABLE, "The platform answered with a redirect, which is not followed" + code);
+                }
+                yield new PlatformException(
+                        status >= 500 ? Kind.TEMPORARY : Kind.PERMANENT, "The platform reported an error" + code);
+            }
+        };
+    }
+
+    Kind kind() {
+        return kind;
+    }
+}

@@ -1,0 +1,39 @@
+package io.faultline.lti;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// A class's link to a platform's course, and its grades on their way there.
+///
+/// @param learners the number of enrolled learners who have an account in the platform
+/// @param localLearners the names of the other enrolled learners, whose grades cannot be sent
+/// @param scores the failed ones first, then the pending and the sent ones
+public record PlatformStatus(
+        String platformName,
+        boolean enabled,
+        String courseTitle,
+        Optional<Instant> rosterSyncedAt,
+        int learners,
+        List<String> localLearners,
+        List<Score> scores) {
+
+    /// One learner's grade at one assignment.
+    ///
+    /// @param points empty if the grade is cleared in the platform
+    /// @param reason why the last attempt failed; empty if it did not
+    /// @param time of the next attempt if the score is pending, otherwise of the last one
+    public record Score(
+            String learner,
+            String assignment,
+            Optional<BigDecimal> points,
+            int possible,
+            ScoreState state,
+            String reason,
+            Instant time) {}
+
+    public long count(ScoreState state) {
+        return scores.stream().filter(score -> score.state() == state).count();
+    }
+}

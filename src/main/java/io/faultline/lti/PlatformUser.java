@@ -1,0 +1,35 @@
+package io.faultline.lti;
+
+import io.faultline.account.ExternalIdentity;
+import io.faultline.course.classes.Identity;
+import tools.jackson.databind.JsonNode;
+
+/// A person as a platform describes them. Only the subject identifies them; the rest is for display.
+record PlatformUser(String subject, PlatformRole role, String name, String studentId, String email) {
+
+    private static final int MAX_NAME_LENGTH = 200;
+    private static final int MAX_STUDENT_ID_LENGTH = 100;
+    private static final int MAX_EMAIL_LENGTH = 254;
+
+    /// Reads the claims of an ID token or a member of a roster, which use the same names for name and email.
+    static PlatformUser of(JsonNode person, JsonNode subject, JsonNode roles, JsonNode studentId) {
+        String id = Json.text(subject);
+        if (id.isBlank() || id.length() > ExternalIdentity.MAX_SUBJECT_LENGTH) {
+            throw new LtiException("The platform sent a user without a valid ID. Anonymous access is not supported.");
+        }
+        String name = Json.text(person.path("name"));
+        if (name.isBlank()) {
+            name = Json.text(person.path("given_name")) + " " + Json.text(person.path("family_name"));
+        }
+        return new PlatformUser(
+                id,
+                PlatformRole.of(Json.texts(roles)),
+                Json.shorten(name, MAX_NAME_LENGTH),
+                Json.shorten(Json.text(studentId), MAX_STUDENT_ID_LENGTH),
+                Json.shorten(Json.text(person.path("email")), MAX_EMAIL_LENGTH));
+    }
+
+    Identity details() {
+        return new Identity(studentId, "", email, "", "");
+    }
+}

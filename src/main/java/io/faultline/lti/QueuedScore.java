@@ -1,0 +1,27 @@
+package io.faultline.lti;
+
+import io.faultline.account.PersonId;
+import io.faultline.course.assignments.AssignmentId;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Optional;
+
+/// A row of the table `lti_score`.
+///
+/// @param points empty to clear the grade in the platform
+/// @param version increases with every change, so that a sender notices that it has been overtaken
+/// @param failures the number of failed attempts in a row
+/// @param lastAttemptAt the timestamp of the last score that may have reached the platform
+record QueuedScore(
+        long id,
+        AssignmentId assignment,
+        PersonId learner,
+        String subject,
+        Optional<BigDecimal> points,
+        int possible,
+        ScoreState state,
+        long version,
+        int failures,
+        String reason,
+        Instant nextAttemptAt,
+        Optional<Instant> lastAttemptAt) {}

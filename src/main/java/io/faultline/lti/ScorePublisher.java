@@ -1,0 +1,213 @@
+package io.faultline.lti;
+
+import io.faultline.course.ExternalClasses;
+import io.faultline.course.ReleasedGrades;
+import io.faultline.course.assignments.AssignmentId;
+import io.faultline.lti.PlatformException.Kind;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Sends the queued scores to the platforms (LTI Assignment and Grade Services 2.0).
+@Component
+final class ScorePublisher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ScorePublisher.class);
+    private static final PlatformClient.Service SCORES =
+            new PlatformClient.Service(LtiNames.SCORE_SCOPE, "application/vnd.ims.lis.v1.score+json");
+    private static final DateTimeFormatter TIMESTAMP =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /// The scores of one class in one round, after which the other classes have their turn.
+    private static final int BATCH_SIZE = 100;
+
+    private static final int MAX_ROUNDS = 50;
+
+    private final PlatformRepository platforms;
+    private final CourseLinkRepository links;
+    private final ScoreReconciler reconciler;
+    private final ScoreQueue queue;
+    private final LineItems lineItems;
+    private final PlatformClient client;
+    private final ReleasedGrades grades;
+    private final ExternalClasses classes;
+    private final TransactionOperations transactions;
+    private final InstantSource clock;
+    private volatile boolean stopped;
+
+    ScorePublisher(
+            PlatformRepository platforms,
+            CourseLinkRepository links,
+            ScoreReconciler reconciler,
+            ScoreQueue queue,
+            LineItems lineItems,
+            PlatformClient client,
+            ReleasedGrades grades,
+            ExternalClasses classes,
+            TransactionOperations transactions,
+            InstantSource clock) {
+        this.platforms = platforms;
+        this.links = links;
+        this.reconciler = reconciler;
+        this.queue = queue;
+        this.lineItems = lineItems;
+        this.client = client;
+        this.grades = grades;
+        this.classes = classes;
+        this.transactions = transactions;
+        this.clock = clock;
+    }
+
+    /// Queues what has changed and sends what is due.
+    synchronized void publish() {
+        // A platform that lists a column but does not find it would otherwise be asked in circles.
+        var lostColumns = new HashSet<String>();
+        boolean more = true;
+        for (int round = 0; more && round < MAX_ROUNDS; round++) {
+            more = false;
+            for (Platform platform : platforms.findAll()) {
+                for (CourseLink link : links.findByPlatform(platform.id())) {
+                    more |= platform.enabled() && !stopped && publishSafely(platform, link, lostColumns);
+                }
+            }
+        }
+    }
+
+    /// Ends [#publish] after the current request.
+    void stop() {
+        stopped = true;
+    }
+
+    private boolean publishSafely(Platform platform, CourseLink link, Set<String> lostColumns) {
+        try {
+            reconciler.reconcile(platform, link);
+            return sendBatch(platform, link, lostColumns);
+        } catch (DataAccessResourceFailureException | CannotCreateTransactionException outage) {
+            throw outage;
+        } catch (RuntimeException failure) {
+            LOG.error("The grades of class {} could not be sent and will be retried", link.classId().value(), failure);
+            return false;
+        }
+    }
+
+    /// Returns whether more scores may be due.
+    private boolean sendBatch(Platform platform, CourseLink link, Set<String> lostColumns) {
+        List<QueuedScore> due = queue.findDue(link, BATCH_SIZE);
+        for (QueuedScore score : due) {
+            if (stopped) {
+                return false;
+            }
+            if (!grades.isReleased(score.assignment(), score.learner())) {
+                withhold(link, score);
+                continue;
+            }
+            Optional<String> column = lineItems.findCurrent(link, score.assignment());
+            if (column.isEmpty()) {
+                discoverColumn(platform, link, score.assignment());
+                return true;
+            }
+            if (!send(platform, link, score, column.get(), lostColumns)) {
+                return true;
+            }
+        }
+        return due.size() == BATCH_SIZE;
+    }
+
+    /// The grade may have been released again and reconciled since the check, so the next round compares once more.
+    private void withhold(CourseLink link, QueuedScore score) {
+        transactions.executeWithoutResult(_ -> {
+            links.setGradeRevision(link.id(), "");
+            queue.withhold(score);
+        });
+    }
+
+    private void discoverColumn(Platform platform, CourseLink link, AssignmentId id) {
+        try {
+            classes.assignmentsOf(link.classId()).stream()
+                    .filter(assignment -> assignment.id().equals(id))
+                    .forEach(assignment -> lineItems.discover(platform, link, assignment));
+        } catch (PlatformException failure) {
+            failDue(link, failure, score -> failure.kind() == Kind.UNAVAILABLE || score.assignment().equals(id));
+        }
+    }
+
+    /// Returns whether the rest of the batch is still current.
+    private boolean send(Platform platform, CourseLink link, QueuedScore due, String column, Set<String> lostColumns) {
+        Instant timestamp = nextTimestamp(due);
+        Optional<QueuedScore> claimed = queue.claim(due, timestamp);
+        if (claimed.isEmpty()) {
+            return true;
+        }
+        QueuedScore score = claimed.get();
+        try {
+            PlatformClient.requireOwnUrl(platform, column);
+            client.post(platform, SCORES, PlatformUrls.appendPath(column, "scores"), content(score, timestamp));
+            queue.markSent(score);
+            return true;
+        } catch (PlatformException failure) {
+            if (failure.kind() == Kind.NOT_FOUND && score.failures() == 0 && lostColumns.add(column)) {
+                lineItems.forget(link, score.assignment(), column);
+                return false;
+            }
+            fail(score, failure);
+            if (failure.kind() == Kind.UNAVAILABLE) {
+                failDue(link, failure, _ -> true);
+                return false;
+            }
+            return true;
+        }
+    }
+
+    /// Records a failure for the scores that would meet it too, without sending them.
+    private void failDue(CourseLink link, PlatformException failure, Predicate<QueuedScore> affected) {
+        transactions.executeWithoutResult(_ -> {
+            if (links.lock(link.id())) {
+                queue.findDue(link, Integer.MAX_VALUE).stream().filter(affected).forEach(score -> fail(score, failure));
+            }
+        });
+    }
+
+    private void fail(QueuedScore score, PlatformException failure) {
+        switch (failure.kind()) {
+            case UNAVAILABLE, TEMPORARY -> queue.postpone(score, failure.getMessage());
+            case NOT_FOUND, PERMANENT -> queue.markFailed(score, failure.getMessage());
+        }
+    }
+
+    /// Moodle compares whole seconds, and answers 409 to a score that is not later than the one that it has.
+    private Instant nextTimestamp(QueuedScore score) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        return score.lastAttemptAt()
+                .map(last -> last.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1))
+                .filter(now::isBefore)
+                .orElse(now);
+    }
+
+    private static Map<String, Object> content(QueuedScore score, Instant timestamp) {
+        boolean graded = score.points().isPresent();
+        var content = new LinkedHashMap<String, Object>();
+        content.put("userId", score.subject());
+        score.points().ifPresent(points -> content.put("scoreGiven", points));
+        content.put("scoreMaximum", score.possible());
+        content.put("timestamp", TIMESTAMP.format(timestamp));
+        content.put("activityProgress", graded ? "Completed" : "Initialized");
+        content.put("gradingProgress", graded ? "FullyGraded" : "NotReady");
+        return content;
+    }
+}

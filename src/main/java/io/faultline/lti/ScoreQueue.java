@@ -1,0 +1,157 @@
+package io.faultline.lti;
+
+import io.faultline.account.PersonId;
+import io.faultline.course.ReleasedGrades;
+import io.faultline.course.assignments.AssignmentId;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// The table `lti_score`. A sender claims a row for a limited time, so a score is sent again if its sender dies.
+@Component
+final class ScoreQueue {
+
+    private static final Duration CLAIM_PERIOD = Duration.ofMinutes(2);
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(10);
+    private static final Duration MAX_DELAY = Duration.ofHours(1);
+
+    /// About a week at the longest delay.
+    static final int MAX_FAILURES = 175;
+
+    private static final String REQUEUE = """
+            update lti_score set state = 'PENDING', failures = 0, reason = '', version = version + 1,
+                next_attempt_at = :now
+            """;
+
+    private final JdbcClient sql;
+    private final InstantSource clock;
+
+    ScoreQueue(JdbcClient sql, InstantSource clock) {
+        this.sql = sql;
+        this.clock = clock;
+    }
+
+    List<QueuedScore> findAll(CourseLink link) {
+        return sql.sql("select * from lti_score where link_id = ? order by id").param(link.id()).query(ScoreQueue::score).list();
+    }
+
+    List<QueuedScore> findDue(CourseLink link, int limit) {
+        return sql.sql("""
+                select * from lti_score where link_id = ? and state = 'PENDING' and next_attempt_at <= ?
+                order by failures, id fetch first ? rows only""")
+                .params(link.id(), now(), limit)
+                .query(ScoreQueue::score)
+                .list();
+    }
+
+    void insert(CourseLink link, String subject, ReleasedGrades.Grade grade) {
+        sql.sql("""
+                insert into lti_score (link_id, assignment_id, learner_id, subject, points, possible, state,
+                    next_attempt_at)
+                values (?, ?, ?, ?, ?, ?, 'PENDING', ?)""")
+                .params(link.id(), grade.assignment().value(), grade.learner().value(), subject)
+                .params(grade.points().orElseThrow(), grade.possible(), now())
+                .update();
+    }
+
+    void replace(QueuedScore score, ReleasedGrades.Grade grade) {
+        sql.sql(REQUEUE + ", learner_id = :learner, points = :points, possible = :possible where id = :id")
+                .param("now", now())
+                .param("learner", grade.learner().value())
+                .param("points", grade.points().orElse(null))
+                .param("possible", grade.possible())
+                .param("id", score.id())
+                .update();
+    }
+
+    void withhold(QueuedScore score) {
+        sql.sql("update lti_score set state = 'WITHHELD', version = version + 1 where id = ? and state <> 'SENT'")
+                .param(score.id())
+                .update();
+    }
+
+    /// Queues the scores of an assignment again, including those that were sent.
+    void resend(CourseLink link, AssignmentId assignment) {
+        sql.sql(REQUEUE + "where link_id = :link and assignment_id = :assignment and state <> 'WITHHELD'")
+                .param("now", now())
+                .param("link", link.id())
+                .param("assignment", assignment.value())
+                .update();
+    }
+
+    /// Makes the pending and failed scores due, and returns their number.
+    int retry(CourseLink link) {
+        return sql.sql(REQUEUE + "where link_id = :link and state in ('PENDING', 'FAILED')")
+                .param("now", now())
+                .param("link", link.id())
+                .update();
+    }
+
+    /// Reserves a score for sending with the given timestamp; empty if it has changed or another server has it.
+    Optional<QueuedScore> claim(QueuedScore score, Instant timestamp) {
+        int rows = sql.sql("""
+                update lti_score set version = version + 1, next_attempt_at = ?, last_attempt_at = ?
+                where id = ? and version = ?""")
+                .params(now().plus(CLAIM_PERIOD), timestamp.atOffset(ZoneOffset.UTC), score.id(), score.version())
+                .update();
+        return rows == 0
+                ? Optional.empty()
+                : sql.sql("select * from lti_score where id = ? and version = ?")
+                        .params(score.id(), score.version() + 1)
+                        .query(ScoreQueue::score)
+                        .optional();
+    }
+
+    void markSent(QueuedScore score) {
+        finish(score, ScoreState.SENT, 0, "", Duration.ZERO);
+    }
+
+    void markFailed(QueuedScore score, String reason) {
+        finish(score, ScoreState.FAILED, score.failures() + 1, reason, Duration.ZERO);
+    }
+
+    /// Schedules another attempt, after a delay that doubles with each failure.
+    void postpone(QueuedScore score, String reason) {
+        int failures = score.failures() + 1;
+        Duration doubled = FIRST_DELAY.multipliedBy(1L << Math.min(score.failures(), 20));
+        ScoreState state = failures < MAX_FAILURES ? ScoreState.PENDING : ScoreState.FAILED;
+        finish(score, state, failures, reason, doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY);
+    }
+
+    private void finish(QueuedScore score, ScoreState state, int failures, String reason, Duration delay) {
+        sql.sql("""
+                update lti_score set state = ?, failures = ?, reason = ?, next_attempt_at = ?, version = version + 1
+                where id = ? and version = ?""")
+                .params(state.name(), failures, reason, now().plus(delay), score.id(), score.version())
+                .update();
+    }
+
+    private OffsetDateTime now() {
+        return clock.instant().truncatedTo(ChronoUnit.MILLIS).atOffset(ZoneOffset.UTC);
+    }
+
+    private static QueuedScore score(ResultSet row, int number) throws SQLException {
+        return new QueuedScore(
+                row.getLong("id"),
+                new AssignmentId(row.getLong("assignment_id")),
+                new PersonId(row.getLong("learner_id")),
+                row.getString("subject"),
+                Optional.ofNullable(row.getBigDecimal("points")),
+                row.getInt("possible"),
+                ScoreState.valueOf(row.getString("state")),
+                row.getLong("version"),
+                row.getInt("failures"),
+                row.getString("reason"),
+                row.getObject("next_attempt_at", OffsetDateTime.class).toInstant(),
+                Optional.ofNullable(row.getObject("last_attempt_at", OffsetDateTime.class)).map(OffsetDateTime::toInstant));
+    }
+}
