@@ -1,7 +1,8 @@
 package io.faultline.course;
 
+import io.faultline.account.Person;
 import io.faultline.account.PersonId;
-import io.faultline.course.access.ClassRoll;
+import io.faultline.account.Role;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.ClassId;
@@ -9,6 +10,7 @@ import io.faultline.course.classes.Member;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.AwardTable;
 import io.faultline.course.store.CourseTables;
+import io.faultline.course.store.EnrolmentTable;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,7 @@ public final class ReleasedGrades {
     private final JdbcClient sql;
     private final CourseTables classes;
     private final AssignmentTables assignments;
-    private final ClassRoll roll;
+    private final EnrolmentTable enrollments;
     private final Grades grades;
     private final AwardTable awards;
 
@@ -34,13 +36,13 @@ public final class ReleasedGrades {
             JdbcClient sql,
             CourseTables classes,
             AssignmentTables assignments,
-            ClassRoll roll,
+            EnrolmentTable enrollments,
             Grades grades,
             AwardTable awards) {
         this.sql = sql;
         this.classes = classes;
         this.assignments = assignments;
-        this.roll = roll;
+        this.enrollments = enrollments;
         this.grades = grades;
         this.awards = awards;
     }
@@ -50,7 +52,11 @@ public final class ReleasedGrades {
         if (classes.findClass(id).isEmpty()) {
             return List.of();
         }
-        List<Member> enrolled = roll.of(id).stream().filter(Member::isIn).toList();
+        // ClassRoll gives names only to instructors, and none are needed here.
+        List<Member> enrolled = enrollments.places(id).stream()
+                .filter(place -> place.leftAt().isEmpty())
+                .map(place -> new Member(new Person(place.person(), "", Role.LEARNER), place.since()))
+                .toList();
         return assignments.of(id).stream()
                 .filter(Assignment::isReleased)
                 .flatMap(assignment -> gradesAt(assignment, enrolled))

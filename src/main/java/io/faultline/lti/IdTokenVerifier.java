@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,7 @@ import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
+import org.springframework.security.oauth2.jwt.MappedJwtClaimSetConverter;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.stereotype.Component;
 
@@ -67,6 +69,7 @@ final class IdTokenVerifier {
         var decoder = NimbusJwtDecoder.withJwkSource(keySets.computeIfAbsent(platform.settings().keySetUrl(), this::keySet))
                 .jwsAlgorithm(SignatureAlgorithm.RS256)
                 .build();
+        decoder.setClaimSetConverter(IdTokenVerifier::convertClaims);
         decoder.setJwtValidator(validator(platform.settings(), nonce));
         try {
             return LaunchMessage.of(platform.id(), Json.MAPPER.valueToTree(decoder.decode(idToken).getClaims()));
@@ -79,6 +82,15 @@ final class IdTokenVerifier {
             }
             throw new LtiException("The signature of the launch could not be verified with the platform's public keys.");
         }
+    }
+
+    /// Spring's converter makes up a missing `iat` claim, which LTI requires.
+    private static Map<String, Object> convertClaims(Map<String, Object> claims) {
+        var converted = new HashMap<>(MappedJwtClaimSetConverter.withDefaults(Map.of()).convert(claims));
+        if (claims.get("iat") == null) {
+            converted.remove("iat");
+        }
+        return converted;
     }
 
     private OAuth2TokenValidator<Jwt> validator(PlatformSettings platform, String nonce) {
