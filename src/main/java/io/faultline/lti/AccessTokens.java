@@ -4,9 +4,11 @@ import io.faultline.lti.PlatformException.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.http.MediaType;
 import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.http.converter.HttpMessageConversionException;
 import org.springframework.security.oauth2.client.endpoint.NimbusJwtClientAuthenticationParametersConverter;
@@ -69,13 +71,16 @@ final class AccessTokens {
                 .tokenUri(platform.tokenUrl())
                 .scope(scope)
                 .build();
+        var responses = new OAuth2AccessTokenResponseHttpMessageConverter();
+        // Moodle labels its JSON as text/html.
+        responses.setSupportedMediaTypes(List.of(MediaType.ALL));
         var client = new RestClientClientCredentialsTokenResponseClient();
         client.addParametersConverter(new NimbusJwtClientAuthenticationParametersConverter<>(_ -> keys.signingKey()));
         client.setRestClient(http.builder()
                 .configureMessageConverters(converters -> converters
                         .disableDefaults()
                         .addCustomConverter(new FormHttpMessageConverter())
-                        .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
+                        .addCustomConverter(responses))
                 .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
                 .build());
         try {

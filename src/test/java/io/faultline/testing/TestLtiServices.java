@@ -211,7 +211,8 @@ public final class TestLtiServices {
         assertThat(verify(form.getOrDefault("client_assertion", ""), url + "/token").getSubject()).isEqualTo(TestLtiPlatform.CLIENT_ID);
         String token = "token-" + ++lastId;
         tokenScopes.put("Bearer " + token, form.getOrDefault("scope", ""));
-        respond(exchange, 200, JSON, "{\"access_token\":\"" + token + "\",\"token_type\":\"Bearer\",\"expires_in\":3600}");
+        // The wrong media type is Moodle's.
+        respond(exchange, 200, "text/html; charset=utf-8", "{\"access_token\":\"" + token + "\",\"token_type\":\"Bearer\",\"expires_in\":3600}");
     }
 
     private boolean hasScope(HttpExchange exchange, String scope) {
