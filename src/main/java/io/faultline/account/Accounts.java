@@ -99,20 +99,6 @@ public class Accounts {
         };
     }
 
-    /// A new return key for a learner who lost theirs; the old one dies, with all that it opened. The caller has
-    /// checked whose learner this is.
-    @ForInstructors
-    public ReturnKey renewKey(PersonId learner) {
-        var account = people.find(learner).orElseThrow(Accounts::noSuchLearner);
-        if (account.person().role() != Role.LEARNER) {
-            throw noSuchLearner();
-        }
-        var key = ReturnKey.draw(random);
-        secrets.replace(learner, key.printed(), false, Optional.empty());
-        guesses.right(Guesses.Target.account(account.scope(), account.nameKey()));
-        return key;
-    }
-
     @ForNewPassword
     public PasswordResult changePassword(String currentPassword, String newPassword, String address) {
         var person = current.require();

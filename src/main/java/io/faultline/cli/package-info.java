@@ -4,6 +4,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "upkeep",
+            "oidc",
             "database",
             "rehearsal",
             "proof",

@@ -105,7 +105,7 @@ public class Assignments {
         }
         Lab lab;
         try {
-            lab = labs.lab(plan.lab(), labs.keep(plan.lab()));
+            lab = labs.keepForClass(id.value(), plan.lab());
         } catch (ProblemException unknown) {
             return new AssignmentResult.Refused("The lab was not found.");
         }
@@ -331,7 +331,8 @@ public class Assignments {
         var allowances = tables.allowances(learner);
         var tried = starting.tried();
         return tables.of(learner).stream()
-                .map(given -> MyAssignment.of(
+                .filter(given -> classes.containsKey(given.classId()))
+                .map(given -> starting.describe(
                         given,
                         classes.getOrDefault(given.classId(), ""),
                         Optional.ofNullable(allowances.get(given.id())),

@@ -8,7 +8,6 @@ import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
 import io.faultline.account.PersonId;
-import io.faultline.account.ReturnKey;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.access.ClassRoll;
@@ -147,19 +146,6 @@ public class Courses {
                         new Note(AuditKind.LEARNER_CHANGED, AuditSubject.of(learner), was, name.strip(), ""));
             }
             return fault;
-        });
-    }
-
-    /// A new return key for a learner who lost theirs, to be shown once; the old one opens nothing from now on.
-    @ForInstructors
-    public ReturnKey renewKey(ClassId id, PersonId learner) {
-        var own = teaching.own(id, MANAGE);
-        if (roll.find(id, learner).isEmpty()) {
-            throw Teaching.noSuch("learner");
-        }
-        return audit.change(own.course(), () -> {
-            audit.append(own, new Note(AuditKind.KEY_RENEWED, AuditSubject.of(learner), "", "", ""));
-            return accounts.renewKey(learner);
         });
     }
 

@@ -70,6 +70,7 @@ final class GradeMatrices {
         var overrides = awards.of(assignment.id());
         var allowances = assignments.allowances(assignment.id()).stream()
                 .collect(Collectors.toMap(Allowance::learner, Function.identity()));
+        var schedule = grades.schedule(assignment);
         var cells = new ArrayList<GradeCell>();
         for (var member : members) {
             var learner = member.person().id();
@@ -78,7 +79,10 @@ final class GradeMatrices {
             if (row.points().isPresent()) {
                 cells.add(new GradeCell(awaitsGrading(row, own) ? Status.TO_GRADE : Status.GRADED, row.points()));
             } else {
-                var dates = assignment.datesFor(Optional.ofNullable(allowances.get(learner)));
+                var allowance = Optional.ofNullable(allowances.get(learner));
+                var dates = own.isEmpty()
+                        ? schedule.beforeStart(learner, allowance).dates()
+                        : schedule.of(own.getLast().attempt(), allowance).dates();
                 cells.add(GradeCell.of(withoutGrade(member, !own.isEmpty(), isPastDeadline(courseClass, dates, now))));
             }
         }

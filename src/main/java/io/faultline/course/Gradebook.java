@@ -35,6 +35,7 @@ import io.faultline.workbench.model.AttemptId;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
 /// What the learners of an assignment are worth, and who may see it when. Nothing here is stored but
@@ -153,10 +154,13 @@ public class Gradebook {
     public List<MarkingQueue> queues(AssignmentId id) {
         var assignment = teaching.own(id, VIEW).assignment();
         var lab = labs.lab(assignment.lab().id(), assignment.lab().hash());
+        var members = roll.of(assignment.classId());
+        var listed = members.stream().map(member -> member.person().id()).collect(Collectors.toSet());
         var handedIn = grades.of(assignment).stream()
+                .filter(basis -> listed.contains(basis.attempt().learner()))
                 .filter(basis -> basis.standing().handedIn().isPresent())
                 .toList();
-        var names = assignment.isReleased() ? roll.of(assignment.classId()) : List.<Member>of();
+        var names = assignment.isReleased() ? members : List.<Member>of();
         return lab.checks().stream()
                 .filter(check -> !check.rubric().isEmpty())
                 .map(check -> MarkingQueues.of(assignment, check, handedIn, names))

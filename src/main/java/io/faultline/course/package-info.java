@@ -21,6 +21,7 @@
             "rehearsal",
             "grading",
             "lab",
+            "lab :: reader",
             "source",
             "ledger",
             "fabric",

@@ -6,9 +6,11 @@ import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -30,7 +32,7 @@ final class PrivacyRepository {
     Optional<Learner> findLearner(ClassId classId, PersonId id) {
         return sql.sql("""
                         select p.name, e.left_at, e.deleted_at from enrolment e join person p on p.id = e.person_id
-                        where e.class_id = ? and e.person_id = ? and p.role = 'LEARNER'""")
+                        where e.class_id = ? and e.person_id = ? and p.role = 'LEARNER' and e.merged_into is null""")
                 .params(classId.value(), id.value())
                 .query((row, _) -> new Learner(
                         id, row.getString("name"), row.getObject("left_at") != null, row.getObject("deleted_at") != null))
@@ -45,9 +47,16 @@ final class PrivacyRepository {
                 .set();
     }
 
-    /// Returns the accounts that hold data about a learner.
+    /// Returns a learner's account and those that were merged into it, directly or through others.
     Set<PersonId> accountsOf(PersonId learner) {
-        return Set.of(learner);
+        var accounts = new LinkedHashSet<PersonId>();
+        Set<PersonId> found = Set.of(learner);
+        while (accounts.addAll(found)) {
+            found = numbers("select person_id from enrolment where merged_into in (:ids)", found).stream()
+                    .map(PersonId::new)
+                    .collect(Collectors.toSet());
+        }
+        return accounts;
     }
 
     Optional<Long> findAction(String kind, long subjectId) {

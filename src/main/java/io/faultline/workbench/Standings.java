@@ -4,6 +4,7 @@ import io.faultline.account.PersonId;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.AttemptIds;
 import io.faultline.workbench.model.CheckStanding;
 import io.faultline.workbench.model.Receipt;
 import io.faultline.workbench.model.Standing;
@@ -42,8 +43,7 @@ public final class Standings {
         if (attempts.isEmpty()) {
             return List.of();
         }
-        return sql.sql(COLUMNS + " where a.id in (:ids) order by a.id")
-                .param("ids", attempts.stream().map(AttemptId::value).toList())
+        return sql.sql(COLUMNS + " where a.id in " + AttemptIds.sqlList(attempts) + " order by a.id")
                 .query(this::standing)
                 .list();
     }

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.DefaultApplicationArguments;
-import org.springframework.security.access.AccessDeniedException;
 
 class AccountsTest {
 
@@ -125,17 +124,10 @@ class AccountsTest {
     }
 
     @Test
-    void aRenewedKeyWorksAtOnceAndTheOldOneDies() {
-        var zoe = enrol("Zoë");
-        var renewed = accounts.renewKey(zoe.admission().person().id());
-        assertThat(signIn("Zoë", zoe.key().printed())).isEqualTo(new SignInResult.WrongNameOrSecret());
-        assertThat(signIn("Zoë", renewed.printed())).isInstanceOf(SignInResult.SignedIn.class);
-    }
-
-    @Test
-    void anInstructorHasNoKeyToRenew() {
+    void anInstructorGetsNoSignInCode() {
         var instructor = room.instructor("Ines");
-        assertThatThrownBy(() -> accounts.renewKey(instructor.id())).isInstanceOf(AccessDeniedException.class);
+        var codes = room.wiring().get(RosterAccounts.class);
+        assertThatThrownBy(() -> codes.issueCode(instructor.id())).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

@@ -71,7 +71,7 @@ class ServiceRolesTest {
                         ReflectionUtils.findMethod(Accounts.class, "enrol", NameScope.class, String.class))))
                 .isTrue();
         assertThat(reaches(
-                        Objects.requireNonNull(ReflectionUtils.findMethod(Accounts.class, "renewKey", PersonId.class))))
+                        Objects.requireNonNull(ReflectionUtils.findMethod(Accounts.class, "rename", PersonId.class, String.class))))
                 .isFalse();
     }
 

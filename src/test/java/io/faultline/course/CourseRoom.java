@@ -94,6 +94,7 @@ public final class CourseRoom {
         tables = wiring.get(CourseTables.class);
         bench = new BenchRoom(accounts, new ClassOversight(tables), library);
         wiring.with(bench.labs, bench.standings, bench.regrader, bench.collector, bench.workbench, bench.drafts);
+        wiring.with(bench.eviction);
         background = new ArrayList<>();
         wiring.with(new RegradeRunner(wiring.get(RegradeTables.class), bench.regrader, bench.labs, background::add));
         enrolments = wiring.get(EnrolmentTable.class);

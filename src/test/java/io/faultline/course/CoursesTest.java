@@ -9,6 +9,7 @@ import io.faultline.account.SignInResult;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.classes.ClassResult;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.classes.FirstSignInResult;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.course.classes.Member;
 import io.faultline.course.store.CourseTables;
@@ -148,28 +149,28 @@ class CoursesTest {
         assertThatThrownBy(() -> courses.roster(first.id())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> courses.renewCode(first.id())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> courses.close(first.id())).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> courses.renewKey(first.id(), zoe.id())).isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> desk.get(RosterMembers.class).issueCode(first.id(), zoe.id())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> courses.createClass(course, "Mine")).isInstanceOf(AccessDeniedException.class);
     }
 
     @Test
-    void aKeyIsRenewedOnlyForALearnerOfThatClass() {
+    void aCodeIsIssuedOnlyForALearnerOfThatClass() {
         var zoe = join(theClass().code().printed(), "Zoë");
         var course = courses.courses().getFirst().id();
         var evening = ((ClassResult.Created) courses.createClass(course, "Evening")).created();
         assertThatThrownBy(() ->
-                        courses.renewKey(evening.id(), zoe.admission().person().id()))
+                        desk.get(RosterMembers.class).issueCode(evening.id(), zoe.admission().person().id()))
                 .isInstanceOf(AccessDeniedException.class);
-        var renewed = courses.renewKey(theClass().id(), zoe.admission().person().id());
-        assertThat(joining.comeBack(theClass().code().printed(), "Zoë", renewed.printed(), HERE))
-                .isInstanceOf(SignInResult.SignedIn.class);
+        var renewed = desk.get(RosterMembers.class).issueCode(theClass().id(), zoe.admission().person().id());
+        assertThat(joining.firstSignIn(renewed.code().printed(), HERE))
+                .isInstanceOf(FirstSignInResult.Accepted.class);
     }
 
     @Test
-    void joiningAndANewKeyAreAudited() {
+    void joiningAndANewCodeAreAudited() {
         var zoe = join(theClass().code().printed(), "Zoë").admission().person();
-        courses.renewKey(theClass().id(), zoe.id());
-        assertThat(desk.audited()).containsExactly(AuditKind.LEARNER_JOINED, AuditKind.KEY_RENEWED);
+        desk.get(RosterMembers.class).issueCode(theClass().id(), zoe.id());
+        assertThat(desk.audited()).containsExactly(AuditKind.LEARNER_JOINED, AuditKind.SIGN_IN_CODE_ISSUED);
         assertThat(desk.audited(AuditKind.LEARNER_JOINED))
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.whoId()).isEqualTo(zoe.id()));

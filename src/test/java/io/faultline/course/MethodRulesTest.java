@@ -95,7 +95,7 @@ class MethodRulesTest {
         assertThatThrownBy(() ->
                         rooms.getBean(Rosters.class).preview(mine.getFirst().id(), "Zoë"))
                 .isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> accounts.renewKey(joined.admission().person().id()))
+        assertThatThrownBy(() -> accounts.rename(joined.admission().person().id(), "Bo"))
                 .isInstanceOf(AccessDeniedException.class);
     }
 

@@ -2,9 +2,12 @@ package io.faultline.course;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Database;
+import io.faultline.authoring.AuthoringRoom;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.StartResult;
+import io.faultline.course.exams.ExamSettings;
+import io.faultline.course.exams.ServerHeartbeat;
 import io.faultline.course.marks.MarkGiven;
 import io.faultline.course.marks.OverrideGiven;
 import io.faultline.course.regrades.RegradePolicy;
@@ -13,6 +16,7 @@ import io.faultline.course.store.GuestTables;
 import io.faultline.environment.TestInventories;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
+import io.faultline.lti.LtiRows;
 import io.faultline.workbench.Prepared;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.RetryPoint;
@@ -45,9 +49,13 @@ public final class SchoolDay {
         room = room(source);
         assignment = room.assign(taught.plan(Mode.ASSISTED, room));
         work(TaughtLab.ALL);
+        LtiRows.fill(room, assignment);
         room.bench.offer(taught.revised());
         retry();
         workshop();
+        room.atTheDesk();
+        new AuthoringRoom(room).publishSmallLab();
+        exam();
     }
 
     /// And again.
@@ -100,6 +108,19 @@ public final class SchoolDay {
         handedIn.add(attempt);
         room.atTheDesk();
         room.assignments.allow(assignment.id(), new Allowance(pupil.id(), 10, Optional.empty(), name("Was ill")));
+    }
+
+    private void exam() {
+        room.atTheDesk();
+        var exam = room.assign(taught.plan(Mode.EXAM, room));
+        var learner = room.learners(name("Examinee")).getFirst().id();
+        var exams = room.get(Exams.class);
+        exams.configure(exam.id(), new ExamSettings(Optional.of(60), false, true, true));
+        exams.setExtraTime(exam.classId(), List.of(learner), 25);
+        exams.setPaused(exam.id(), Optional.of(learner), true);
+        room.get(ServerHeartbeat.class).beat();
+        room.accounts.clock.pass(Duration.ofMinutes(1));
+        room.get(ServerHeartbeat.class).beat();
     }
 
     private void retry() {

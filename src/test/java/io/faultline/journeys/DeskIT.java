@@ -147,11 +147,15 @@ class DeskIT extends Journey {
 
     private void export(FaultlineServer server) {
         page.navigate(server.url() + "/teach/1/grades");
-        JoinIT.button(page, "Export").click();
+        assertThat(page.getByText("Zoe Learner").first()).isVisible();
+        looked("desk-gradebook");
+        JoinIT.button(page, "Export…").click();
+        page.getByRole(AriaRole.BUTTON, new GetByRoleOptions().setName("Export").setExact(true))
+                .click();
         looked("desk-export");
         Locator file = page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName(Pattern.compile("^Download ")));
         var download = page.waitForDownload(file::click);
-        org.assertj.core.api.Assertions.assertThat(download.suggestedFilename()).endsWith(".csv");
+        org.assertj.core.api.Assertions.assertThat(download.suggestedFilename()).endsWith(".xlsx");
     }
 
     private void regrade() {

@@ -40,20 +40,16 @@ class InstructorIT extends Journey {
 
     private void renewTheKey(FaultlineServer server, Page learner) {
         page.navigate(server.url() + "/teach/1/roster");
-        JoinIT.button(page, "Reset the recovery phrase for Zoe").click();
-        JoinIT.button(page, "Reset recovery phrase").click();
-        var words = page.locator(".key-words li");
-        assertThat(words).hasCount(4);
-        var key = String.join("-", words.allTextContents());
-        JoinIT.button(page, "Done").click();
-        assertThat(words).hasCount(0);
+        JoinIT.button(page, "New code for Zoe").click();
+        JoinIT.button(page, "Issue code").click();
+        var code = page.locator(".key-cards .key").textContent();
 
-        // the bench that the old key opened has ended, and leads back by the new one
+        // the bench that the old phrase opened has ended, and the new code leads back to it
         learner.getByText("Your session has ended").click();
-        learner.getByLabel("Class code").fill(Desk.told(server, Desk.CODE));
-        learner.getByLabel("Your name").fill("Zoe");
-        learner.getByLabel("Recovery phrase").fill(key);
+        JoinIT.button(learner, "I have a sign-in code").click();
+        learner.getByLabel("Sign-in code").fill(code);
         learner.keyboard().press("Enter");
+        JoinIT.button(learner, "I have written it down").click();
         learner.waitForURL(Pattern.compile("/bench/\\d+$"));
         assertThat(learner.locator(".identity")).containsText("Zoe");
     }

@@ -9,6 +9,7 @@ import io.faultline.account.ExternalIdentity;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.course.CourseRoom;
+import io.faultline.course.RosterMerges;
 import io.faultline.course.Undo;
 import io.faultline.course.access.ExternalEnrollment;
 import io.faultline.course.assignments.Allowance;
@@ -23,6 +24,7 @@ import io.faultline.course.classes.Identity;
 import io.faultline.course.classes.Member;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.course.marks.OverrideGiven;
+import io.faultline.course.membership.MergeRequest;
 import io.faultline.course.store.StaffTable;
 import io.faultline.environment.TestInventories;
 import io.faultline.workbench.model.AttemptId;
@@ -204,6 +206,28 @@ class LearnerDataTest {
             assertThat(fixture.log().getLast().became()).contains("Entry " + seq + " had failed verification");
         }
         assertThat(DatabaseText.columnsWith(fixture.sql, "Byron", "Tanaka")).isEmpty();
+    }
+
+    @Test
+    void mergedAccountsAreExportedAndErasedWithTheKeptLearner() throws Exception {
+        List<Person> people = room.learners("Ada Byron", "Ada Lovelace", "Augusta King", "Bo Tanaka");
+        Assignment assignment = room.assign(room.plan());
+        room.awards.give(assignment.id(), people.get(0).id(), total("private-qz"));
+        room.awards.give(assignment.id(), people.get(3).id(), total("Worked with Ada Byron"));
+        var merges = room.get(RosterMerges.class);
+        for (int i = 0; i < 2; i++) {
+            var request = new MergeRequest(classId, people.get(i + 1).id(), people.get(i).id(), true);
+            merges.merge(merges.preview(request).orElseThrow());
+        }
+        PersonId kept = people.get(2).id();
+        assertThat(fixture.data.find(classId, people.get(0).id())).isEmpty();
+        assertThat(fixture.export(kept).get("audit-log.json")).contains("Ada Byron", "Ada Lovelace", "private-qz");
+
+        fixture.erase(kept);
+
+        assertThat(DatabaseText.columnsWith(fixture.sql, "Byron", "Lovelace", "Augusta", "private-qz")).isEmpty();
+        assertThat(DatabaseText.rowCounts(fixture.sql)).containsEntry("person", 2L);
+        assertThat(fixture.verify()).isInstanceOf(AuditCheck.Whole.class);
     }
 
     @Test

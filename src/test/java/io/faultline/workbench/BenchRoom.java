@@ -9,6 +9,7 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.simulation.FabricSimulation;
 import io.faultline.workbench.library.LabRevisions;
 import io.faultline.workbench.library.Labs;
+import io.faultline.workbench.library.PublishedLabs;
 import io.faultline.workbench.live.Overload;
 import io.faultline.workbench.live.ScriptMemoryPool;
 import io.faultline.workbench.live.ScriptScheduler;
@@ -41,6 +42,7 @@ public final class BenchRoom {
     public final Labs labs;
     public final Standings standings;
     public final Regrader regrader;
+    public final AttemptEviction eviction;
     public final Collector collector;
     public final Workbench workbench;
     public final Drafts drafts;
@@ -54,7 +56,7 @@ public final class BenchRoom {
         JournalTables lines = new JournalTables(sql);
         TransactionTemplate transactions =
                 new TransactionTemplate(new JdbcTransactionManager(accounts.database.source()));
-        labs = new Labs(library, new LabRevisions(accounts.database.sql()), accounts.clock);
+        labs = new Labs(library, new LabRevisions(accounts.database.sql()), accounts.wiring().get(PublishedLabs.class), accounts.clock);
         around = new Surroundings(
                 new Wall(accounts.clock, () -> nanos),
                 Runnable::run,
@@ -69,6 +71,7 @@ public final class BenchRoom {
         attempts = new OpenAttempts(around, accounts.wiring().get(ExamPolicy.class));
         standings = new Standings(accounts.database.sql(), attempts);
         regrader = new Regrader(around);
+        eviction = new AttemptEviction(attempts);
         collector = new Collector(attempts);
         workbench = new Workbench(attempts, around, accounts.current, oversight, givens, accounts.accounts);
         drafts = new Drafts(accounts.database.sql(), accounts.current);

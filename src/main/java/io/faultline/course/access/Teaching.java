@@ -1,13 +1,13 @@
 package io.faultline.course.access;
 
-import io.faultline.course.classes.ClassPermissionException;
-import io.faultline.course.classes.ClassPermission;
-import io.faultline.course.classes.ClassAccess;
 import io.faultline.account.CurrentPerson;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
+import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.ClassPermission;
+import io.faultline.course.classes.ClassPermissionException;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
 import io.faultline.course.store.AssignedAttempts;
@@ -71,7 +71,7 @@ public final class Teaching {
 
     /// Where an attempt belongs, whoever asks.
     public OwnAttempt of(AssignedAttempt attempt) {
-        var assignment = assignments.find(attempt.assignment()).orElseThrow();
+        var assignment = assignments.find(attempt.assignment()).orElseThrow(() -> noSuch("assignment"));
         return new OwnAttempt(tables.courseOf(assignment.classId()), assignment, attempt);
     }
 

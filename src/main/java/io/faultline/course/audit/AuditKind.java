@@ -6,7 +6,7 @@ public enum AuditKind {
     LEARNER_JOINED("joined the class"),
     KEY_RENEWED("reset a learner's recovery phrase"),
     LEARNER_CHANGED("changed a learner's details"),
-    LEARNER_LEFT("marked a learner as withdrawn"),
+    LEARNER_LEFT("removed a learner from the class"),
     LEARNER_RETURNED("re-enrolled a learner"),
     ASSIGNMENT_CREATED("created an assignment"),
     TERMS_CHANGED("changed the assignment settings"),

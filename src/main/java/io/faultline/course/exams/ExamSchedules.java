@@ -65,7 +65,7 @@ public final class ExamSchedules {
         Map<AttemptId, AttemptAccess> access = new HashMap<>();
         attempts.stream()
                 .collect(Collectors.groupingBy(AssignedAttempt::assignment))
-                .forEach((id, group) -> assignments.find(id).ifPresent(assignment -> {
+                .forEach((id, group) -> assignments.findEvenIfRemoved(id).ifPresent(assignment -> {
                     var schedule =
                             group.size() == 1 ? of(assignment, group.getFirst().learner()) : of(assignment);
                     var allowances = assignments.allowances(id).stream()

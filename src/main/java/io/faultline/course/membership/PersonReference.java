@@ -17,6 +17,9 @@ record PersonReference(String table, String column, List<String> key, String lab
     static final List<PersonReference> MOVED = List.of(
             ATTEMPTS,
             WORKSHOPS,
+            of("exam_extra_time", "learner_id", "Extra time for exams", "class_id"),
+            of("exam_pause", "learner_id", "", "id"),
+            of("lti_score", "learner_id", "", "id"),
             of("assignment_allowance", "learner_id", "Exceptions", "assignment_id"),
             of("grade_award", "learner_id", "Final grade overrides", "assignment_id"),
             of("external_identity", "person_id", "Single sign-on accounts", "issuer", "subject"),
@@ -28,6 +31,8 @@ record PersonReference(String table, String column, List<String> key, String lab
             Map.entry("enrolment.person_id", "stays as the hidden row of the merged account"),
             Map.entry("remembered_computer.person_id", "is deleted when the merged account is signed out"),
             Map.entry("undoable_action.learner_id", "concerns the account as it was"),
+            Map.entry("authored_lab.owner_id", "staff only"),
+            Map.entry("lti_staff.person_id", "staff only"),
             Map.entry("class_staff.person_id", "staff only"),
             Map.entry("course.owner_id", "staff only"),
             Map.entry("grade_award.grader_id", "staff only"),

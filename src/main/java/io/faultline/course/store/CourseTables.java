@@ -1,13 +1,13 @@
 package io.faultline.course.store;
 
-import io.faultline.course.classes.StaffRole;
-import io.faultline.course.classes.ClassAccess;
 import io.faultline.account.PersonId;
+import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.Course;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
 import io.faultline.course.classes.JoinCode;
+import io.faultline.course.classes.StaffRole;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -200,7 +200,8 @@ public final class CourseTables {
                         select distinct e.person_id from enrolment e
                         join course_class c on c.id = e.class_id
                         join class_staff s on s.class_id = c.id
-                        where s.person_id = :owner and c.deleted_at is null and e.person_id in (:people)""")
+                        where s.person_id = :owner and c.deleted_at is null and e.person_id in (:people)
+                        and e.deleted_at is null""")
                 .param("owner", owner.value())
                 .param("people", people.stream().map(PersonId::value).toList())
                 .query((row, number) -> new PersonId(row.getLong(1)))
@@ -212,7 +213,8 @@ public final class CourseTables {
                         select count(*) from enrolment e
                         join course_class c on c.id = e.class_id
                         join class_staff s on s.class_id = c.id
-                        where s.person_id = :owner and c.deleted_at is null and e.person_id = :member""")
+                        where s.person_id = :owner and c.deleted_at is null and e.person_id = :member
+                        and e.deleted_at is null""")
                         .param("owner", owner.value())
                         .param("member", member.value())
                         .query(Integer.class)

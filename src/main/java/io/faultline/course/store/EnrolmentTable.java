@@ -19,7 +19,7 @@ public final class EnrolmentTable {
     public record Place(PersonId person, Instant since, Identity identity, Optional<Instant> leftAt) {}
 
     /// Selects the rows that the roster shows. The others belong to accounts that cannot sign in.
-    private static final String LISTED = "merged_into is null";
+    private static final String LISTED = "deleted_at is null and merged_into is null";
 
     private final JdbcClient sql;
 

@@ -5,6 +5,7 @@ import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.course.marks.ManualMark;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.AttemptIds;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,16 +35,14 @@ public final class MarkTables {
     public Map<AttemptId, List<ManualMark>> marks(Collection<AttemptId> attempts) {
         return sql.sql("""
                         select attempt_id, check_id, points, rubric, mark_comment, grader_id, grader_name, marked_at,
-                        auto_then, version from manual_mark where attempt_id in (:ids) order by attempt_id, check_id""")
-                .param("ids", attempts.stream().map(AttemptId::value).toList())
+                        auto_then, version from manual_mark where attempt_id in\s""" + AttemptIds.sqlList(attempts) + " order by attempt_id, check_id")
                 .query(new ByAttempt<>(MarkTables::mark));
     }
 
     public Map<AttemptId, List<GradeOverride>> overrides(Collection<AttemptId> attempts) {
         return sql.sql("""
                         select attempt_id, check_id, points, reason, grader_id, grader_name, given_at, auto_then, version
-                        from grade_override where attempt_id in (:ids) order by attempt_id, check_id""")
-                .param("ids", attempts.stream().map(AttemptId::value).toList())
+                        from grade_override where attempt_id in\s""" + AttemptIds.sqlList(attempts) + " order by attempt_id, check_id")
                 .query(new ByAttempt<>(MarkTables::override));
     }
 

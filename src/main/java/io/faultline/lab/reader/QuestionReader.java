@@ -4,6 +4,7 @@ import io.faultline.advisor.Technology;
 import io.faultline.lab.Question;
 import io.faultline.lab.RubricItem;
 import io.faultline.source.YamlNode;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,17 @@ final class QuestionReader {
         return Optional.of(new Question.Lock("", wording.patterns(node)));
     }
 
+    private static BigDecimal rubricPoints(YamlNode node) {
+        if (!node.text().matches("\\d{1,4}\\.\\d{1,2}")) {
+            return BigDecimal.valueOf(node.number(1, 1_000));
+        }
+        BigDecimal points = new BigDecimal(node.text());
+        if (!RubricItem.isValidPoints(points)) {
+            node.report("The points '" + points + "' are not between 0.01 and 1000.", "Check the value.");
+        }
+        return points;
+    }
+
     static List<RubricItem> rubric(YamlNode check) {
         List<RubricItem> items = new ArrayList<>();
         YamlNode rubric = check.required("rubric");
@@ -81,12 +93,13 @@ final class QuestionReader {
             item.onlyKeys("id", "points", "text");
             items.add(new RubricItem(
                     item.required("id").text(),
-                    (int) item.required("points").number(1, 1_000),
+                    rubricPoints(item.required("points")),
                     item.required("text").text()));
         }
-        long sum = items.stream().mapToInt(RubricItem::points).sum();
+        BigDecimal sum = RubricItem.total(items);
         long points = check.required("points").number(1, 1_000);
-        if (!items.isEmpty() && sum != points) {
+        // A check is worth whole points, so a fraction in the total is dropped.
+        if (!items.isEmpty() && sum.longValue() != points) {
             rubric.report(
                     "The rubric's points add up to " + sum + ", but the check is worth " + points + ".",
                     "Make the two totals equal.");

@@ -2,12 +2,16 @@ package io.faultline.ui.result;
 
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.Route;
+import io.faultline.course.Rubrics;
+import io.faultline.course.assignments.EditedRubrics;
 import io.faultline.grading.Sheet;
+import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.shell.AssignedLabs;
@@ -38,14 +42,16 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
     private final Workbench workbench;
     private final Standings standings;
     private final Labs labs;
+    private final Rubrics rubrics;
     private final AssignedLabs assignedLabs;
     private String title = "Result";
     private long visits;
 
-    ResultView(Workbench workbench, Standings standings, Labs labs, AssignedLabs assignedLabs) {
+    ResultView(Workbench workbench, Rubrics rubrics, Standings standings, Labs labs, AssignedLabs assignedLabs) {
         this.workbench = workbench;
         this.standings = standings;
         this.labs = labs;
+        this.rubrics = rubrics;
         this.assignedLabs = assignedLabs;
         addClassName("result-screen");
     }
@@ -75,13 +81,14 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         long visit = visits;
         // The services need the caller's identity, which the thread that shows the page does not have.
         String labId = attempt.lab().map(Lab::id).orElse("");
+        EditedRubrics edited = rubrics.ofAttempt(attempt.id());
         LearningPath path = labs.path();
         Optional<LearningPath.Item> next = path.next(labId, submittedLabs());
         boolean assigned = assignedLabs.open().contains(labId)
                 && path.items().stream().anyMatch(item -> item.lab().id().equals(labId));
         Later.show(ui, attempt.look(), view -> {
             if (visit == visits) {
-                view.sheet().flatMap(sheet -> result(attempt, sheet)).ifPresent(result -> {
+                view.sheet().flatMap(sheet -> result(attempt, sheet, edited)).ifPresent(result -> {
                     removeAll();
                     add(new ResultPage(result, () -> startAgain(attempt), next, assigned));
                 });
@@ -89,8 +96,9 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         });
     }
 
-    private static Optional<Result> result(Attempt attempt, Sheet sheet) {
+    private static Optional<Result> result(Attempt attempt, Sheet sheet, EditedRubrics edited) {
         return attempt.lab()
+                .map(edited::applyTo)
                 .map(lab -> new Result(
                         attempt.id(),
                         lab,
@@ -112,7 +120,12 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
 
     /// Leaves an exam or an assigned lab to the start page, which asks before it starts one.
     private void startAgain(Attempt attempt) {
+        if (!labs.isPublishedToCaller(attempt.lab().map(Lab::id).orElse(""))) {
+            Notification.show("This lab is no longer offered for practice.");
+            return;
+        }
         Optional<Wish> askFirst = attempt.lab()
+                .filter(lab -> AuthoredLabIds.findPreviewed(lab.id()).isEmpty())
                 .filter(lab ->
                         attempt.mode() == Mode.EXAM || assignedLabs.open().contains(lab.id()))
                 .map(lab -> Wish.of(lab, attempt.mode()));

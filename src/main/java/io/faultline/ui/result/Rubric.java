@@ -4,7 +4,7 @@ import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.lab.RubricItem;
-import io.faultline.ui.verdict.Points;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +27,8 @@ final class Rubric extends Div {
         lead.addClassName("rubric-lead");
         add(lead);
         for (RubricItem item : items) {
-            Checkbox box = new Checkbox(item.text() + ": " + Points.of(item.points()));
+            String unit = item.points().compareTo(BigDecimal.ONE) == 0 ? " point" : " points";
+            Checkbox box = new Checkbox(item.text() + ": " + item.points().toPlainString() + unit);
             box.addValueChangeListener(change -> count());
             boxes.add(box);
             add(box);
@@ -38,11 +39,14 @@ final class Rubric extends Div {
     }
 
     private void count() {
-        int own = 0;
+        List<RubricItem> met = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
-            own += boxes.get(i).getValue() ? items.get(i).points() : 0;
+            if (boxes.get(i).getValue()) {
+                met.add(items.get(i));
+            }
         }
-        int possible = items.stream().mapToInt(RubricItem::points).sum();
+        String own = RubricItem.total(met).toPlainString();
+        String possible = RubricItem.total(items).toPlainString();
         sum.setText("Self-assessment: " + own + " of " + possible + ". "
                 + (practice ? "It is not added to your score." : "Your instructor assigns the final score."));
     }

@@ -11,9 +11,11 @@ import com.vaadin.flow.server.ErrorHandler;
 import io.faultline.account.GuestLimitException;
 import io.faultline.course.classes.ClassPermissionException;
 import io.faultline.database.DatabaseUnavailableException;
+import io.faultline.workbench.model.RestrictedException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.security.access.AccessDeniedException;
 
 /// A click of somebody met a fault of ours, or a service's no. The screen stays, and says so.
@@ -27,6 +29,11 @@ final class Faults implements ErrorHandler {
     public void error(ErrorEvent event) {
         if (event.getThrowable() instanceof ClassPermissionException refusal) {
             show("error", "Nothing was changed.", String.valueOf(refusal.getMessage()));
+            return;
+        }
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(event.getThrowable());
+        if (cause instanceof RestrictedException restricted) {
+            show("error", "Not available right now", String.valueOf(restricted.getMessage()));
             return;
         }
         if (event.getThrowable() instanceof AccessDeniedException) {

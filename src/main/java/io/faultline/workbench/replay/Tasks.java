@@ -31,7 +31,7 @@ public final class Tasks {
             case Task.OfLab(var id) ->
                 of(
                         task,
-                        terms.hash().isEmpty() ? labs.current(id) : labs.pinned(id, terms.hash()),
+                        labs.forNewAttempt(id, terms.hash()),
                         terms.mode(),
                         terms.seed());
             case Task.FreeBench(var name) -> {

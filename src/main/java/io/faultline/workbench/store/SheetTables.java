@@ -9,6 +9,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.AttemptIds;
 import io.faultline.workbench.model.CheckStanding;
 import io.faultline.workbench.model.StorableText;
 import io.faultline.workbench.model.Write;
@@ -101,8 +102,7 @@ public final class SheetTables {
         }
         return sql.sql("""
                         select attempt_id, check_id, state, points, possible, at_micros, seen, answer from attempt_check
-                        where attempt_id in (:ids) order by attempt_id, check_no""")
-                .param("ids", attempts.stream().map(AttemptId::value).toList())
+                        where attempt_id in\s""" + AttemptIds.sqlList(attempts) + " order by attempt_id, check_no")
                 .query(SheetTables::check)
                 .list();
     }

@@ -15,9 +15,11 @@ import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.DecisionLab;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.course.exam.ExamFields;
+import io.faultline.ui.field.FigureField;
 import io.faultline.ui.field.FormField;
 import io.faultline.ui.shell.LocalTimes;
 import java.math.BigDecimal;
@@ -37,6 +39,7 @@ final class AssignmentForm extends Div {
     private final RadioButtonGroup<Mode> mode = new RadioButtonGroup<>("Mode");
     private final DateFields dates;
     private final LateFields late;
+    private final FigureField weight = WeightPane.field(BigDecimal.ONE);
     private final ExamFields restrictions;
     private final AttemptFields attempts = new AttemptFields();
     private final RadioButtonGroup<SeedKind> seeds = new RadioButtonGroup<>("Variants");
@@ -64,7 +67,7 @@ final class AssignmentForm extends Div {
                 event -> Optional.ofNullable(event.getValue()).ifPresent(this::chosen));
         mode.addValueChangeListener(event -> suit(event.getValue()));
         add(
-                section("Lab and mode", lab, pinned, title, mode),
+                section("Lab and mode", lab, pinned, title, mode, weight),
                 section("Dates and late penalty", dates, late),
                 section("Attempts and variants", attempts, seeds),
                 section("Restrictions", restrictions));
@@ -92,7 +95,7 @@ final class AssignmentForm extends Div {
 
     /// Why it cannot be given, field by field.
     Optional<String> faults() {
-        return FormField.faults(Stream.of(dates.fields(), late.fields(), attempts.fields(), restrictions.fields())
+        return FormField.faults(Stream.of(List.of(weight), dates.fields(), late.fields(), attempts.fields(), restrictions.fields())
                 .flatMap(List::stream)
                 .toList());
     }
@@ -109,13 +112,16 @@ final class AssignmentForm extends Div {
                                 rule,
                                 late.rule(),
                                 seeds.getValue(),
-                                BigDecimal.ONE)));
+                                weight.read().orElse(BigDecimal.ONE))));
     }
 
     private void chosen(Lab now) {
         pinned.setText("The assignment uses revision " + now.revision()
                 + ". Later revisions apply only if you regrade. " + now.minutes() + " min, level " + now.level() + ", "
                 + Count.of(now.points(), "point", "points") + ".");
+        boolean scenario = DecisionLab.is(now.id());
+        pinned.setVisible(!scenario);
+        seeds.setVisible(!scenario);
         title.setPlaceholder(now.title());
         Optional<Mode> preferred = preferredMode;
         mode.setItems(now.modes());

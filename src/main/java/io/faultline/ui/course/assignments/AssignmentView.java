@@ -20,6 +20,7 @@ import io.faultline.course.Undo;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.lab.Mode;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
@@ -103,6 +104,11 @@ class AssignmentView extends Div implements BeforeEnterObserver, HasDynamicTitle
         duplicate.addClassName("btn");
         duplicate.setVisible(editable && one.isOpen());
         var head = new Div(back, name, grow, away, duplicate, see, grades);
+        var exam = new Anchor(
+                Desk.path(one, "exam", given.id()),
+                given.mode() == Mode.EXAM ? "Exam settings and supervision" : "Restrictions");
+        exam.addClassName("btn");
+        head.addComponentAtIndex(head.indexOf(grades), exam);
         head.addClassName("page-head");
         return new Div(head, terms(given));
     }

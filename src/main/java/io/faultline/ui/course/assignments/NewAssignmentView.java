@@ -80,7 +80,7 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
             scenario(one, asked.get());
             return;
         }
-        var offered = labs.offered();
+        var offered = labs.offeredToClass(one.id().value());
         if (offered.isEmpty()) {
             add(new Nothing("No labs are available. A lab can be assigned after it passes validation."));
             return;
@@ -126,7 +126,7 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
         var give = new NativeButton("Create assignment", _ -> give(one, form, lab));
         give.addClassNames("btn", "primary");
         var see = new NativeButton(
-                "Preview as a learner", _ -> lab.get().ifPresent(chosen -> preview.open(chosen.id(), form.mode(), "")));
+                "Preview as a learner", _ -> lab.get().ifPresent(chosen -> preview.open(chosen.id(), form.mode(), chosen.hash())));
         see.addClassName("btn");
         var acts = new Div(give, see);
         acts.addClassName("act");

@@ -1,6 +1,7 @@
 package io.faultline.ui.course.grades;
 
 import com.vaadin.flow.spring.annotation.SpringComponent;
+import io.faultline.course.Rubrics;
 import io.faultline.course.assignments.PinnedLab;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
@@ -21,11 +22,13 @@ public final class AttemptLabs {
     private final Labs labs;
     private final Workbench workbench;
     private final Standings standings;
+    private final Rubrics rubrics;
 
-    AttemptLabs(Labs labs, Workbench workbench, Standings standings) {
+    AttemptLabs(Labs labs, Workbench workbench, Standings standings, Rubrics rubrics) {
         this.labs = labs;
         this.workbench = workbench;
         this.standings = standings;
+        this.rubrics = rubrics;
     }
 
     /// Empty when nobody can read it any more.
@@ -40,12 +43,14 @@ public final class AttemptLabs {
     /// Without its texts when the attempt is closed.
     public ReadLab of(AttemptId id) {
         var attempt = workbench.enter(id);
-        return new ReadLab(id, attempt.lab(), attempt.variant(), attempt.startsAt());
+        var lab = attempt.lab().map(rubrics.ofAttempt(id)::applyWithRetiredTo);
+        return new ReadLab(id, lab, attempt.variant(), attempt.startsAt());
     }
 
     public ReadLab of(AttemptId id, PinnedLab pinned) {
         var attempt = workbench.enter(id);
-        return new ReadLab(id, attempt.lab().or(() -> of(pinned)), attempt.variant(), attempt.startsAt());
+        var lab = attempt.lab().or(() -> of(pinned)).map(rubrics.ofAttempt(id)::applyWithRetiredTo);
+        return new ReadLab(id, lab, attempt.variant(), attempt.startsAt());
     }
 
     /// The technology that was chosen in the step of a check; empty when none was.

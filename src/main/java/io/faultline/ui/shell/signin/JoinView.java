@@ -86,6 +86,7 @@ public class JoinView extends Div implements BeforeEnterObserver {
     private void askName() {
         show(new Doorway("Join a class")
                 .say("Enter the class code from your instructor, and the name that your instructor will see.")
+                .put(arrival.organizationButton(Optional.of(code), wished()))
                 .put(ways(Method.JOIN), new JoinForm(joining, code, this::joined, this::askKey), guestOption()));
     }
 
@@ -98,6 +99,7 @@ public class JoinView extends Div implements BeforeEnterObserver {
     private void askKey(String typedCode, String typedName) {
         show(new Doorway("Welcome back")
                 .say("Sign in with your four-word recovery phrase to continue where you left off.")
+                .put(arrival.organizationButton(Optional.empty(), wished()))
                 .put(
                         ways(Method.RECOVERY_PHRASE),
                         new ComeBackForm(joining, typedCode, typedName, this::enter),
