@@ -42,10 +42,10 @@ final class ClassList extends Nav {
             add(archive);
         }
         if (!own.isEmpty()) {
-            add(new H2("Tools"), new UnorderedList(item(RecentlyRemovedView.ROUTE, "Recently removed")));
+            add(new H2("Tools"), new UnorderedList(item(Desk.TEACH + "/labs", "Own labs"), item(RecentlyRemovedView.ROUTE, "Recently removed")));
         }
         if (administrator) {
-            add(new H2("Server"), new UnorderedList(item(GuestSettingsView.ROUTE, "Guest access")));
+            add(new H2("Server"), new UnorderedList(item(GuestSettingsView.ROUTE, "Guest access"), item(Desk.TEACH + "/platforms", "Learning platforms")));
         }
     }
 

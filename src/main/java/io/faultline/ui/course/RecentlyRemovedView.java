@@ -14,6 +14,7 @@ import io.faultline.course.Courses;
 import io.faultline.course.Undo;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.UndoableAction;
+import io.faultline.privacy.LearnerData;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.MainLayout;
 import jakarta.annotation.security.RolesAllowed;
@@ -74,6 +75,11 @@ class RecentlyRemovedView extends Div {
         });
         button.addClassName("btn");
         button.setAriaLabel("Undo: " + action.description());
-        return new ListItem(new Span(action.description()), details, button);
+        var description = action.kind().equals(LearnerData.DELETION)
+                ? new Span(new Anchor(
+                        "/" + Desk.TEACH + "/" + action.classId().value() + "/learner/" + action.subjectId(),
+                        action.description()))
+                : new Span(action.description());
+        return new ListItem(description, details, button);
     }
 }

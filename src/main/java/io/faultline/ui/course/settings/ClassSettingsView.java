@@ -3,6 +3,7 @@ package io.faultline.ui.course.settings;
 import static io.faultline.ui.course.settings.SettingsSection.button;
 
 import com.vaadin.flow.component.Key;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.textfield.TextField;
@@ -13,17 +14,21 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import io.faultline.account.Role;
 import io.faultline.course.Assignments;
+import io.faultline.course.AuditTrail;
 import io.faultline.course.ClassLifecycle;
 import io.faultline.course.Courses;
+import io.faultline.course.Undo;
 import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
+import io.faultline.privacy.ClassDeletion;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Said;
+import io.faultline.ui.course.privacy.DeleteClassButton;
 import jakarta.annotation.security.RolesAllowed;
 
 /// The Settings tab of a class. Each section appears only for the roles that can use it.
@@ -37,14 +42,20 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
     private final ClassLifecycle lifecycle;
     private final Assignments assignments;
     private final StaffSection staff;
+    private final ClassDeletion deletion;
+    private final AuditTrail auditTrail;
+    private final Undo undo;
 
     ClassSettingsView(
-            Desk desk, Courses courses, ClassLifecycle lifecycle, Assignments assignments, StaffSection staff) {
+            Desk desk, Courses courses, ClassLifecycle lifecycle, Assignments assignments, StaffSection staff, ClassDeletion deletion, AuditTrail auditTrail, Undo undo) {
         this.desk = desk;
         this.courses = courses;
         this.lifecycle = lifecycle;
         this.assignments = assignments;
         this.staff = staff;
+        this.deletion = deletion;
+        this.auditTrail = auditTrail;
+        this.undo = undo;
         addClassNames("page", "class-settings");
     }
 
@@ -60,6 +71,9 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
             add(name(courseClass));
         }
         add(staff.create(access));
+        var platform = new Anchor(Desk.path(courseClass, "platform"), "Show link, roster and grade return");
+        platform.addClassName("btn");
+        add(new SettingsSection("Learning platform", "A class can be linked to a course in Moodle or another LTI 1.3 platform.").with(platform));
         if (access.allows(ClassPermission.EXPORT)) {
             add(new SettingsSection(
                             "Next term",
@@ -105,7 +119,7 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
                 .with(button("Restore class", () -> {
                     lifecycle.restore(courseClass.id());
                     done("The class was restored.");
-                }));
+                }), new DeleteClassButton(deletion, auditTrail, undo, courseClass));
     }
 
     private void confirmArchive(CourseClass courseClass) {
