@@ -13,9 +13,9 @@ import org.springframework.security.access.AccessDeniedException;
 import org.springframework.stereotype.Service;
 import org.springframework.util.function.SingletonSupplier;
 
-/// Who may come in. A wrong secret costs as much time as a right one, whether or not the name exists; only an address
-/// that has asked for thousands of names that do not is answered without that cost. Results are values; [Door] turns
-/// an [Admission] into an HTTP session.
+/// Who may come in. A wrong secret costs as much time as a right one, whether or not the name exists; only an
+/// address that has asked for thousands of names that do not is answered without that cost. Results are values;
+/// [Door] turns an [Admission] into an HTTP session.
 @Service
 public class Accounts {
 
@@ -75,8 +75,8 @@ public class Accounts {
         };
     }
 
-    /// Puts a learner's name right, who signs in with the new one from then on. The caller has checked whose learner
-    /// this is.
+    /// Puts a learner's name right, who signs in with the new one from then on. The caller has checked whose
+    /// learner this is.
     ///
     /// @return why not; empty when it is done
     @ForInstructors

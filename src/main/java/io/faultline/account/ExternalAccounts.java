@@ -53,8 +53,8 @@ public final class ExternalAccounts {
                 .isPresent();
     }
 
-    /// Creates an instructor account in the staff scope, and a learner account in any other. A name that is taken gets
-    /// a number, and one that is missing or invalid is replaced.
+    /// Creates an instructor account in the staff scope, and a learner account in any other. A name that is taken
+    /// gets a number, and one that is missing or invalid is replaced.
     public Admission create(ExternalIdentity identity, NameScope scope, String name) {
         Role role = scope.equals(NameScope.STAFF) ? Role.INSTRUCTOR : Role.LEARNER;
         String shortened = name.codePoints()

@@ -8,8 +8,8 @@ public sealed interface SignInResult {
     /// Which of them was wrong is not said.
     record WrongNameOrSecret() implements SignInResult {}
 
-    /// A refusal that is not counted as a guess, so it can give its reason: a recovery phrase with three words, or the
-    /// right phrase of a learner who has been removed.
+    /// A refusal that is not counted as a guess, so it can give its reason: a recovery phrase with three words, or
+    /// the right phrase of a learner who has been removed.
     record Unreadable(String reason) implements SignInResult {}
 
     record TooSoon(int seconds) implements SignInResult {}

@@ -1,9 +1,9 @@
 package io.faultline.account;
 
-import org.springframework.stereotype.Component;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.stereotype.Component;
 
 /// Creates instructor accounts and ends their sessions. The caller has checked the invitation.
 @Component
@@ -49,8 +49,8 @@ public final class StaffAccounts {
             return new Result.InvalidPassword(fault.get());
         }
         try {
-            return new Result.Created(Admission.of(
-                    people.add(NameScope.STAFF, name, Role.INSTRUCTOR, secrets.hash(password), false, clock.instant())));
+            return new Result.Created(Admission.of(people.add(
+                    NameScope.STAFF, name, Role.INSTRUCTOR, secrets.hash(password), false, clock.instant())));
         } catch (DuplicateKeyException concurrent) {
             return taken;
         }

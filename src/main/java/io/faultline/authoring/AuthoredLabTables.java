@@ -48,7 +48,8 @@ final class AuthoredLabTables implements PeriodicJob {
 
     /// Returns the labs that a person may see, with their own deleted ones; the one changed last comes first.
     List<AuthoredLab> findVisible(PersonId person) {
-        return sql.sql(VISIBLE + "order by l.changed_at desc, l.id")
+        return sql
+                .sql(VISIBLE + "order by l.changed_at desc, l.id")
                 .param("person", person.value())
                 .query(AuthoredLabTables::lab)
                 .list()
@@ -84,7 +85,8 @@ final class AuthoredLabTables implements PeriodicJob {
     }
 
     List<String> findPaths(String id) {
-        return sql.sql("select path from authored_lab_file where lab_id = ?")
+        return sql
+                .sql("select path from authored_lab_file where lab_id = ?")
                 .param(id)
                 .query((row, _) -> row.getString("path"))
                 .list()
@@ -190,9 +192,7 @@ final class AuthoredLabTables implements PeriodicJob {
             sql.sql("""
                             delete from lab_revision r where r.lab_id in (?, ?)
                             and not exists (select 1 from assignment a where a.lab_id = r.lab_id)
-                            and not exists (select 1 from attempt a where a.lab_id = r.lab_id)""")
-                    .params(id, AuthoredLabIds.previewOf(id))
-                    .update();
+                            and not exists (select 1 from attempt a where a.lab_id = r.lab_id)""").params(id, AuthoredLabIds.previewOf(id)).update();
         }
     }
 

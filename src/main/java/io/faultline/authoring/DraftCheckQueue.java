@@ -18,8 +18,8 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Queues the checks of drafts in the table `authored_lab_check`, and runs them. Any server may take a queued check.
-/// It touches the row while it runs, so that a check whose server has stopped is queued again.
+/// Queues the checks of drafts in the table `authored_lab_check`, and runs them. Any server may take a queued
+/// check. It touches the row while it runs, so that a check whose server has stopped is queued again.
 @Component
 final class DraftCheckQueue implements PeriodicJob {
     private static final Logger LOG = LoggerFactory.getLogger(DraftCheckQueue.class);
@@ -46,9 +46,7 @@ final class DraftCheckQueue implements PeriodicJob {
     void enqueue(String lab, CheckKind kind, long draftVersion) {
         int updated = sql.sql("""
                         update authored_lab_check set draft_version = ?, state = 'QUEUED', progress = 0, touched_at = ?
-                        where lab_id = ? and kind = ?""")
-                .params(draftVersion, now(), lab, kind.name())
-                .update();
+                        where lab_id = ? and kind = ?""").params(draftVersion, now(), lab, kind.name()).update();
         if (updated == 0) {
             sql.sql("""
                             insert into authored_lab_check (lab_id, kind, draft_version, state, progress, touched_at,
@@ -87,7 +85,8 @@ final class DraftCheckQueue implements PeriodicJob {
     @Override
     public void runPeriodically() {
         running.forEach(job -> update(job, State.RUNNING, "touched_at", now()));
-        sql.sql("update authored_lab_check set state = 'QUEUED', progress = 0 where state = 'RUNNING' and touched_at < ?")
+        sql.sql(
+                        "update authored_lab_check set state = 'QUEUED', progress = 0 where state = 'RUNNING' and touched_at < ?")
                 .param(now().minus(ABANDONED_AFTER))
                 .update();
         start();

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
-/// Checks the files of a draft. The server runs this only in a [LintWorker], because a draft can make it run without
-/// end.
+/// Checks the files of a draft. The server runs this only in a [LintWorker], because a draft can make it run
+/// without end.
 final class DraftLint {
     /// Any ID of the reserved form makes the reader treat the files as it will when they are published.
     private static final String ID = AuthoredLabIds.of(_ -> {});
@@ -44,7 +44,8 @@ final class DraftLint {
             List<Finding> all = kind == CheckKind.FULL ? LabLint.check(folder, lab, LabLint.SEEDS, progress) : quick;
             var items = new ArrayList<>(checkId(files));
             all.forEach(finding -> items.add(item(finding.code(), finding.problem(), !quick.contains(finding))));
-            boolean hasVariants = all.stream().noneMatch(finding -> finding.code().equals("L041"));
+            boolean hasVariants =
+                    all.stream().noneMatch(finding -> finding.code().equals("L041"));
             return report(items, hasVariants ? lab.modes() : List.of());
         } catch (ProblemException unreadable) {
             return report(
@@ -73,7 +74,8 @@ final class DraftLint {
         var view = LabView.of(lab.blueprint().state(), SimTime.ZERO);
         if (view.hosts().size() > MAX_HOSTS || view.vms().size() > MAX_VMS) {
             throw ProblemException.of(definitionProblem(
-                    "The blueprint has " + view.hosts().size() + " hosts and " + view.vms().size() + " VMs.",
+                    "The blueprint has " + view.hosts().size() + " hosts and "
+                            + view.vms().size() + " VMs.",
                     "Use at most " + MAX_HOSTS + " hosts and " + MAX_VMS + " VMs."));
         }
     }

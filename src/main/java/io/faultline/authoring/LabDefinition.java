@@ -50,7 +50,8 @@ final class LabDefinition {
     static Map<String, String> withOwnBlueprint(Map<String, String> source) {
         var files = new TreeMap<String, String>();
         source.forEach((path, text) -> {
-            if (DraftLimits.hasSupportedExtension(path) && !DraftLimits.normalize(path).matches("(?:.*/)?\\..*")) {
+            if (DraftLimits.hasSupportedExtension(path)
+                    && !DraftLimits.normalize(path).matches("(?:.*/)?\\..*")) {
                 files.put(DraftLimits.normalize(path), DraftLimits.clean(text));
             }
         });

@@ -202,8 +202,8 @@ public class LabDrafts {
         return checks.findChecks(get(id));
     }
 
-    /// Starts a full check of the draft in the background, unless one is under way. A quick check that did not finish
-    /// is repeated too.
+    /// Starts a full check of the draft in the background, unless one is under way. A quick check that did not
+    /// finish is repeated too.
     @ForInstructors
     public void startFullCheck(String id) {
         checked(access.change(id, Access.EDIT, lab -> {

@@ -108,15 +108,13 @@ final class LabPublicationTable implements PublishedLabs, ClassCopier {
         sql.sql("""
                         insert into lab_publication (lab_id, class_id, hash, draft_version, practice)
                         select p.lab_id, ?, p.hash, p.draft_version, p.practice from lab_publication p
-                        join authored_lab l on l.id = p.lab_id where p.class_id = ? and l.deleted_at is null""")
-                .params(copy.value(), source.value())
-                .update();
+                        join authored_lab l on l.id = p.lab_id where p.class_id = ? and l.deleted_at is null""").params(copy.value(), source.value()).update();
     }
 
     @Override
     public List<Revision> findByClass(long classId) {
-        return revisions(
-                sql.sql(OFFERED + "where p.class_id = ? order by r.title, p.lab_id").param(classId));
+        return revisions(sql.sql(OFFERED + "where p.class_id = ? order by r.title, p.lab_id")
+                .param(classId));
     }
 
     @Override

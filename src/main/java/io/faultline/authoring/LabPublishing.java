@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
 
-/// Publishes labs to classes, withdraws them, and deletes and restores them. None of this changes an assignment or an
-/// attempt: each keeps the revision that it has.
+/// Publishes labs to classes, withdraws them, and deletes and restores them. None of this changes an assignment or
+/// an attempt: each keeps the revision that it has.
 @Service
 public class LabPublishing {
     private final AuthoredLabTables tables;

@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The main class of the process that checks drafts. It reads one JSON [Request] per line of its standard input, and
-/// answers with lines that begin with [#PROGRESS] and one that begins with [#REPORT].
+/// The main class of the process that checks drafts. It reads one JSON [Request] per line of its standard input,
+/// and answers with lines that begin with [#PROGRESS] and one that begins with [#REPORT].
 public final class LintWorker {
     static final String PROGRESS = "progress ";
     static final String REPORT = "report ";

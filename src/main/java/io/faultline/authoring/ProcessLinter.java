@@ -12,8 +12,8 @@ import java.util.function.IntConsumer;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.stereotype.Component;
 
-/// Checks drafts in one [LintProcess] per kind of check, so that a full check never delays a quick one. A process is
-/// reused while checks keep coming, because its start takes longer than a quick check.
+/// Checks drafts in one [LintProcess] per kind of check, so that a full check never delays a quick one. A process
+/// is reused while checks keep coming, because its start takes longer than a quick check.
 @Component
 final class ProcessLinter implements DraftLinter, DisposableBean {
     private static final int IDLE_MINUTES = 5;

@@ -80,7 +80,8 @@ final class OidcOptions {
         }
         if (issuer == null) {
             if (!values.isEmpty()
-                    || Stream.<@Nullable Object>of(clientId, secretFile, label, claim).anyMatch(Objects::nonNull)) {
+                    || Stream.<@Nullable Object>of(clientId, secretFile, label, claim)
+                            .anyMatch(Objects::nonNull)) {
                 throw problem("--oidc-issuer", "The other --oidc options need an issuer.", "Add --oidc-issuer URL.");
             }
             return Optional.empty();

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/// Removes an assignment in two stages. It is hidden at once, but its attempts become practice only when the removal
-/// can no longer be undone. Until then an exam withholds its results and open attempts are submitted at the closing
-/// time, so a removal that is undone has given nobody answers or extra time.
+/// Removes an assignment in two stages. It is hidden at once, but its attempts become practice only when the
+/// removal can no longer be undone. Until then an exam withholds its results and open attempts are submitted at the
+/// closing time, so a removal that is undone has given nobody answers or extra time.
 @Component
 final class AssignmentRemoval implements UndoHandler {
 
@@ -55,7 +55,8 @@ final class AssignmentRemoval implements UndoHandler {
         List<AttemptGrade> submitted =
                 attempts.stream().filter(AttemptGrade::isHandedIn).toList();
         long graded = submitted.stream()
-                .filter(attempt -> attempt.sheet().isOverridden() || attempt.sheet().waiting().signum() == 0)
+                .filter(attempt -> attempt.sheet().isOverridden()
+                        || attempt.sheet().waiting().signum() == 0)
                 .count();
         return new RemovalCounts(
                 attempts.size(),

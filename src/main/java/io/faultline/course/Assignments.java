@@ -266,7 +266,8 @@ public class Assignments {
         });
     }
 
-    /// Says to which column of Canvas the grades go, by the number in the address of its assignment; empty for none.
+    /// Says to which column of Canvas the grades go, by the number in the address of its assignment; empty for
+    /// none.
     @ForInstructors
     public AssignmentResult linkCanvas(AssignmentId id, String canvasId) {
         var own = teaching.own(id, MANAGE);

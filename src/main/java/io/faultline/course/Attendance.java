@@ -1,10 +1,11 @@
 package io.faultline.course;
 
 import static io.faultline.course.classes.ClassPermission.VIEW;
-import io.faultline.course.access.ClassRoll;
-import io.faultline.course.access.Teaching;
+
 import io.faultline.account.ForInstructors;
 import io.faultline.account.PersonId;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.Presence;

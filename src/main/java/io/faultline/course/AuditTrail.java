@@ -1,12 +1,12 @@
 package io.faultline.course;
 
-import io.faultline.course.classes.ClassPermission;
+import io.faultline.account.ForInstructors;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Teaching;
-import io.faultline.account.ForInstructors;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.ClassPermission;
 import java.util.List;
 import org.springframework.stereotype.Service;
 

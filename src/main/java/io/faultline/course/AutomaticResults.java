@@ -59,10 +59,9 @@ final class AutomaticResults {
         sql.sql("""
                         select t.attempt_id, r.result from assigned_attempt t
                         join regrade_result r on r.job_id = t.judged_by and r.attempt_id = t.attempt_id
-                        where t.attempt_id in\s""" + AttemptIds.sqlList(attempts))
-                .query(row -> {
-                    results.put(new AttemptId(row.getLong("attempt_id")), ResultJson.read(row.getString("result")));
-                });
+                        where t.attempt_id in\s""" + AttemptIds.sqlList(attempts)).query(row -> {
+            results.put(new AttemptId(row.getLong("attempt_id")), ResultJson.read(row.getString("result")));
+        });
         return results;
     }
 }

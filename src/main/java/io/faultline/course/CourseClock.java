@@ -32,7 +32,8 @@ final class CourseClock implements SmartLifecycle {
     public void start() {
         running = true;
         regrades.resume();
-        rounds.scheduleWithFixedDelay(() -> jobs.forEach(CourseClock::run), EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
+        rounds.scheduleWithFixedDelay(
+                () -> jobs.forEach(CourseClock::run), EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
@@ -50,7 +51,10 @@ final class CourseClock implements SmartLifecycle {
         try {
             job.runPeriodically();
         } catch (DataAccessResourceFailureException | CannotCreateTransactionException outage) {
-            LOG.debug("{} will run again when the database is available", job.getClass().getSimpleName(), outage);
+            LOG.debug(
+                    "{} will run again when the database is available",
+                    job.getClass().getSimpleName(),
+                    outage);
         } catch (Throwable fault) {
             LOG.error("{} failed and will be retried", job.getClass().getSimpleName(), fault);
         }

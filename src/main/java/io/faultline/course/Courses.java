@@ -141,9 +141,7 @@ public class Courses {
             var fault = accounts.rename(learner, name);
             if (fault.isEmpty()) {
                 var was = member.person().name();
-                audit.append(
-                        own,
-                        new Note(AuditKind.LEARNER_CHANGED, AuditSubject.of(learner), was, name.strip(), ""));
+                audit.append(own, new Note(AuditKind.LEARNER_CHANGED, AuditSubject.of(learner), was, name.strip(), ""));
             }
             return fault;
         });

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Submits the attempts whose time is up or whose assignment has closed, whether or not a page is open. The workbench
-/// has accepted nothing since the deadline, and [Grades] counts them as submitted then.
+/// Submits the attempts whose time is up or whose assignment has closed, whether or not a page is open. The
+/// workbench has accepted nothing since the deadline, and [Grades] counts them as submitted then.
 final class Deadlines implements PeriodicJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(Deadlines.class);

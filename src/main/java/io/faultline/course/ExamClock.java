@@ -12,9 +12,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/// Every second: writes the heartbeat, applies pauses and deadlines to the attempts in memory, and submits those whose
-/// time is up. It has a thread of its own, because a slow periodic job would look like downtime. It starts after the
-/// web server and stops before it.
+/// Every second: writes the heartbeat, applies pauses and deadlines to the attempts in memory, and submits those
+/// whose time is up. It has a thread of its own, because a slow periodic job would look like downtime. It starts
+/// after the web server and stops before it.
 @Component
 final class ExamClock implements SmartLifecycle {
 

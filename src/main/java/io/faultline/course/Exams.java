@@ -83,7 +83,8 @@ public class Exams {
     @ForInstructors
     public Optional<String> configure(AssignmentId id, ExamSettings settings) {
         var own = teaching.own(id, ClassPermission.MANAGE);
-        var problem = settings.problem(own.assignment().lab().id(), own.assignment().mode());
+        var problem =
+                settings.problem(own.assignment().lab().id(), own.assignment().mode());
         if (problem.isEmpty()) {
             change(own.course(), () -> {
                 var before = tables.settings(own.assignment());

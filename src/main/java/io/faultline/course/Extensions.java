@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
-/// Gives learners extra time or attempts in an assignment. Each call is one transaction with an audit entry for each
-/// learner.
+/// Gives learners extra time or attempts in an assignment. Each call is one transaction with an audit entry for
+/// each learner.
 @Service
 public class Extensions {
 

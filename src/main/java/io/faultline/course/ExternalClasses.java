@@ -2,6 +2,7 @@ package io.faultline.course;
 
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
+import io.faultline.account.RosterAccounts;
 import io.faultline.course.access.Audit;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.audit.AuditKind;
@@ -23,8 +24,8 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// What a learning platform reads and changes in a class. Like [ExternalEnrollment], it trusts its caller. The methods
-/// that change something must be called inside [Audit#change].
+/// What a learning platform reads and changes in a class. Like [ExternalEnrollment], it trusts its caller. The
+/// methods that change something must be called inside [Audit#change].
 @Component
 public final class ExternalClasses {
 
@@ -33,6 +34,7 @@ public final class ExternalClasses {
     private final AssignmentTables assignments;
     private final EnrolmentTable enrollments;
     private final StaffTable staff;
+    private final RosterAccounts accounts;
     private final Audit audit;
     private final InstantSource clock;
 
@@ -42,6 +44,7 @@ public final class ExternalClasses {
             AssignmentTables assignments,
             EnrolmentTable enrollments,
             StaffTable staff,
+            RosterAccounts accounts,
             Audit audit,
             InstantSource clock) {
         this.sql = sql;
@@ -49,6 +52,7 @@ public final class ExternalClasses {
         this.assignments = assignments;
         this.enrollments = enrollments;
         this.staff = staff;
+        this.accounts = accounts;
         this.audit = audit;
         this.clock = clock;
     }
@@ -69,29 +73,31 @@ public final class ExternalClasses {
                 .toList();
     }
 
-    /// Returns the learners of a class who have an account at an issuer, by their subject. Withdrawn ones are included.
+    /// Returns the learners of a class who have an account at an issuer, by their subject. Withdrawn ones are
+    /// included.
     public Map<String, PersonId> learnersBySubject(ClassId id, String issuer) {
         var learners = new LinkedHashMap<String, PersonId>();
         sql.sql("""
                 select i.subject, i.person_id from enrolment e join external_identity i on i.person_id = e.person_id
-                where e.class_id = ? and i.issuer = ? order by i.person_id, i.subject""")
-                .params(id.value(), issuer)
-                .query(row -> {
-                    learners.put(row.getString("subject"), new PersonId(row.getLong("person_id")));
-                });
+                where e.class_id = ? and i.issuer = ? order by i.person_id, i.subject""").params(id.value(), issuer).query(row -> {
+            learners.put(row.getString("subject"), new PersonId(row.getLong("person_id")));
+        });
         return learners;
     }
 
     /// Changes the role of a member of the staff, in their own name.
     public void changeRole(ClassAccess access, Person member, StaffRole role) {
         staff.setRole(access.courseClass().id(), member.id(), role);
-        var changed = new Audit.Note(AuditKind.STAFF_CHANGED, AuditSubject.NONE, access.role().label(), role.label(), "");
+        var changed = new Audit.Note(
+                AuditKind.STAFF_CHANGED, AuditSubject.NONE, access.role().label(), role.label(), "");
         audit.append(access.courseClass(), member, List.of(changed));
     }
 
     /// Marks learners as withdrawn, in the name of the caller.
     public void withdraw(CourseClass from, List<Member> learners) {
-        learners.forEach(learner -> enrollments.leave(from.id(), learner.person().id(), clock.instant()));
+        learners.forEach(
+                learner -> enrollments.leave(from.id(), learner.person().id(), clock.instant()));
+        learners.forEach(learner -> accounts.signOut(learner.person().id()));
         audit.append(from, notes(AuditKind.LEARNER_LEFT, learners));
     }
 
@@ -109,7 +115,8 @@ public final class ExternalClasses {
 
     private static List<Audit.Note> notes(AuditKind kind, List<Member> learners) {
         return learners.stream()
-                .map(learner -> new Audit.Note(kind, AuditSubject.of(learner.person().id()), "", "", ""))
+                .map(learner ->
+                        new Audit.Note(kind, AuditSubject.of(learner.person().id()), "", "", ""))
                 .toList();
     }
 }

@@ -12,8 +12,8 @@ import org.springframework.boot.ApplicationRunner;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/// Makes a course with one class on first start, so that a stranger can join within a minute, and prints its code. A
-/// join code is written on blackboards: it is no secret, and each start prints it while the class is open.
+/// Makes a course with one class on first start, so that a stranger can join within a minute, and prints its code.
+/// A join code is written on blackboards: it is no secret, and each start prints it while the class is open.
 @Component
 @Order(20)
 final class FirstClass implements ApplicationRunner {

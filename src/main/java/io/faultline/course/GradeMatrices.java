@@ -96,7 +96,8 @@ final class GradeMatrices {
         }
         var counted = row.counting().orElseThrow().sheet();
         return attempts.stream()
-                .filter(attempt -> attempt.isHandedIn() && attempt.sheet().waiting().signum() > 0)
+                .filter(attempt ->
+                        attempt.isHandedIn() && attempt.sheet().waiting().signum() > 0)
                 .anyMatch(attempt -> attempt.sheet().bestCase().isWorthMoreThan(counted));
     }
 

@@ -167,6 +167,4 @@ final class Grades {
                         assignment.attempts().factor(attempt.number()),
                         late));
     }
-
-    
 }

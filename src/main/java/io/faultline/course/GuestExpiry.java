@@ -1,8 +1,8 @@
 package io.faultline.course;
 
-import io.faultline.course.access.PeriodicJob;
 import io.faultline.account.GuestAccounts;
 import io.faultline.account.PersonId;
+import io.faultline.course.access.PeriodicJob;
 import io.faultline.course.store.GuestTables;
 import java.time.InstantSource;
 import org.springframework.transaction.support.TransactionOperations;

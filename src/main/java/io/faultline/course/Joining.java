@@ -29,8 +29,8 @@ import java.util.Optional;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The learner's way in: the first time with a class code and a name or with a personal sign-in code, later with the
-/// class code, the name and the return key.
+/// The learner's way in: the first time with a class code and a name or with a personal sign-in code, later with
+/// the class code, the name and the return key.
 /// Bad input comes back as a value that a screen can put into words.
 @Service
 public class Joining {
@@ -111,8 +111,8 @@ public class Joining {
     public FirstSignInResult firstSignIn(String typedCode, String address) {
         Optional<SignInCode> code = SignInCode.parse(typedCode);
         if (code.isEmpty()) {
-            return new FirstSignInResult.Refused("A sign-in code has 16 letters and digits in four groups. "
-                    + "It never contains 0, 1, I, L or O.");
+            return new FirstSignInResult.Refused(
+                    "A sign-in code has 16 letters and digits in four groups. " + "It never contains 0, 1, I, L or O.");
         }
         var from = Guesses.Target.address(address);
         var wait = guesses.begin(from);
@@ -131,7 +131,8 @@ public class Joining {
         LearnerWork work = roster.countWork(learner.get().id());
         boolean hasAttempts = work.assignmentAttempts() + work.practiceAttempts() > 0;
         return codes.redeem(code.get())
-                .<FirstSignInResult>map(done -> new FirstSignInResult.Accepted(done.admission(), done.phrase(), into.get(), hasAttempts))
+                .<FirstSignInResult>map(done ->
+                        new FirstSignInResult.Accepted(done.admission(), done.phrase(), into.get(), hasAttempts))
                 .orElseGet(() -> new FirstSignInResult.Refused(INVALID_CODE));
     }
 

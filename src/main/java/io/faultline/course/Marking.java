@@ -31,8 +31,8 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
 
-/// What people give: marks for checks, overrides of checks and totals. Each is audited, and each says which state its
-/// giver saw, so that nobody overwrites a colleague unawares. Grades of whole assignments: [Awards].
+/// What people give: marks for checks, overrides of checks and totals. Each is audited, and each says which state
+/// its giver saw, so that nobody overwrites a colleague unawares. Grades of whole assignments: [Awards].
 @Service
 public class Marking {
 
@@ -67,7 +67,8 @@ public class Marking {
         var own = teaching.own(id, GRADE);
         return audit.change(own.course(), () -> {
             var result = result(own, given.check());
-            boolean automatic = result.filter(known -> known.state() != Verdict.State.WAITING).isPresent();
+            boolean automatic = result.filter(known -> known.state() != Verdict.State.WAITING)
+                    .isPresent();
             var before = marks.mark(id, given.check());
             // Scoring a check that is graded automatically amounts to an override. The rubric is read under the lock.
             var rubrics = teaching.own(id, automatic && before.isEmpty() ? MANAGE : GRADE)

@@ -38,7 +38,8 @@ final class MarkingQueues {
                         result(basis, check.id()).flatMap(CheckResult::at),
                         basis.inputs().mark(check.id()))));
         var ask = check.question().map(Question::ask).orElse("");
-        return new MarkingQueue(check.id(), ask, check.points(), assignment.rubrics().of(check), items);
+        return new MarkingQueue(
+                check.id(), ask, check.points(), assignment.rubrics().of(check), items);
     }
 
     private static boolean isToBeRead(Grades.Basis basis, String check) {

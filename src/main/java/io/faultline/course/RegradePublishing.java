@@ -1,8 +1,8 @@
 package io.faultline.course;
 
 import io.faultline.course.access.Audit;
-import io.faultline.course.access.Teaching;
 import io.faultline.course.access.Audit.Note;
+import io.faultline.course.access.Teaching;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.regrades.RegradeId;

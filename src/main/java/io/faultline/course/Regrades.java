@@ -1,13 +1,14 @@
 package io.faultline.course;
 
 import static io.faultline.course.classes.ClassPermission.MANAGE;
-import io.faultline.course.access.Reason;
-import io.faultline.course.access.ClassRoll;
-import io.faultline.course.access.Audit;
-import io.faultline.course.access.Teaching;
+
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
+import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.PinnedLab;

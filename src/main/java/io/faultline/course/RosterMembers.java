@@ -164,8 +164,9 @@ public class RosterMembers {
         List<Member> members = roll.of(own.id());
         Map<PersonId, LearnerStatus> statuses = table.statuses(own.id());
         return members.stream()
-                .flatMap(member -> Stream.ofNullable(statuses.get(member.person().id()))
-                        .map(status -> new RosterMember(member, status)))
+                .flatMap(
+                        member -> Stream.ofNullable(statuses.get(member.person().id()))
+                                .map(status -> new RosterMember(member, status)))
                 .toList();
     }
 

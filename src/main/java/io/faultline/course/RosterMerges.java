@@ -82,7 +82,8 @@ public class RosterMerges {
     public RosterChange merge(MergePreview preview) {
         CourseClass own = teaching.own(preview.request().classId(), MANAGE);
         return Objects.requireNonNull(transactions.<RosterChange>execute(transaction -> {
-            Optional<Run> run = run(own, preview.request()).filter(done -> done.preview().equals(preview));
+            Optional<Run> run =
+                    run(own, preview.request()).filter(done -> done.preview().equals(preview));
             if (run.isPresent()) {
                 return new RosterChange.Done(run.get().undoId());
             }

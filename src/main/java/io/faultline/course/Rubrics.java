@@ -34,8 +34,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
-/// Edits the rubrics of an assignment. An edit never changes a score: one that selects a changed or removed item keeps
-/// its points and is flagged for review until it is saved again.
+/// Edits the rubrics of an assignment. An edit never changes a score: one that selects a changed or removed item
+/// keeps its points and is flagged for review until it is saved again.
 @Service
 public class Rubrics {
 
@@ -151,8 +151,8 @@ public class Rubrics {
         if (!assignments.changeRubrics(assignment.id(), assignment.rubrics().with(check, change.after()))) {
             return Optional.of("The rubrics of this assignment and their earlier versions are too long to store.");
         }
-        var about = new AuditSubject(
-                Optional.of(assignment.id()), Optional.empty(), Optional.empty(), Optional.of(check));
+        var about =
+                new AuditSubject(Optional.of(assignment.id()), Optional.empty(), Optional.empty(), Optional.of(check));
         audit.append(
                 course, new Note(AuditKind.RUBRIC_CHANGED, about, lines(change.before()), lines(change.after()), ""));
         return Optional.empty();

@@ -117,8 +117,8 @@ public class StaffInvitations {
         return invitations.findBySecret(secret);
     }
 
-    /// Adds the caller to the staff. Somebody who has this role or a higher one already leaves the invitation unused,
-    /// so an owner can try the link.
+    /// Adds the caller to the staff. Somebody who has this role or a higher one already leaves the invitation
+    /// unused, so an owner can try the link.
     ///
     /// @return the class; empty if the invitation is not valid
     @ForInstructors
@@ -144,7 +144,8 @@ public class StaffInvitations {
             return switch (accounts.create(name, password)) {
                 case StaffAccounts.Result.Created(var admission) -> {
                     join(invitation.get(), admission.person());
-                    yield new AcceptanceResult.Accepted(admission, invitation.get().classId());
+                    yield new AcceptanceResult.Accepted(
+                            admission, invitation.get().classId());
                 }
                 case StaffAccounts.Result.InvalidName(var reason) -> {
                     transaction.setRollbackOnly();

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// The IDs that the server gives to labs written in the browser. They are random, and no catalog may use their form,
-/// so they never collide with another lab.
+/// The IDs that the server gives to labs written in the browser. They are random, and no catalog may use their
+/// form, so they never collide with another lab.
 public final class AuthoredLabIds {
     private static final String PREVIEW = "-preview";
     private static final int RANDOM_BYTES = 10;

@@ -61,7 +61,8 @@ final class ExpressionLimits {
         if (iterated && dependent > 1 && joinsValues(expression)) {
             violation = Optional.of("A list operation runs over values that are joined from loop variables.");
         }
-        if (isCall(expression, "matches") && !isPlainPattern(expression.call().args().getLast())) {
+        if (isCall(expression, "matches")
+                && !isPlainPattern(expression.call().args().getLast())) {
             violation = Optional.of("The pattern of matches() must be a text literal without {…} repetition.");
         }
         return used;

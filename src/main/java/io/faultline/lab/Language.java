@@ -70,8 +70,8 @@ public final class Language {
             "var",
             "void",
             "while"));
-    /// Turns of all loops of an expression over the fabric, nested ones multiplied: every machine beside every other in
-    /// a fabric of 300.
+    /// Turns of all loops of an expression over the fabric, nested ones multiplied: every machine beside every
+    /// other in a fabric of 300.
     private static final int MOST_TURNS = 100_000;
 
     /// The same where only drawn values or an event are looked at; a constraint is asked for up to 1,000 draws.

@@ -25,7 +25,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClientResponseException;
 
-/// Obtains access tokens for a platform's services with a signed client assertion, and reuses them until they expire.
+/// Obtains access tokens for a platform's services with a signed client assertion, and reuses them until they
+/// expire.
 @Component
 final class AccessTokens {
 
@@ -84,7 +85,8 @@ final class AccessTokens {
                 .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
                 .build());
         try {
-            return client.getTokenResponse(new OAuth2ClientCredentialsGrantRequest(registration)).getAccessToken();
+            return client.getTokenResponse(new OAuth2ClientCredentialsGrantRequest(registration))
+                    .getAccessToken();
         } catch (OAuth2AuthorizationException refused) {
             if (refused.getCause() instanceof ResourceAccessException unreachable) {
                 throw PlatformHttp.unreachable(platform.tokenUrl(), unreachable);
@@ -92,7 +94,9 @@ final class AccessTokens {
             if (refused.getCause() instanceof RestClientResponseException failed
                     && failed.getStatusCode().is5xxServerError()) {
                 throw new PlatformException(
-                        Kind.UNAVAILABLE, "The platform is unavailable (HTTP " + failed.getStatusCode().value() + ").");
+                        Kind.UNAVAILABLE,
+                        "The platform is unavailable (HTTP "
+                                + failed.getStatusCode().value() + ").");
             }
             throw noToken(Json.shorten(refused.getError().getErrorCode(), 100));
         } catch (HttpMessageConversionException unreadable) {

@@ -55,7 +55,13 @@ final class CourseUnlinking implements UndoHandler {
             links.delete(link.id());
             String title = link.course().title();
             audit.append(courseClass, new Audit.Note(AuditKind.PLATFORM_UNLINKED, AuditSubject.NONE, title, "", ""));
-            return undoLog.record(courseClass.id(), kind(), link.id(), Optional.empty(), "Unlinked the course “" + title + "”", detail);
+            return undoLog.record(
+                    courseClass.id(),
+                    kind(),
+                    link.id(),
+                    Optional.empty(),
+                    "Unlinked the course “" + title + "”",
+                    detail);
         });
     }
 
@@ -77,14 +83,23 @@ final class CourseUnlinking implements UndoHandler {
         }
         try {
             CourseLink link = links.insert(courseClass.id(), removed.course());
-            List<AssignmentId> existing = classes.assignmentsOf(courseClass.id()).stream().map(Assignment::id).toList();
+            List<AssignmentId> existing = classes.assignmentsOf(courseClass.id()).stream()
+                    .map(Assignment::id)
+                    .toList();
             removed.lineItems().stream()
                     .filter(item -> existing.contains(item.assignment()))
                     .forEach(item -> lineItems.remember(link, item.assignment(), item.url()));
         } catch (LtiException linkedAgain) {
             return Optional.of(linkedAgain.getMessage());
         }
-        audit.append(courseClass, new Audit.Note(AuditKind.PLATFORM_LINKED, AuditSubject.NONE, "", removed.course().title(), ""));
+        audit.append(
+                courseClass,
+                new Audit.Note(
+                        AuditKind.PLATFORM_LINKED,
+                        AuditSubject.NONE,
+                        "",
+                        removed.course().title(),
+                        ""));
         return Optional.empty();
     }
 }

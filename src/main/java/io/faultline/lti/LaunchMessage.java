@@ -36,11 +36,13 @@ record LaunchMessage(
                 yield Optional.empty();
             }
             case "LtiDeepLinkingRequest" -> Optional.of(selection(claims.path(LtiNames.DEEP_LINKING_SETTINGS)));
-            default ->
-                throw new LtiException("The message type “" + Json.shorten(type, 60) + "” is not supported.");
+            default -> throw new LtiException("The message type “" + Json.shorten(type, 60) + "” is not supported.");
         };
         var user = PlatformUser.of(
-                claims, claims.path("sub"), claims.path(LtiNames.ROLES), claims.path(LtiNames.LIS).path("person_sourcedid"));
+                claims,
+                claims.path("sub"),
+                claims.path(LtiNames.ROLES),
+                claims.path(LtiNames.LIS).path("person_sourcedid"));
         Optional<AssignmentId> assignment = Optional.of(
                         Json.text(claims.path(LtiNames.CUSTOM).path(LtiNames.ASSIGNMENT_PARAMETER)))
                 .filter(id -> id.matches("[1-9][0-9]{0,17}"))

@@ -7,8 +7,9 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
 
-/// The `state` parameter of a login. It consists of the platform's ID and the hash of a secret that only the browser
-/// has, in a cookie. The nonce is the hash of the state, so nothing is stored before a token has been verified.
+/// The `state` parameter of a login. It consists of the platform's ID and the hash of a secret that only the
+/// browser has, in a cookie. The nonce is the hash of the state, so nothing is stored before a token has been
+/// verified.
 public record LaunchState(String value) {
 
     /// How long the cookie lasts, and for how long a verified launch can be continued.

@@ -12,8 +12,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 
-/// Finds the platform's grade column, which LTI calls a line item, for an assignment. A launch names the column of its
-/// activity. Without one, the column is looked up in the platform by its resource ID, or created there.
+/// Finds the platform's grade column, which LTI calls a line item, for an assignment. A launch names the column of
+/// its activity. Without one, the column is looked up in the platform by its resource ID, or created there.
 @Component
 final class LineItems {
 
@@ -98,18 +98,24 @@ final class LineItems {
                     "The platform has named no grade column. Turn on its grade service for the tool, then open the"
                             + " assignment's activity once.");
         }
-        List<String> resourceIds = copies.idsOf(assignment.id()).stream().map(LineItems::resourceId).toList();
+        List<String> resourceIds = copies.idsOf(assignment.id()).stream()
+                .map(LineItems::resourceId)
+                .toList();
         var found = new ArrayList<JsonNode>();
-        var container = new PlatformClient.Service(mayCreate ? LtiNames.LINE_ITEM_SCOPE : LtiNames.LINE_ITEM_READ_SCOPE, CONTAINER_TYPE);
+        var container = new PlatformClient.Service(
+                mayCreate ? LtiNames.LINE_ITEM_SCOPE : LtiNames.LINE_ITEM_READ_SCOPE, CONTAINER_TYPE);
         client.getPages(platform, container, course.lineItemsUrl(), page -> {
             if (!page.isArray()) {
                 throw new PlatformException(Kind.TEMPORARY, "The platform's response is not a list of grade columns.");
             }
-            page.valueStream().filter(item -> resourceIds.contains(Json.text(item.path("resourceId")))).forEach(found::add);
+            page.valueStream()
+                    .filter(item -> resourceIds.contains(Json.text(item.path("resourceId"))))
+                    .forEach(found::add);
         });
         if (found.isEmpty() && !mayCreate) {
             throw new PlatformException(
-                    Kind.PERMANENT, "The course has no grade column for this assignment. Add the assignment to the course.");
+                    Kind.PERMANENT,
+                    "The course has no grade column for this assignment. Add the assignment to the course.");
         }
         JsonNode column = found.isEmpty() ? create(platform, course, assignment) : found.getLast();
         String url = Json.text(column.path("id"));

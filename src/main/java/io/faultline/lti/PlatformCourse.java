@@ -2,7 +2,8 @@ package io.faultline.lti;
 
 import java.util.List;
 
-/// A course of a platform, which LTI calls a context, and its services. A URL is empty if the service is not offered.
+/// A course of a platform, which LTI calls a context, and its services. A URL is empty if the service is not
+/// offered.
 record PlatformCourse(
         long platformId,
         String deploymentId,

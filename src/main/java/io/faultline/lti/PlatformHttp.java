@@ -23,7 +23,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
-/// The HTTP client for all requests to platforms. It follows no redirect and limits the time and size of a response.
+/// The HTTP client for all requests to platforms. It follows no redirect and limits the time and size of a
+/// response.
 @Component
 final class PlatformHttp implements DisposableBean {
 
@@ -58,7 +59,8 @@ final class PlatformHttp implements DisposableBean {
         String problem = failure.contains(SSLException.class)
                 ? " has no TLS certificate that this server trusts."
                 : " could not be reached or did not answer in time.";
-        return new PlatformException(Kind.UNAVAILABLE, "The platform at " + URI.create(url).getAuthority() + problem);
+        return new PlatformException(
+                Kind.UNAVAILABLE, "The platform at " + URI.create(url).getAuthority() + problem);
     }
 
     /// Returns a builder with the limits. The client and its thread are created on first use.
@@ -90,7 +92,8 @@ final class PlatformHttp implements DisposableBean {
             if (bytes.length > MAX_RESPONSE_BYTES) {
                 throw new PlatformException(Kind.PERMANENT, "The platform's response is larger than 4 MB.");
             }
-            return new BufferedResponse(response.getStatusCode(), response.getHeaders(), new ByteArrayInputStream(bytes));
+            return new BufferedResponse(
+                    response.getStatusCode(), response.getHeaders(), new ByteArrayInputStream(bytes));
         }
     }
 

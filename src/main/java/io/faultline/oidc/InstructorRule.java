@@ -36,8 +36,9 @@ public record InstructorRule(String claim, List<String> values) {
         return claims.entrySet().stream().flatMap(entry -> {
             String key = String.valueOf(entry.getKey());
             if (path.equals(key)) {
-                Stream<?> found =
-                        entry.getValue() instanceof Collection<?> list ? list.stream() : Stream.ofNullable(entry.getValue());
+                Stream<?> found = entry.getValue() instanceof Collection<?> list
+                        ? list.stream()
+                        : Stream.ofNullable(entry.getValue());
                 return found.map(value -> String.valueOf(value));
             }
             return path.startsWith(key + ".") && entry.getValue() instanceof Map<?, ?> nested

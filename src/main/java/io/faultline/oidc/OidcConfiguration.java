@@ -33,8 +33,8 @@ import org.springframework.security.web.context.NullSecurityContextRepository;
 
 /// The filter chain of the two OpenID Connect paths.
 ///
-/// Both are top-level GET requests, so the `SameSite=Lax` session cookie is sent with them and the `form-action` of the
-/// content security policy does not apply. `response_mode=form_post` would lose the cookie.
+/// Both are top-level GET requests, so the `SameSite=Lax` session cookie is sent with them and the `form-action` of
+/// the content security policy does not apply. `response_mode=form_post` would lose the cookie.
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBean(OidcSettings.class)
 class OidcConfiguration {
@@ -64,7 +64,8 @@ class OidcConfiguration {
             CurrentPerson current,
             ObjectProvider<SecurityContextHolderStrategy> strategies,
             InstantSource clock) {
-        ClientRegistrationRepository registrations = _ -> provider.registration().orElse(null);
+        ClientRegistrationRepository registrations =
+                _ -> provider.registration().orElse(null);
         var contexts = strategies.getIfUnique(SecurityContextHolder::getContextHolderStrategy);
         var start = new SignInStart(provider, registrations, current);
         var callback = new SignInCallback(settings, provider, accounts, entry, contexts, clock);

@@ -22,7 +22,8 @@ public record OidcSettings(
 
     private static boolean isLoopback(String host) {
         try {
-            return host.equalsIgnoreCase("localhost") || InetAddress.ofLiteral(host).isLoopbackAddress();
+            return host.equalsIgnoreCase("localhost")
+                    || InetAddress.ofLiteral(host).isLoopbackAddress();
         } catch (IllegalArgumentException notAnAddress) {
             return false;
         }

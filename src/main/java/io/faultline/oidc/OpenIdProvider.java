@@ -34,8 +34,8 @@ import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 
-/// Makes all requests to the provider, each with a timeout: for its metadata, its keys and tokens. The first request is
-/// made when somebody signs in, so the server starts without the provider.
+/// Makes all requests to the provider, each with a timeout: for its metadata, its keys and tokens. The first
+/// request is made when somebody signs in, so the server starts without the provider.
 final class OpenIdProvider implements JwtDecoderFactory<ClientRegistration>, AutoCloseable {
 
     static final String REGISTRATION_ID = "organization";
@@ -78,7 +78,8 @@ final class OpenIdProvider implements JwtDecoderFactory<ClientRegistration>, Aut
         }
         try {
             Check check = lastCheck;
-            if (check == null || Duration.between(check.at(), clock.instant()).abs().compareTo(RECHECK_AFTER) >= 0) {
+            if (check == null
+                    || Duration.between(check.at(), clock.instant()).abs().compareTo(RECHECK_AFTER) >= 0) {
                 boolean available = discover();
                 check = new Check(clock.instant(), available);
                 lastCheck = check;

@@ -25,8 +25,8 @@ import org.springframework.stereotype.Service;
 
 /// Finds, creates and links the accounts of people whom the provider has verified.
 ///
-/// An instructor account that has no other way to sign in requires the instructor claim at every sign-in. One that has
-/// a password does not, because it was not granted by the claim.
+/// An instructor account that has no other way to sign in requires the instructor claim at every sign-in. One that
+/// has a password does not, because it was not granted by the claim.
 @Service
 @ConditionalOnBean(OidcSettings.class)
 public class OrganizationAccounts {
@@ -188,7 +188,8 @@ public class OrganizationAccounts {
 
     /// Returns whether the account has a password or recovery phrase, or is known to a learning platform.
     private boolean hasOtherSignIn(PersonId person) {
-        return external.hasSecret(person) || !external.identitiesOf(person).stream().allMatch(this::isOurs);
+        return external.hasSecret(person)
+                || !external.identitiesOf(person).stream().allMatch(this::isOurs);
     }
 
     private boolean isOurs(ExternalIdentity identity) {

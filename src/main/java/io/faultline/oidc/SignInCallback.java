@@ -97,7 +97,11 @@ final class SignInCallback implements AuthenticationSuccessHandler, Authenticati
     }
 
     private String link(VerifiedUser user, PersonId requester) {
-        if (new CurrentPerson(contexts).get().map(Person::id).filter(requester::equals).isEmpty()) {
+        if (new CurrentPerson(contexts)
+                .get()
+                .map(Person::id)
+                .filter(requester::equals)
+                .isEmpty()) {
             return SignInFailure.EXPIRED.path();
         }
         return accounts.link(user) ? "/account" : SignInFailure.ALREADY_LINKED.path();

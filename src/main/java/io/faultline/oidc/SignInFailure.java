@@ -11,7 +11,9 @@ public enum SignInFailure {
             "This server cannot use your organization’s sign-in service at the moment. Try again in a minute. "
                     + "If the problem continues, contact the server administrator."),
     EXPIRED("The sign-in has expired", "It took too long, was already used, or was started in another browser or tab."),
-    DENIED("The sign-in was not completed", "You canceled it, or your organization has not given you access to Faultline."),
+    DENIED(
+            "The sign-in was not completed",
+            "You canceled it, or your organization has not given you access to Faultline."),
     REJECTED(
             "The sign-in could not be verified",
             "The response of your organization’s sign-in service was not accepted. If the problem continues, "

@@ -33,8 +33,8 @@ public final class SignInSession {
         return new SignInSession(request.getSession(true));
     }
 
-    /// Returns a path that starts the flow once, in this session, for somebody who is already signed in. Call it only
-    /// from a request that cannot be forged, such as a click in a view.
+    /// Returns a path that starts the flow once, in this session, for somebody who is already signed in. Call it
+    /// only from a request that cannot be forged, such as a click in a view.
     public String prepare(SignInIntent intent) {
         String ticket = UUID.randomUUID().toString();
         session.setAttribute(ATTRIBUTE, new Prepared(ticket, intent));

@@ -11,7 +11,8 @@ import org.springframework.security.web.authentication.logout.LogoutHandler;
 import org.springframework.web.util.WebUtils;
 
 /// Marks a browser in which somebody signed out, so that the provider is asked to authenticate the next user again.
-/// Its own session outlives ours, and would otherwise sign the next learner at this computer in as the previous one.
+/// Its own session outlives ours, and would otherwise sign the next learner at this computer in as the previous
+/// one.
 public final class SignedOutCookie implements LogoutHandler {
 
     static final String NAME = "faultline-signed-out";

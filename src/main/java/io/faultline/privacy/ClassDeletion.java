@@ -56,7 +56,8 @@ public class ClassDeletion {
     @ForInstructors
     public Counts counts(ClassId id) {
         Set<PersonId> learners = repository.learnersOf(teaching.own(id, ClassPermission.ADMINISTER));
-        return new Counts(repository.countAssignments(id), repository.count(roll.of(id).size(), learners));
+        return new Counts(
+                repository.countAssignments(id), repository.count(roll.of(id).size(), learners));
     }
 
     /// Hides an archived class and signs its learners out. It is erased after a day, unless this is undone.

@@ -31,19 +31,17 @@ final class CourseDirectory {
         });
         sql.sql("""
                         select e.*, p.name from enrolment e join person p on p.id = e.person_id
-                        join course_class c on c.id = e.class_id where c.course_id = ?""")
-                .param(course.value())
-                .query(row -> {
-                    var identity = new Identity(
-                            row.getString("student_id"),
-                            row.getString("login"),
-                            row.getString("email"),
-                            "",
-                            row.getString("canvas_id"));
-                    var id = new PersonId(row.getLong("person_id"));
-                    people.put(id, new PersonalTerms(row.getString("name"), identity));
-                    members(new ClassId(row.getLong("class_id"))).add(id);
-                });
+                        join course_class c on c.id = e.class_id where c.course_id = ?""").param(course.value()).query(row -> {
+            var identity = new Identity(
+                    row.getString("student_id"),
+                    row.getString("login"),
+                    row.getString("email"),
+                    "",
+                    row.getString("canvas_id"));
+            var id = new PersonId(row.getLong("person_id"));
+            people.put(id, new PersonalTerms(row.getString("name"), identity));
+            members(new ClassId(row.getLong("class_id"))).add(id);
+        });
         // Earlier names and IDs are known only from the log.
         for (ClassAuditEntry logged : log) {
             logged.entry().about().learner().ifPresent(id -> {

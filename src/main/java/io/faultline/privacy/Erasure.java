@@ -71,8 +71,10 @@ final class Erasure {
 
     private AuditRedaction erase(
             CourseId course, Set<PersonId> learners, CourseDirectory directory, Optional<ClassId> deletedClass) {
-        attempts.evict(repository.attemptsOf(learners).stream().map(AttemptId::new).collect(Collectors.toSet()));
-        workshops.evict(repository.workshopsOf(learners).stream().map(WorkshopId::new).toList());
+        attempts.evict(
+                repository.attemptsOf(learners).stream().map(AttemptId::new).collect(Collectors.toSet()));
+        workshops.evict(
+                repository.workshopsOf(learners).stream().map(WorkshopId::new).toList());
         learners.forEach(sessions::endAll);
         rows.delete("person", "id", PrivacyRepository.values(learners));
         var redactor = new Redactor(directory, learners, deletedClass);

@@ -80,7 +80,9 @@ final class ExportReader {
             }
             int type = columns.getColumnType(i);
             if (type == Types.TIMESTAMP || type == Types.TIMESTAMP_WITH_TIMEZONE) {
-                fields.put(column, row.getObject(i, OffsetDateTime.class).toInstant().toString());
+                fields.put(
+                        column,
+                        row.getObject(i, OffsetDateTime.class).toInstant().toString());
             } else if (value instanceof Number || value instanceof Boolean) {
                 fields.put(column, value);
             } else {

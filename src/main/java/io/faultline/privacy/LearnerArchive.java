@@ -96,7 +96,8 @@ final class LearnerArchive {
         var reader = new ExportReader(sql, courseClass.id(), withoutOthers);
         var entries = log.stream()
                 .map(ClassAuditEntry::entry)
-                .filter(entry -> entry.about().learner().filter(accounts::contains).isPresent())
+                .filter(entry ->
+                        entry.about().learner().filter(accounts::contains).isPresent())
                 .map(entry -> auditEntry(Redactor.replaceMentions(entry, others, directory), reader))
                 .toList();
         var bytes = new ByteArrayOutputStream();

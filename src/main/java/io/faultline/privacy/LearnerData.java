@@ -116,7 +116,10 @@ public class LearnerData {
     public DeletionResult deleteNow(ClassId classId, PersonId id) {
         CourseClass own = teaching.own(classId, ClassPermission.ADMINISTER);
         return audit.change(own.course(), () -> {
-            if (repository.findLearner(classId, id).filter(PrivacyRepository.Learner::hidden).isEmpty()) {
+            if (repository
+                    .findLearner(classId, id)
+                    .filter(PrivacyRepository.Learner::hidden)
+                    .isEmpty()) {
                 return new DeletionResult.Refused("The deletion has been undone, or is final already.");
             }
             return new DeletionResult.Erased(erasure.eraseLearner(own, id, current.require()));

@@ -49,6 +49,9 @@ final class LearnerDeletionHandler implements UndoHandler {
 
     @Override
     public void expire(CourseClass courseClass, UndoableAction action) {
-        erasure.eraseLearner(courseClass, new PersonId(action.subjectId()), DeletionDetail.of(action).by());
+        erasure.eraseLearner(
+                courseClass,
+                new PersonId(action.subjectId()),
+                DeletionDetail.of(action).by());
     }
 }

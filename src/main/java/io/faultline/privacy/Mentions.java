@@ -38,7 +38,8 @@ final class Mentions {
     private static final String UNSPACED = "\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}";
 
     private static final String LETTERS = "[\\p{L}\\p{M}\\p{N}&&[^" + UNSPACED + "]]++";
-    private static final Pattern WORD = Pattern.compile("[" + UNSPACED + "]|" + LETTERS + "(?:[-._@+]" + LETTERS + ")*+");
+    private static final Pattern WORD =
+            Pattern.compile("[" + UNSPACED + "]|" + LETTERS + "(?:[-._@+]" + LETTERS + ")*+");
 
     private final Map<String, Kind> terms = new HashMap<>();
     private final Set<String> firstWords = new HashSet<>();
@@ -49,7 +50,11 @@ final class Mentions {
     /// Prepares the replacement for the texts of one class.
     ///
     /// @param sameClass whether the targets are in that class; in another, only distinctive terms refer to them
-    Mentions(Collection<PersonalTerms> targets, Collection<PersonalTerms> others, boolean sameClass, String replacement) {
+    Mentions(
+            Collection<PersonalTerms> targets,
+            Collection<PersonalTerms> others,
+            boolean sameClass,
+            String replacement) {
         this.replacement = replacement;
         for (PersonalTerms target : targets) {
             target.names().forEach(name -> add(name, words(name).size() > 1 ? Kind.DISTINCTIVE : Kind.SINGLE_NAME));

@@ -75,7 +75,8 @@ final class PersonalTerms {
         List<MatchResult> labels = LABEL.matcher(text).results().toList();
         for (int i = 0; i < labels.size(); i++) {
             MatchResult label = labels.get(i);
-            String value = text.substring(label.end(), i + 1 < labels.size() ? labels.get(i + 1).start() : text.length());
+            String value = text.substring(
+                    label.end(), i + 1 < labels.size() ? labels.get(i + 1).start() : text.length());
             if (!label.group(1).equals("section") && !value.contains(AuditEntry.REDACTED)) {
                 found.add(new Identifier(label.group(1), value));
             }

@@ -35,7 +35,10 @@ final class PrivacyRepository {
                         where e.class_id = ? and e.person_id = ? and p.role = 'LEARNER' and e.merged_into is null""")
                 .params(classId.value(), id.value())
                 .query((row, _) -> new Learner(
-                        id, row.getString("name"), row.getObject("left_at") != null, row.getObject("deleted_at") != null))
+                        id,
+                        row.getString("name"),
+                        row.getObject("left_at") != null,
+                        row.getObject("deleted_at") != null))
                 .optional();
     }
 
@@ -89,7 +92,8 @@ final class PrivacyRepository {
                                 where id = ? and deleted_at is null and archived_at is not null""")
                         .params(
                                 now.atOffset(ZoneOffset.UTC),
-                                courseClass.name() + " (deleted, " + courseClass.code().printed() + ")",
+                                courseClass.name() + " (deleted, "
+                                        + courseClass.code().printed() + ")",
                                 courseClass.id().value())
                         .update()
                 > 0;
@@ -134,7 +138,9 @@ final class PrivacyRepository {
     }
 
     private long count(String rows, Set<PersonId> people) {
-        return numbers("select count(*) from " + rows, people).stream().findFirst().orElse(0L);
+        return numbers("select count(*) from " + rows, people).stream()
+                .findFirst()
+                .orElse(0L);
     }
 
     /// Returns the titles of the assignments whose grades are not released and in which the people have a result.

@@ -18,8 +18,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Removes deleted learners from the texts that outlive them: audit entries, and the comments and reasons that staff
-/// wrote for other learners. An instance serves one deletion.
+/// Removes deleted learners from the texts that outlive them: audit entries, and the comments and reasons that
+/// staff wrote for other learners. An instance serves one deletion.
 final class Redactor {
 
     /// A column with text by staff.
@@ -52,7 +52,8 @@ final class Redactor {
         this.deletedClass = deletedClass;
     }
 
-    /// Removes all texts of an entry about a deleted learner or class, and their names and IDs from any other entry.
+    /// Removes all texts of an entry about a deleted learner or class, and their names and IDs from any other
+    /// entry.
     AuditEntry redact(ClassAuditEntry logged) {
         AuditEntry entry = logged.entry();
         if (entry.what() == AuditKind.LEARNER_DELETED || entry.what() == AuditKind.CLASS_ERASED) {
@@ -74,9 +75,8 @@ final class Redactor {
     static AuditEntry replaceMentions(AuditEntry entry, Mentions mentions, CourseDirectory directory) {
         var concerned = directory.names(Stream.concat(Stream.of(entry.whoId()), entry.about().learner().stream()));
         // The values of a score end with its comment.
-        UnaryOperator<String> value = entry.what() == AuditKind.MARK_GIVEN
-                ? text -> mentions.inFreeText(text, concerned)
-                : mentions::inValue;
+        UnaryOperator<String> value =
+                entry.what() == AuditKind.MARK_GIVEN ? text -> mentions.inFreeText(text, concerned) : mentions::inValue;
         return entry.withTexts(
                 entry.who(),
                 value.apply(entry.was()),

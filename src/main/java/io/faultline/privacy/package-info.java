@@ -5,8 +5,8 @@
 ///      ^------undo--------'
 /// ```
 ///
-/// This module reads and deletes the rows of other modules with its own SQL. Deletion follows the foreign keys of the
-/// schema, so it covers a new table by itself; for the export, a new table must be added to `ExportedTable`.
+/// This module reads and deletes the rows of other modules with its own SQL. Deletion follows the foreign keys of
+/// the schema, so it covers a new table by itself; for the export, a new table must be added to `ExportedTable`.
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {"account", "course", "course :: *", "workbench", "workbench :: *", "workshop"})

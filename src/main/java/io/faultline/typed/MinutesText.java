@@ -25,7 +25,8 @@ final class MinutesText {
         if (text.isEmpty()) {
             return new Typed.Blank<>();
         }
-        Typed<BigDecimal> unreadable = new Typed.Unclear<>(Plain.quote(typed) + " is not a length of time. " + EXAMPLES);
+        Typed<BigDecimal> unreadable =
+                new Typed.Unclear<>(Plain.quote(typed) + " is not a length of time. " + EXAMPLES);
         if (text.length() > LONGEST) {
             return unreadable;
         }

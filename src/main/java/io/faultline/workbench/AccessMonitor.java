@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/// Applies the [AttemptPolicy] to the attempts in memory and to open pages. It reads the database for all of them at
-/// once, so a change that was made on another server arrives with the next [#refresh].
+/// Applies the [AttemptPolicy] to the attempts in memory and to open pages. It reads the database for all of them
+/// at once, so a change that was made on another server arrives with the next [#refresh].
 final class AccessMonitor {
 
     private static final String OUTAGE =

@@ -34,9 +34,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.springframework.security.access.AccessDeniedException;
 
-/// A place in front of an attempt, given by [Workbench#enter] to its owner, or read-only to an instructor. It may be
-/// kept and used from any thread: whoever holds it was let in. The attempt behind it may leave memory and come back.
-/// Everything that it hands out is limited to what its [Disclosure] allows.
+/// A place in front of an attempt, given by [Workbench#enter] to its owner, or read-only to an instructor. It may
+/// be kept and used from any thread: whoever holds it was let in. The attempt behind it may leave memory and come
+/// back. Everything that it hands out is limited to what its [Disclosure] allows.
 public final class Attempt {
     private final OpenAttempts attempts;
     private final Opening opening;
@@ -151,7 +151,9 @@ public final class Attempt {
         if (isReadOnly()) {
             return Optional.empty();
         }
-        return purpose == Purpose.PRACTICE ? restrictions.ofPractice(task()) : restrictions.ofAssignment(task(), mode());
+        return purpose == Purpose.PRACTICE
+                ? restrictions.ofPractice(task())
+                : restrictions.ofAssignment(task(), mode());
     }
 
     /// Runs the command of a menu or form. It does not wait for the prompt, block or ask for confirmation.
@@ -209,8 +211,8 @@ public final class Attempt {
         return live().timeAt(step);
     }
 
-    /// Passes a check that an upgrade has made impossible; see [io.faultline.grading.Sheet#passable]. Others stay as
-    /// they are.
+    /// Passes a check that an upgrade has made impossible; see [io.faultline.grading.Sheet#passable]. Others stay
+    /// as they are.
     public CompletableFuture<Void> pass(String check) {
         return ifAccepted(live -> live.pass(check));
     }
@@ -250,7 +252,8 @@ public final class Attempt {
         return subscribe(screen, () -> {});
     }
 
-    /// Does the same as [#subscribe(Consumer)], and calls `deleted` if the attempt is deleted. No view follows that.
+    /// Does the same as [#subscribe(Consumer)], and calls `deleted` if the attempt is deleted. No view follows
+    /// that.
     public Subscription subscribe(Consumer<BenchView> screen, Runnable deleted) {
         return visible().subscribe(!isReadOnly(), view -> screen.accept(disclose(view)), deleted);
     }
@@ -269,7 +272,8 @@ public final class Attempt {
 
     /// The attempt as it was at a time that has passed, to be looked at.
     public CompletableFuture<BenchView> viewAt(SimTime time) {
-        return visible().viewAt(time)
+        return visible()
+                .viewAt(time)
                 .thenApply(view -> disclosed.map(of -> of.past(view)).orElse(view));
     }
 

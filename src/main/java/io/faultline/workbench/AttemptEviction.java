@@ -16,8 +16,9 @@ public final class AttemptEviction {
         this.attempts = attempts;
     }
 
-    /// Stops the attempts and closes their pages. Call this before the transaction changes any of their rows: it waits
-    /// for the journal, which could otherwise be waiting for those rows. After a rollback they are replayed as usual.
+    /// Stops the attempts and closes their pages. Call this before the transaction changes any of their rows: it
+    /// waits for the journal, which could otherwise be waiting for those rows. After a rollback they are replayed
+    /// as usual.
     public void evict(Set<AttemptId> ids) {
         attempts.delete(ids, () -> {});
         // Until the commit, other threads still see the rows and can load an attempt again.

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The attempts that are in memory. Others come back by replay when somebody asks for them, and leave when nobody has
-/// for ten minutes.
+/// The attempts that are in memory. Others come back by replay when somebody asks for them, and leave when nobody
+/// has for ten minutes.
 final class OpenAttempts {
     static final long IDLE = 600 * Slots.SECOND;
     private static final Logger LOG = LoggerFactory.getLogger(OpenAttempts.class);

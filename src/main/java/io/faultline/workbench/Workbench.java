@@ -47,8 +47,8 @@ import org.springframework.security.access.AccessDeniedException;
 import org.springframework.stereotype.Service;
 
 /// Who may do what with which attempt. A learner has their own and no others; an instructor has their own, and
-/// may look at those of the learners that they teach, except confidential sandboxes. What is not theirs is refused as
-/// if it did not exist.
+/// may look at those of the learners that they teach, except confidential sandboxes. What is not theirs is refused
+/// as if it did not exist.
 @Service
 public class Workbench {
     public static final int MAX_GUEST_ATTEMPTS = 100;
@@ -116,7 +116,8 @@ public class Workbench {
 
     /// Begins a new attempt for the caller, and lets them assign it in the same transaction.
     ///
-    /// @throws RestrictedException if the attempt is then still not allowed, for example as practice of a withheld lab
+    /// @throws RestrictedException if the attempt is then still not allowed, for example as practice of a withheld
+    ///     lab
     @ForSignedIn
     public AttemptId open(Task task, Terms terms, Consumer<AttemptId> assign) {
         Beginning beginning = around.tasks().of(task, terms);
@@ -204,8 +205,8 @@ public class Workbench {
                 && retries.refusal(around.attempts().retries().triesOf(id)).isEmpty();
     }
 
-    /// Starts a new try from a point of any try of the caller's. It replaces the current try, whose answers and hints
-    /// carry over.
+    /// Starts a new try from a point of any try of the caller's. It replaces the current try, whose answers and
+    /// hints carry over.
     ///
     /// @return completed once it is stored, or with a [io.faultline.workbench.model.RetryRefusedException]
     @ForSignedIn

@@ -53,8 +53,8 @@ class WorkbenchConfiguration {
         return new LabProofs(labs, worker, clock);
     }
 
-    /// The rules that come with the program are being compiled since the process began; the first request finds them
-    /// ready.
+    /// The rules that come with the program are being compiled since the process began; the first request finds
+    /// them ready.
     @Bean
     Advisors advisors(InstantSource clock, @Value("${faultline.rules:}") String folder) {
         var worker = Executors.newSingleThreadExecutor(Thread.ofPlatform()

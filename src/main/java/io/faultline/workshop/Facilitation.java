@@ -37,8 +37,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Service;
 
-/// What the facilitator of a workshop does. Every method refuses other callers as if the workshop did not exist, and
-/// throws a [WorkshopRefusedException] for a change that cannot be made.
+/// What the facilitator of a workshop does. Every method refuses other callers as if the workshop did not exist,
+/// and throws a [WorkshopRefusedException] for a change that cannot be made.
 @Service
 public class Facilitation {
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
 
-/// What participants do: join by an invitation, and take a position. A position is found by the caller's own token, so
-/// there is no way to address someone else's.
+/// What participants do: join by an invitation, and take a position. A position is found by the caller's own token,
+/// so there is no way to address someone else's.
 @Service
 public class Participation {
 

@@ -15,7 +15,8 @@ import org.springframework.security.access.AccessDeniedException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// What the workshop services share: the tables, changes under a workshop's lock, and the inputs of recent workshops.
+/// What the workshop services share: the tables, changes under a workshop's lock, and the inputs of recent
+/// workshops.
 @Component
 final class WorkshopStore {
 

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
 
-/// Reads workshops for their facilitator and participants. To everyone else, instructors included, they do not exist.
+/// Reads workshops for their facilitator and participants. To everyone else, instructors included, they do not
+/// exist.
 @Service
 public class Workshops {
 

@@ -37,9 +37,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.util.ReflectionUtils;
 
-/// Calls every service method that concerns a class as each role of its staff and as another instructor, in an active
-/// and in an archived class, and compares who is refused with the last column of `rights.txt`. Each call is rolled
-/// back. Arguments other than IDs are empty: the check must come before anything is validated.
+/// Calls every service method that concerns a class as each role of its staff and as another instructor, in an
+/// active and in an archived class, and compares who is refused with the last column of `rights.txt`. Each call is
+/// rolled back. Arguments other than IDs are empty: the check must come before anything is validated.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClassRolesTest {
 
@@ -69,7 +69,8 @@ class ClassRolesTest {
         arguments.put(PersonId.class, learner.id());
         arguments.put(AttemptId.class, room.judged(assignment, learner, 1, List.of()));
         room.regrades.dryRun(assignment.id(), assignment.lab().hash());
-        arguments.put(RegradeId.class, room.regrades.of(assignment.id()).getFirst().id());
+        arguments.put(
+                RegradeId.class, room.regrades.of(assignment.id()).getFirst().id());
         arguments.put(RosterPreview.class, room.rosters.preview(classId, "Ada"));
         arguments.put(ClassCopyPlan.class, new ClassCopyPlan("Next", 7, ZoneOffset.UTC, false));
         arguments.put(String.class, "");

@@ -134,7 +134,9 @@ class DoorTest {
         visit(there);
         assertThat(room.current.get()).isPresent();
         var renewedLater = remembered();
-        room.wiring().get(RosterAccounts.class).issueCode(zoe.admission().person().id());
+        room.wiring()
+                .get(RosterAccounts.class)
+                .issueCode(zoe.admission().person().id());
         visit(renewedLater);
         assertThat(room.current.get()).isEmpty();
     }
@@ -151,7 +153,9 @@ class DoorTest {
     void aNewKeyEndsTheSessionsOfTheOldOneAndNoOthers() {
         var theirs = enter(zoe.admission());
         var other = enter(((EnrolResult.Enrolled) room.accounts.enrol(NameScope.of("class", 1), "Bo")).admission());
-        room.wiring().get(RosterAccounts.class).issueCode(zoe.admission().person().id());
+        room.wiring()
+                .get(RosterAccounts.class)
+                .issueCode(zoe.admission().person().id());
         assertThat(theirs.isInvalid()).isTrue();
         assertThat(other.isInvalid()).isFalse();
     }

@@ -124,7 +124,8 @@ final class Rights {
             if (mark.equals(letters.get(caller.ordinal()))) {
                 callers.add(caller);
             } else if (!mark.equals("-")) {
-                throw new IllegalStateException("A line of %s ends like A-LIS, and not like %s".formatted(TABLE, marks));
+                throw new IllegalStateException(
+                        "A line of %s ends like A-LIS, and not like %s".formatted(TABLE, marks));
             }
         }
         return callers;

@@ -20,9 +20,10 @@ import org.springframework.security.authorization.method.AuthorizationManagerBef
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.util.ReflectionUtils;
 
-/// Role × every public method of every `@Service` in every room, against the one table in [Rights]. A method without a
-/// rule fails, and so does one that the table does not know. Each call goes through Spring Security's own interceptor
-/// and stops just before the method's body. That the running beans have that interceptor: [MethodRulesTest].
+/// Role × every public method of every `@Service` in every room, against the one table in [Rights]. A method
+/// without a rule fails, and so does one that the table does not know. Each call goes through Spring Security's own
+/// interceptor and stops just before the method's body. That the running beans have that interceptor:
+/// [MethodRulesTest].
 class ServiceRolesTest {
 
     private final AuthorizationManagerBeforeMethodInterceptor rule =
@@ -70,8 +71,8 @@ class ServiceRolesTest {
         assertThat(reaches(Objects.requireNonNull(
                         ReflectionUtils.findMethod(Accounts.class, "enrol", NameScope.class, String.class))))
                 .isTrue();
-        assertThat(reaches(
-                        Objects.requireNonNull(ReflectionUtils.findMethod(Accounts.class, "rename", PersonId.class, String.class))))
+        assertThat(reaches(Objects.requireNonNull(
+                        ReflectionUtils.findMethod(Accounts.class, "rename", PersonId.class, String.class))))
                 .isFalse();
     }
 

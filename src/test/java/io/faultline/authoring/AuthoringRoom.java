@@ -17,7 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
-/// The module on an empty database, with the first instructor signed in. Checks run in this JVM, when a test says so.
+/// The module on an empty database, with the first instructor signed in. Checks run in this JVM, when a test says
+/// so.
 public final class AuthoringRoom {
     final CourseRoom room;
     final LabDrafts drafts;
@@ -118,7 +119,14 @@ public final class AuthoringRoom {
         return room.assignments.create(
                 into,
                 new AssignmentPlan(
-                        id, "", Mode.ASSISTED, plan.dates(), plan.attempts(), plan.late(), plan.seeds(), plan.weight()));
+                        id,
+                        "",
+                        Mode.ASSISTED,
+                        plan.dates(),
+                        plan.attempts(),
+                        plan.late(),
+                        plan.seeds(),
+                        plan.weight()));
     }
 
     /// Signs in a new member of the first class's staff.

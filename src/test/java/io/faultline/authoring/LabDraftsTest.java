@@ -36,7 +36,8 @@ class LabDraftsTest {
             var expected = new TreeSet<String>(shipped.hasFabric() ? Set.of("blueprint.yaml") : Set.of());
             try (var files = Files.walk(folder)) {
                 files.filter(Files::isRegularFile)
-                        .forEach(file -> expected.add(folder.relativize(file).toString().replace('\\', '/')));
+                        .forEach(file ->
+                                expected.add(folder.relativize(file).toString().replace('\\', '/')));
             }
             assertThat(drafts.paths(id)).as(shipped.id()).containsExactlyElementsOf(expected);
             assertThat(drafts.get(id).title()).isEqualTo("Zoë's lab: no. 1");
@@ -54,7 +55,9 @@ class LabDraftsTest {
         var attempt = own.room.bench.workbench.enter(drafts.preview(id, Mode.ASSISTED));
 
         assertThat(attempt.lab().orElseThrow().title()).isEqualTo("Mine");
-        assertThat(own.room.bench.labs.revisions(id)).as("a preview is no revision").isEmpty();
+        assertThat(own.room.bench.labs.revisions(id))
+                .as("a preview is no revision")
+                .isEmpty();
     }
 
     @Test
@@ -97,12 +100,16 @@ class LabDraftsTest {
     @Test
     void namesThatWouldNotSurviveADownloadAreRefused() {
         String id = own.upload();
-        for (String path : List.of("../a.md", "/a.md", "text/", "", "a.exe", "blueprint", ".revision", "nul.md", "LAB.yaml")) {
+        for (String path :
+                List.of("../a.md", "/a.md", "text/", "", "a.exe", "blueprint", ".revision", "nul.md", "LAB.yaml")) {
             assertThatThrownBy(() -> drafts.addFile(id, path, "")).as(path).isInstanceOf(AuthoringException.class);
         }
-        assertThatThrownBy(() -> drafts.renameFile(id, "lab.yaml", "a.yaml")).hasMessageContaining("needs its lab.yaml");
-        assertThatThrownBy(() -> drafts.addFile(id, "a.md", "x".repeat(200_001))).hasMessageContaining("200,000");
-        assertThat(drafts.paths(id)).containsExactlyElementsOf(AuthoringRoom.smallLab().keySet());
+        assertThatThrownBy(() -> drafts.renameFile(id, "lab.yaml", "a.yaml"))
+                .hasMessageContaining("needs its lab.yaml");
+        assertThatThrownBy(() -> drafts.addFile(id, "a.md", "x".repeat(200_001)))
+                .hasMessageContaining("200,000");
+        assertThat(drafts.paths(id))
+                .containsExactlyElementsOf(AuthoringRoom.smallLab().keySet());
     }
 
     @Test

@@ -56,8 +56,12 @@ class LabPublishingTest {
     void onlyTheClassCanOpenAPublishedLab() {
         String hash = own.publish(first, id, true).hash();
         Lab preview = lab(own.drafts.preview(id, Mode.ASSISTED));
-        assertThat(room.bench.labs.offeredToClass(first.value())).extracting(Lab::id).contains(id, CourseRoom.LAB);
-        assertThat(room.bench.labs.offeredToClass(second.id().value())).extracting(Lab::id).doesNotContain(id);
+        assertThat(room.bench.labs.offeredToClass(first.value()))
+                .extracting(Lab::id)
+                .contains(id, CourseRoom.LAB);
+        assertThat(room.bench.labs.offeredToClass(second.id().value()))
+                .extracting(Lab::id)
+                .doesNotContain(id);
         assertThat(own.assign(second.id(), id)).isInstanceOf(AssignmentResult.Refused.class);
         assertThat(room.audited(AuditKind.LAB_PUBLISHED).map(AuditEntry::became))
                 .containsExactly("Drain a node in Köln, r1, for assignments and practice");
@@ -86,7 +90,9 @@ class LabPublishingTest {
         AttemptId attempt = ((StartResult.At) room.assignments.start(given.id())).attempt();
 
         room.atTheDesk();
-        assertThat(own.publish(second.id(), id, false).revision()).as("unchanged").isEqualTo(1);
+        assertThat(own.publish(second.id(), id, false).revision())
+                .as("unchanged")
+                .isEqualTo(1);
         room.accounts.clock.pass(Duration.ofMinutes(1));
         own.edit(id, "text/drain.md", "Pause HV01", "Pause the node HV01");
         assertThat(own.publish(first, id, false).revision()).isEqualTo(2);
@@ -98,12 +104,15 @@ class LabPublishingTest {
         room.accounts.clock.pass(Duration.ofDays(1));
         room.get(AuthoredLabTables.class).runPeriodically();
         assertThat(own.drafts.list()).isEmpty();
-        assertThat(room.regrades.revisions(given.id())).extracting(LabRevisions.Row::revision).containsExactly(2, 1);
+        assertThat(room.regrades.revisions(given.id()))
+                .extracting(LabRevisions.Row::revision)
+                .containsExactly(2, 1);
 
         room.bench.rest();
         var restarted = new CourseRoom(LabLibrary.shipped(), room.accounts);
         room.accounts.actAs(ada);
-        assertThat(restarted.bench.workbench.enter(attempt).lab().orElseThrow().hash()).isEqualTo(hash);
+        assertThat(restarted.bench.workbench.enter(attempt).lab().orElseThrow().hash())
+                .isEqualTo(hash);
         restarted.learner("Bo");
         assertThat(restarted.assignments.start(given.id())).isInstanceOf(StartResult.At.class);
     }

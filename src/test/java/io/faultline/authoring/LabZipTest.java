@@ -32,9 +32,10 @@ class LabZipTest {
         for (String root : List.of("", "./", "lab/", "Downloads\\my lab (2)\\")) {
             for (var encoding : encodings) {
                 var entries = new TreeMap<String, byte[]>();
-                lab.forEach((path, text) ->
-                        entries.put(root + (root.contains("\\") ? path.replace('/', '\\') : path), encoding.apply(text)));
-                for (String other : List.of("__MACOSX/lab/lab.yaml", root + ".DS_Store", root + "text/", root + "a.png")) {
+                lab.forEach((path, text) -> entries.put(
+                        root + (root.contains("\\") ? path.replace('/', '\\') : path), encoding.apply(text)));
+                for (String other :
+                        List.of("__MACOSX/lab/lab.yaml", root + ".DS_Store", root + "text/", root + "a.png")) {
                     entries.put(other, new byte[0]);
                 }
                 var content = LabZip.read(zip(entries, root.contains("\\") ? Charset.forName("IBM850") : UTF_8));
@@ -55,7 +56,8 @@ class LabZipTest {
         assertRefused(emptyFiles(200), "at most 200 files");
         assertRefused(emptyFiles(1_000), "more than 1000 entries");
         byte[] whole = LabZip.write(lab);
-        assertThatThrownBy(() -> LabZip.read(Arrays.copyOf(whole, whole.length / 2))).hasMessageContaining("damaged");
+        assertThatThrownBy(() -> LabZip.read(Arrays.copyOf(whole, whole.length / 2)))
+                .hasMessageContaining("damaged");
         assertThatThrownBy(() -> LabZip.read(new byte[0])).hasMessageContaining("not a zip file");
         assertThatThrownBy(() -> LabZip.read(new byte[3 << 20])).hasMessageContaining("larger than 2 MB");
         assertThatThrownBy(() -> LabZip.read(LabZip.write(Map.of()))).hasMessageContaining("no lab.yaml");
@@ -69,7 +71,9 @@ class LabZipTest {
         var entries = new TreeMap<>(besideTheDefinition);
         entries.put("lab.yaml", new byte[1]);
         byte[] zip = zip(entries, UTF_8);
-        assertThatThrownBy(() -> LabZip.read(zip)).isInstanceOf(AuthoringException.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> LabZip.read(zip))
+                .isInstanceOf(AuthoringException.class)
+                .hasMessageContaining(reason);
     }
 
     private static byte[] zip(Map<String, byte[]> entries, Charset names) throws IOException {

@@ -22,7 +22,8 @@ class UntrustedDraftTest {
 
     @Test
     void pathsReachNoFileOfTheServer(@TempDir Path folder) throws IOException {
-        String file = Files.writeString(folder.resolve("private.yaml"), "confidential: 1").toString();
+        String file = Files.writeString(folder.resolve("private.yaml"), "confidential: 1")
+                .toString();
         for (String reference : List.of("two-nodes-san", "text/drain.md")) {
             assertThat(messages(with("lab.yaml", reference, "'" + file + "'")))
                     .contains("was not found")
@@ -34,7 +35,8 @@ class UntrustedDraftTest {
     void htmlIsAnErrorAndADrawnValueCannotBecomeAScriptLink() {
         assertThat(messages(with("text/drain.md", "1. ", "<b>x</b>\n\n1. "))).contains("HTML is not supported");
 
-        var files = with("lab.yaml", "steps:", "params: { a: { pick: ['javascript:void(0)'] }, b: { pick: ['<b>'] } }\nsteps:");
+        var files = with(
+                "lab.yaml", "steps:", "params: { a: { pick: ['javascript:void(0)'] }, b: { pick: ['<b>'] } }\nsteps:");
         files.merge("text/drain.md", "\n[one]({{a}}) {{b}} [two](https://example.org/)\n", String::concat);
         Lab lab = LabLibrary.authored(AuthoredLabIds.of(_ -> {}), 1, files);
         assertThat(lab.filled(lab.variant(1)).steps().getFirst().text().toString())
@@ -48,8 +50,12 @@ class UntrustedDraftTest {
                 .contains("joined from loop variables");
         assertThat(messages(with("lab.yaml", CONDITION, "['x'].all(a, [[a, a]].all(b, b == b))")))
                 .contains("joined from loop variables");
-        assertThat(messages(with("lab.yaml", CONDITION, "cluster.name.matches('a{9}')"))).contains("matches()");
-        assertThat(messages(with("lab.yaml", CONDITION, "vms.filter(v, v != 'A').map(v, vms[v].owner + '!').exists(h, h + h == 'x')")))
+        assertThat(messages(with("lab.yaml", CONDITION, "cluster.name.matches('a{9}')")))
+                .contains("matches()");
+        assertThat(messages(with(
+                        "lab.yaml",
+                        CONDITION,
+                        "vms.filter(v, v != 'A').map(v, vms[v].owner + '!').exists(h, h + h == 'x')")))
                 .isEmpty();
     }
 
@@ -59,7 +65,8 @@ class UntrustedDraftTest {
         assertThatThrownBy(() -> LabLibrary.in(folder))
                 .hasMessageEndingWith("catalog.yaml:2: The entry 'my-plug' needs an id and a status.\n"
                         + "Write it as: - { id: my-plug, status: active }");
-        Files.writeString(folder.resolve("catalog.yaml"), "labs: [{ id: " + AuthoredLabIds.of(_ -> {}) + ", status: active }]");
+        Files.writeString(
+                folder.resolve("catalog.yaml"), "labs: [{ id: " + AuthoredLabIds.of(_ -> {}) + ", status: active }]");
         assertThatThrownBy(() -> LabLibrary.in(folder)).hasMessageContaining("is reserved");
     }
 
@@ -67,12 +74,19 @@ class UntrustedDraftTest {
     @Tag("long")
     void theProcessEndsAtItsLimits() {
         try (var process = new LintProcess(CheckKind.QUICK)) {
-            LintReport report = process.check(with("lab.yaml", "level: 1", "level: Köln"), Duration.ofMinutes(2), _ -> {});
+            LintReport report =
+                    process.check(with("lab.yaml", "level: 1", "level: Köln"), Duration.ofMinutes(2), _ -> {});
             assertThat(report.findings()).extracting(LintReport.Item::value).contains("Köln");
 
             // Adding the step does not change a number this large, so the range never ends.
-            var endless = with("lab.yaml", "steps:", "params: { n: { number: [100000000000000000, 100000000000000000] } }\nsteps:");
-            assertThat(process.check(endless, Duration.ofMinutes(2), _ -> {}).findings().getFirst().message())
+            var endless = with(
+                    "lab.yaml",
+                    "steps:",
+                    "params: { n: { number: [100000000000000000, 100000000000000000] } }\nsteps:");
+            assertThat(process.check(endless, Duration.ofMinutes(2), _ -> {})
+                            .findings()
+                            .getFirst()
+                            .message())
                     .isEqualTo("The check needed more than 192 MB of memory.");
         }
         try (var process = new LintProcess(CheckKind.FULL)) {

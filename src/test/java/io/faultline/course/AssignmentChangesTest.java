@@ -42,10 +42,13 @@ class AssignmentChangesTest {
     @Test
     void aFullClassGetsAnExtensionWithAnAuditEntryEach() {
         List<PersonId> learners = enroll(CourseClass.MOST_MEMBERS);
-        assertThat(extensions.grant(id, learners.stream().map(learner -> extra(learner, 4320)).toList()))
+        assertThat(extensions.grant(
+                        id,
+                        learners.stream().map(learner -> extra(learner, 4320)).toList()))
                 .isEmpty();
         assertThat(assignments.allowances(id)).hasSize(1_000).allMatch(one -> one.extraMinutes() == 4320);
-        assertThat(room.audited(AuditKind.ALLOWANCE_GIVEN).map(entry -> entry.about().learner().orElseThrow()))
+        assertThat(room.audited(AuditKind.ALLOWANCE_GIVEN)
+                        .map(entry -> entry.about().learner().orElseThrow()))
                 .containsExactlyElementsOf(learners);
 
         extensions.remove(id, Set.copyOf(learners.subList(1, 1_000)));
@@ -57,7 +60,8 @@ class AssignmentChangesTest {
     void oneInvalidExtensionRefusesAll() {
         List<PersonId> learners = enroll(2);
         Allowance valid = extra(learners.getFirst(), 60);
-        assertThat(extensions.grant(id, List.of(valid, extra(learners.getLast(), -1)))).isPresent();
+        assertThat(extensions.grant(id, List.of(valid, extra(learners.getLast(), -1))))
+                .isPresent();
         assertThat(extensions.grant(id, List.of(valid, valid))).isPresent();
         assertThat(extensions.grant(id, List.of())).contains("Select at least one learner.");
         assertThatThrownBy(() -> extensions.grant(id, List.of(valid, extra(new PersonId(9_999), 60))))
@@ -71,14 +75,19 @@ class AssignmentChangesTest {
         AssignmentId other = room.assign(room.plan()).id();
         ClassId classId = assignment.classId();
         BigDecimal weight = new BigDecimal("2.5");
-        assertThat(assignments.changeWeights(classId, Map.of(id, weight, other, new BigDecimal("-1")))).isPresent();
-        assertThat(assignments.changeWeights(classId, Map.of(id, new BigDecimal("0.0004")))).isPresent();
-        assertThat(assignments.changeWeights(classId, Map.of(id, weight, new AssignmentId(99), weight))).isPresent();
+        assertThat(assignments.changeWeights(classId, Map.of(id, weight, other, new BigDecimal("-1"))))
+                .isPresent();
+        assertThat(assignments.changeWeights(classId, Map.of(id, new BigDecimal("0.0004"))))
+                .isPresent();
+        assertThat(assignments.changeWeights(classId, Map.of(id, weight, new AssignmentId(99), weight)))
+                .isPresent();
         assertThat(assignments.find(id).weight()).isEqualByComparingTo("1");
 
-        assertThat(assignments.changeWeights(classId, Map.of(id, weight, other, BigDecimal.ONE))).isEmpty();
+        assertThat(assignments.changeWeights(classId, Map.of(id, weight, other, BigDecimal.ONE)))
+                .isEmpty();
         assertThat(assignments.find(id).weight()).isEqualByComparingTo(weight);
-        assertThat(room.audited(AuditKind.TERMS_CHANGED).map(AuditEntry::became)).containsExactly("weight 2.5");
+        assertThat(room.audited(AuditKind.TERMS_CHANGED).map(AuditEntry::became))
+                .containsExactly("weight 2.5");
     }
 
     @Test

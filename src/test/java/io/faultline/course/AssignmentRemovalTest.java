@@ -99,7 +99,11 @@ class AssignmentRemovalTest {
 
     @Test
     void learnersDoNotSeeTheAssignmentsOfADeletedClass() {
-        room.accounts.database.sql().sql("update course_class set deleted_at = created_at").update();
+        room.accounts
+                .database
+                .sql()
+                .sql("update course_class set deleted_at = created_at")
+                .update();
         room.accounts.actAs(zoe);
         assertThat(room.assignments.mine()).isEmpty();
     }

@@ -1,9 +1,9 @@
 package io.faultline.course;
 
-import io.faultline.course.access.Audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.course.access.Audit;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;

@@ -112,8 +112,11 @@ class ClassLifecycleTest {
     void datesThatTheClockChangeWouldSwapStayInOrder() {
         // 02:30 and 03:15 in Berlin. On the target day 02:30 does not exist and becomes 03:30.
         var dates = new Dates(
-                Instant.parse("2027-03-21T01:30:00Z"), Optional.of(Instant.parse("2027-03-21T02:15:00Z")), Optional.empty());
+                Instant.parse("2027-03-21T01:30:00Z"),
+                Optional.of(Instant.parse("2027-03-21T02:15:00Z")),
+                Optional.empty());
 
-        assertThat(new ClassCopyPlan("Next", 7, BERLIN, false).shift(dates).fault()).isEmpty();
+        assertThat(new ClassCopyPlan("Next", 7, BERLIN, false).shift(dates).fault())
+                .isEmpty();
     }
 }

@@ -51,7 +51,9 @@ class ClassStaffTest {
                 .isInstanceOf(SignInResult.SignedIn.class);
         room.accounts.actAs(accepted.admission());
         assertThat(room.courses.access(classId).role()).isEqualTo(StaffRole.ASSISTANT);
-        assertThat(room.courses.courses()).as("an assistant cannot create classes").isEmpty();
+        assertThat(room.courses.courses())
+                .as("an assistant cannot create classes")
+                .isEmpty();
     }
 
     @Test
@@ -152,7 +154,8 @@ class ClassStaffTest {
 
     @Test
     void aCoInstructorSeesNothingOfAnotherClassInTheSameCourse() {
-        var other = ((ClassResult.Created) room.courses.createClass(room.theClass().course(), "Evening")).created();
+        var other =
+                ((ClassResult.Created) room.courses.createClass(room.theClass().course(), "Evening")).created();
         var joined = (JoinResult.Joined) room.joining.join(other.code().printed(), "Eve Secret", "10.0.0.1");
         room.learners("Ada");
 

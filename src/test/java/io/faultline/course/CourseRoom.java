@@ -44,8 +44,8 @@ import java.util.stream.Stream;
 import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
 
-/// This module wired by [Wiring] on an empty database, with a clock that stands still, the first class, and its instructor
-/// signed in. Method rules are not in force here: [MethodRulesTest] proves that they are on the beans.
+/// This module wired by [Wiring] on an empty database, with a clock that stands still, the first class, and its
+/// instructor signed in. Method rules are not in force here: [MethodRulesTest] proves that they are on the beans.
 public final class CourseRoom {
 
     public static final String LAB = "patch-a-host-without-downtime";

@@ -149,7 +149,8 @@ class CoursesTest {
         assertThatThrownBy(() -> courses.roster(first.id())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> courses.renewCode(first.id())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> courses.close(first.id())).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> desk.get(RosterMembers.class).issueCode(first.id(), zoe.id())).isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> desk.get(RosterMembers.class).issueCode(first.id(), zoe.id()))
+                .isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> courses.createClass(course, "Mine")).isInstanceOf(AccessDeniedException.class);
     }
 
@@ -158,12 +159,12 @@ class CoursesTest {
         var zoe = join(theClass().code().printed(), "Zoë");
         var course = courses.courses().getFirst().id();
         var evening = ((ClassResult.Created) courses.createClass(course, "Evening")).created();
-        assertThatThrownBy(() ->
-                        desk.get(RosterMembers.class).issueCode(evening.id(), zoe.admission().person().id()))
+        assertThatThrownBy(() -> desk.get(RosterMembers.class)
+                        .issueCode(evening.id(), zoe.admission().person().id()))
                 .isInstanceOf(AccessDeniedException.class);
-        var renewed = desk.get(RosterMembers.class).issueCode(theClass().id(), zoe.admission().person().id());
-        assertThat(joining.firstSignIn(renewed.code().printed(), HERE))
-                .isInstanceOf(FirstSignInResult.Accepted.class);
+        var renewed = desk.get(RosterMembers.class)
+                .issueCode(theClass().id(), zoe.admission().person().id());
+        assertThat(joining.firstSignIn(renewed.code().printed(), HERE)).isInstanceOf(FirstSignInResult.Accepted.class);
     }
 
     @Test

@@ -64,8 +64,8 @@ public final class DeskLoad {
                 IntStream.range(0, count).mapToObj(i -> "Learner " + i).toArray(String[]::new));
     }
 
-    /// Prints the first and the median time of the small gradebook, then of the large one. The repetitions take turns
-    /// in one process, so that both sizes run the same compiled code. Each size has a database of its own.
+    /// Prints the first and the median time of the small gradebook, then of the large one. The repetitions take
+    /// turns in one process, so that both sizes run the same compiled code. Each size has a database of its own.
     private static void matrix(CourseRoom smallRoom) {
         var small = filledGradebook(smallRoom, 100);
         var large = filledGradebook(new CourseRoom().started(), 1_000);
@@ -88,12 +88,15 @@ public final class DeskLoad {
                 "check-3", BigDecimal.TWO, List.of(), "", grader.id(), "", Instant.EPOCH, Optional.empty(), 1);
         for (int i = 0; i < ASSIGNMENTS; i++) {
             var assignment = room.assign(room.plan());
-            room.accounts.database.transactions().executeWithoutResult(_ -> people.forEach(learner -> {
-                var attempt = judged(room, assignment, learner, 1);
-                if (attempt.value() % 3 == 0) {
-                    room.marks.put(attempt, mark);
-                }
-            }));
+            room.accounts
+                    .database
+                    .transactions()
+                    .executeWithoutResult(_ -> people.forEach(learner -> {
+                        var attempt = judged(room, assignment, learner, 1);
+                        if (attempt.value() % 3 == 0) {
+                            room.marks.put(attempt, mark);
+                        }
+                    }));
         }
         var id = room.theClass().id();
         return () -> {
@@ -171,7 +174,8 @@ public final class DeskLoad {
         for (int i = 1; i <= 2_000; i++) {
             var cells = new ArrayList<GradeCell>();
             for (var assignment : assignments) {
-                cells.add(GradeCell.graded(BigDecimal.valueOf(i * assignment.id().value() % 10_000, 2)));
+                cells.add(
+                        GradeCell.graded(BigDecimal.valueOf(i * assignment.id().value() % 10_000, 2)));
             }
             var person = new Person(new PersonId(i), "Learner " + i, Role.LEARNER);
             rows.add(GradeMatrix.Row.of(new Member(person, Instant.EPOCH), columns, cells));

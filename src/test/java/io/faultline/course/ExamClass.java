@@ -84,7 +84,10 @@ final class ExamClass {
     }
 
     long minutesLeft(Attempt attempt) {
-        return attempt.access().remaining(room.accounts.clock.instant()).orElseThrow().toMinutes();
+        return attempt.access()
+                .remaining(room.accounts.clock.instant())
+                .orElseThrow()
+                .toMinutes();
     }
 
     BenchView look(Attempt attempt) {

@@ -85,7 +85,8 @@ class ExamRestrictionsTest {
                 .findFirst()
                 .orElseThrow();
 
-        room.accounts.actAs(((JoinResult.Joined) room.joining.join(other.code().printed(), "Bo", "10.0.0.1")).admission());
+        room.accounts.actAs(
+                ((JoinResult.Joined) room.joining.join(other.code().printed(), "Bo", "10.0.0.1")).admission());
         assertThat(workbench.restrictions()).isEqualTo(Restrictions.NONE);
 
         assertThat(school.start(homework, school.zoe).access().refusal()).isEmpty();

@@ -119,7 +119,8 @@ class ExamTimeTest {
 
         assertThat(hers.access().state()).isEqualTo(AttemptAccess.State.PAUSED);
         assertThat(exams.status(exam.id()).learners())
-                .extracting(one -> one.person().name() + " " + one.paused() + " " + one.remaining().orElseThrow())
+                .extracting(one -> one.person().name() + " " + one.paused() + " "
+                        + one.remaining().orElseThrow())
                 .containsExactly("Adam false PT50M", "Zoë true PT1H");
         assertThat(his.access().refusal()).isEmpty();
     }

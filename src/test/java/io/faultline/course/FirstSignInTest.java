@@ -79,11 +79,13 @@ class FirstSignInTest {
     void aNewCodeEndsThePhraseEvenWhileItIsStillOnTheScreen() {
         var thief = accept(imported("Zoë").getFirst());
         Person zoe = thief.admission().person();
-        assertThat(room.joining.mayStillEnter(thief.admission(), thief.phrase())).isTrue();
+        assertThat(room.joining.mayStillEnter(thief.admission(), thief.phrase()))
+                .isTrue();
 
         NewLearner again = members.issueCode(id, zoe.id());
 
-        assertThat(room.joining.mayStillEnter(thief.admission(), thief.phrase())).isFalse();
+        assertThat(room.joining.mayStillEnter(thief.admission(), thief.phrase()))
+                .isFalse();
         assertThat(signedIn("Zoë", thief.phrase())).isEmpty();
         assertThat(signedIn("Zoë", accept(again).phrase())).contains(zoe);
     }
@@ -120,11 +122,13 @@ class FirstSignInTest {
     @Test
     void namesakesSignInWithTheirPlainNameAndGainNoGuesses() {
         List<NewLearner> anns = imported("Name,ID number\nAnn Lee,04714\nAnn Lee,04715\nAnn Leeds,1");
-        List<ReturnKey> phrases = anns.stream().map(code -> accept(code).phrase()).toList();
+        List<ReturnKey> phrases =
+                anns.stream().map(code -> accept(code).phrase()).toList();
 
         assertThat(signedIn("Ann Lee", phrases.get(1))).contains(anns.get(1).person());
         assertThat(signedIn("ann lee", phrases.get(0))).contains(anns.get(0).person());
-        assertThat(signedIn("Ann Lee (04715)", phrases.get(1))).contains(anns.get(1).person());
+        assertThat(signedIn("Ann Lee (04715)", phrases.get(1)))
+                .contains(anns.get(1).person());
 
         // The first Ann's own sign-ins do not reset the count of wrong tries against the second.
         for (int i = 0; i < 5; i++) {
@@ -149,7 +153,8 @@ class FirstSignInTest {
         assertThat(members.countWork(id, learner)).isEqualTo(new LearnerWork(1, 0, 0, 0));
         assertThat(rememberedComputers()).isZero();
         assertThat(room.joining.comeBack(classCode, "Zoë", zoe.phrase().printed(), HERE))
-                .isEqualTo(new SignInResult.Unreadable("You have been removed from this class. Contact your instructor."));
+                .isEqualTo(
+                        new SignInResult.Unreadable("You have been removed from this class. Contact your instructor."));
         assertThat(room.joining.mayStillEnter(zoe.admission(), zoe.phrase())).isFalse();
         assertThat(use(codes.getLast())).isInstanceOf(FirstSignInResult.Refused.class);
         assertThat(members.remove(id, learner)).isInstanceOf(RosterChange.Refused.class);
@@ -168,8 +173,8 @@ class FirstSignInTest {
         room.accounts.clock.pass(Duration.ofDays(1));
         assertThat(signedIn("Zoë", zoe.phrase())).isPresent();
 
-        var removal = (RosterChange.Done)
-                members.remove(id, zoe.admission().person().id());
+        var removal =
+                (RosterChange.Done) members.remove(id, zoe.admission().person().id());
         assertThat(signedIn("Zoë", zoe.phrase())).isEmpty();
 
         room.get(Undo.class).undo(removal.undoId());
@@ -209,12 +214,14 @@ class FirstSignInTest {
                 .forEach(name -> room.joining.join(classCode, name, HERE));
         members.remove(id, imported("Gone").getFirst().person().id());
 
-        var preview = room.rosters.preview(id, RosterFile.read(members.export(id)).text());
+        var preview =
+                room.rosters.preview(id, RosterFile.read(members.export(id)).text());
 
         assertThat(preview.problems()).isEmpty();
         assertThat(preview.gone()).isEmpty();
         assertThat(preview.rows()).hasSize(8).hasOnlyElementsOfType(RosterRow.Same.class);
-        assertThat(preview.rows().getFirst().entry().identity()).isEqualTo(new Identity("007", "al", "", "10-12", "31"));
+        assertThat(preview.rows().getFirst().entry().identity())
+                .isEqualTo(new Identity("007", "al", "", "10-12", "31"));
         assertThat(room.audited(AuditKind.ROSTER_EXPORTED)).hasSize(1);
     }
 
@@ -232,7 +239,8 @@ class FirstSignInTest {
     }
 
     private Optional<Person> signedIn(String name, ReturnKey phrase) {
-        return room.joining.comeBack(classCode, name, phrase.printed(), HERE) instanceof SignInResult.SignedIn(var admission)
+        return room.joining.comeBack(classCode, name, phrase.printed(), HERE)
+                        instanceof SignInResult.SignedIn(var admission)
                 ? Optional.of(admission.person())
                 : Optional.empty();
     }
@@ -242,7 +250,12 @@ class FirstSignInTest {
     }
 
     private int rememberedComputers() {
-        return room.accounts.database.sql().sql("select count(*) from remembered_computer").query(Integer.class).single();
+        return room.accounts
+                .database
+                .sql()
+                .sql("select count(*) from remembered_computer")
+                .query(Integer.class)
+                .single();
     }
 
     private void update(String statement) {

@@ -68,13 +68,14 @@ class GradeMatrixTest {
     /// Outside a transaction, each query takes a connection of its own.
     private final AtomicInteger connections = new AtomicInteger();
 
-    private final DataSource counting = new DelegatingDataSource(Database.empty().source()) {
-        @Override
-        public Connection getConnection() throws SQLException {
-            connections.incrementAndGet();
-            return super.getConnection();
-        }
-    };
+    private final DataSource counting =
+            new DelegatingDataSource(Database.empty().source()) {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    connections.incrementAndGet();
+                    return super.getConnection();
+                }
+            };
     private final CourseRoom room =
             new CourseRoom(LabLibrary.shipped(), new AccountRoom(new Database(counting))).started();
     private final ClassId classId = room.theClass().id();
@@ -90,8 +91,7 @@ class GradeMatrixTest {
         var first = assign("First");
         var second = assign("Second");
         people.subList(0, 5).forEach(person -> submit(first, person, 1, partly("a", 80, 100)));
-        room.assignmentTables.allow(
-                second.id(), new Allowance(people.get(2).id(), 60 * 48, Optional.empty(), "Ill."));
+        room.assignmentTables.allow(second.id(), new Allowance(people.get(2).id(), 60 * 48, Optional.empty(), "Ill."));
         var open = submit(second, people.get(3), 1, partly("a", 50, 100));
         sql("update attempt set handed_in_at = null where id = " + open.value());
         room.enrolments.leave(classId, people.get(4).id(), room.accounts.clock.instant());
@@ -137,7 +137,8 @@ class GradeMatrixTest {
         assertRow("Ann", "70.01", false, GRADED, GRADED);
     }
 
-    /// The reference works in whole numbers: hundredths of a point, thousandths of a weight, one common denominator.
+    /// The reference works in whole numbers: hundredths of a point, thousandths of a weight, one common
+    /// denominator.
     @Test
     void totalsEqualAnIndependentCalculationInWholeNumbers() {
         var random = new Random(35);
@@ -177,7 +178,10 @@ class GradeMatrixTest {
             Optional<BigDecimal> expected = weightSum == 0
                     ? Optional.empty()
                     : Optional.of(new BigDecimal(
-                            earned.multiply(BigInteger.valueOf(200)).add(divisor).divide(divisor.shiftLeft(1)), 2));
+                            earned.multiply(BigInteger.valueOf(200))
+                                    .add(divisor)
+                                    .divide(divisor.shiftLeft(1)),
+                            2));
             assertThat(WeightedTotal.of(columns, cells).percent()).isEqualTo(expected);
         }
     }

@@ -241,14 +241,17 @@ class GradebookTest {
         var id = room.theClass().id();
         room.rosters.apply(room.rosters.preview(id, "Name,Email\nZoë,zoe@example.org\nAdam,"), RosterChoices.NONE);
         var export = room.exports.grades(id, Set.of(assignment.id()), ExportShape.MOODLE_BY_EMAIL, Locale.ENGLISH);
-        assertThat(new String(export.content(), StandardCharsets.UTF_8).substring(1).lines())
+        assertThat(new String(export.content(), StandardCharsets.UTF_8)
+                        .substring(1)
+                        .lines())
                 .containsExactly("ID number,Username,Email address,Name,A draft", "\"\",,zoe@example.org,Zoë,100.00");
         assertThat(export.leftOut())
                 .extracting(member -> member.person().name())
                 .containsExactly("Adam");
         assertThat(room.audited(AuditKind.EXPORTED))
                 .singleElement()
-                .satisfies(entry -> assertThat(entry.became()).isEqualTo("Moodle, by email address (unreleased grades)"));
+                .satisfies(
+                        entry -> assertThat(entry.became()).isEqualTo("Moodle, by email address (unreleased grades)"));
     }
 
     private Assignment given(Mode mode) {

@@ -175,7 +175,8 @@ class RosterMergesTest {
 
         assertThat(merges.merge(preview)).isInstanceOf(RosterChange.Refused.class);
         assertThat(room.courses.roster(id)).hasSize(2);
-        assertThat(merges.preview(new MergeRequest(id, zoe.id(), zoe.id(), false))).isEmpty();
+        assertThat(merges.preview(new MergeRequest(id, zoe.id(), zoe.id(), false)))
+                .isEmpty();
         assertThat(merges.preview(new MergeRequest(id, zoe.id(), room.accounts.firstInstructor.id(), false)))
                 .isEmpty();
     }
@@ -213,13 +214,21 @@ class RosterMergesTest {
 
     private AttemptId attempt(Assignment assignment, Person learner, int number, int pointsOfTen) {
         room.accounts.clock.pass(Duration.ofMinutes(1));
-        return room.judged(assignment, learner, number, List.of(new CheckResult("moved", Verdict.State.PARTLY, pointsOfTen, 10)));
+        return room.judged(
+                assignment, learner, number, List.of(new CheckResult("moved", Verdict.State.PARTLY, pointsOfTen, 10)));
     }
 
     private void award(Assignment assignment, Person learner, String points) {
         Person by = room.accounts.current.require();
         var award = new GradeOverride(
-                "", new BigDecimal(points), "Oral", by.id(), by.name(), room.accounts.clock.instant(), Optional.empty(), 1);
+                "",
+                new BigDecimal(points),
+                "Oral",
+                by.id(),
+                by.name(),
+                room.accounts.clock.instant(),
+                Optional.empty(),
+                1);
         room.awardTable.put(assignment.id(), learner.id(), award);
     }
 

@@ -71,10 +71,13 @@ class RubricsTest {
         assertThat(rubrics.save(id, change)).isEmpty();
 
         assertThat(queue().rubric()).extracting(RubricItem::id).containsExactly("item-2", "edited-3", "edited-4");
-        assertThat(queue().items()).filteredOn(queue()::needsReview).singleElement().satisfies(item -> {
-            assertThat(item.attempt()).isEqualTo(first);
-            assertThat(item.mark().orElseThrow().points()).isEqualByComparingTo("4.5");
-        });
+        assertThat(queue().items())
+                .filteredOn(queue()::needsReview)
+                .singleElement()
+                .satisfies(item -> {
+                    assertThat(item.attempt()).isEqualTo(first);
+                    assertThat(item.mark().orElseThrow().points()).isEqualByComparingTo("4.5");
+                });
         assertThat(room.audited(AuditKind.RUBRIC_CHANGED)).singleElement().satisfies(entry -> {
             assertThat(entry.was()).isEqualTo("4.5 Names the witness; 5.5 Says why");
             assertThat(entry.became()).isEqualTo("5.5 Says why; 2 Names the witness; 2.5 Names the cost");
@@ -145,7 +148,8 @@ class RubricsTest {
         room.marking.mark(first, new MarkGiven(RECORD, BigDecimal.ONE, List.of(), "No witness.", 0));
         RubricPreview.Ready change = preview("10 Convinces", false);
         ClassId classId = room.theClass().id();
-        room.get(StaffTable.class).setRole(classId, room.accounts.instructor("Tom").id(), StaffRole.ASSISTANT);
+        room.get(StaffTable.class)
+                .setRole(classId, room.accounts.instructor("Tom").id(), StaffRole.ASSISTANT);
 
         assertThat(room.marking.comments(id, RECORD)).containsExactly("No witness.");
         assertThat(score(second, "4.5", "item-1")).isInstanceOf(MarkResult.Done.class);

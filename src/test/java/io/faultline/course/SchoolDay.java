@@ -33,7 +33,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
-/// What people do with a class, one thing after the other, drawn by chance: each of them leaves rows of another kind.
+/// What people do with a class, one thing after the other, drawn by chance: each of them leaves rows of another
+/// kind.
 public final class SchoolDay {
     private final TaughtLab taught;
     private final Random random;

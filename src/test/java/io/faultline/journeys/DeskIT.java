@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A lab is given to a class, done, marked, overridden, released, judged anew under a later revision, and exported; the
-/// learner sees what concerns them at each turn. A server of its own, with a folder of labs that somebody writes in.
+/// A lab is given to a class, done, marked, overridden, released, judged anew under a later revision, and exported;
+/// the learner sees what concerns them at each turn. A server of its own, with a folder of labs that somebody
+/// writes in.
 class DeskIT extends Journey {
 
     private static final IsVisibleOptions PATIENT = new IsVisibleOptions().setTimeout(60_000);

@@ -63,7 +63,8 @@ class OpenIdProviderTest {
 
     @Test
     void logTextHasNeitherTheSecretNorLineBreaks() {
-        assertThat(provider.forLog("Wrong: " + TestProvider.SECRET + "\r\nWARN")).isEqualTo("Wrong: (secret) WARN");
+        assertThat(provider.forLog("Wrong: " + TestProvider.SECRET + "\r\nWARN"))
+                .isEqualTo("Wrong: (secret) WARN");
         assertThat(server.settings().toString()).doesNotContain(TestProvider.SECRET);
     }
 }

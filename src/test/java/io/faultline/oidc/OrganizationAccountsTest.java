@@ -81,7 +81,10 @@ class OrganizationAccountsTest {
         admitted(join(learner("b"), first));
         room.enrolments.leave(first.id(), removed.id(), room.accounts.clock.instant());
         assertThat(choices(learner("a"))).isEmpty();
-        assertThat(organization.choices(learner("a")).notices()).singleElement().asString().contains("removed");
+        assertThat(organization.choices(learner("a")).notices())
+                .singleElement()
+                .asString()
+                .contains("removed");
         assertThat(refusal(join(learner("a"), first))).contains("removed");
         update("closed_at = current_timestamp");
         assertThat(refusal(join(learner("c"), first))).contains("closed");
@@ -99,7 +102,10 @@ class OrganizationAccountsTest {
         assertThat(room.courses.createClass(room.courses.courses().getFirst().id(), "Own"))
                 .isInstanceOf(ClassResult.Created.class);
         assertThat(organization.admit(learner("i"), offered)).isInstanceOf(Result.Refused.class);
-        assertThat(organization.choices(learner("i")).notices()).singleElement().asString().contains("no longer");
+        assertThat(organization.choices(learner("i")).notices())
+                .singleElement()
+                .asString()
+                .contains("no longer");
         assertThat(admitted(organization.admit(instructor("i"), offered)).person())
                 .isEqualTo(admission.person());
         assertThat(room.courses.courses()).hasSize(1);
@@ -111,7 +117,9 @@ class OrganizationAccountsTest {
     void aLinkedAssistantNeedsNoClaimAndGetsNoCourse() {
         Person assistant = room.accounts.instructor("Assistant");
         assertThat(organization.link(learner("t"))).isTrue();
-        assertThat(admitted(organization.admit(learner("t"), choices(learner("t")).getFirst())).person())
+        assertThat(admitted(organization.admit(
+                                learner("t"), choices(learner("t")).getFirst()))
+                        .person())
                 .isEqualTo(assistant);
         assertThat(room.courses.courses()).isEmpty();
         assertThat(organization.unlink()).isTrue();
@@ -133,7 +141,10 @@ class OrganizationAccountsTest {
     void nobodyBecomesTheAdministratorByName() {
         var beforeFirstStart = new AccountRoom().wiring().get(ExternalAccounts.class);
         var identity = new ExternalIdentity(SETTINGS.issuer(), "i");
-        assertThat(beforeFirstStart.create(identity, NameScope.STAFF, "instructor").person().name())
+        assertThat(beforeFirstStart
+                        .create(identity, NameScope.STAFF, "instructor")
+                        .person()
+                        .name())
                 .isEqualTo("instructor (2)");
     }
 
@@ -158,7 +169,11 @@ class OrganizationAccountsTest {
     }
 
     private void update(String assignment) {
-        room.accounts.database.sql().sql("update course_class set " + assignment).update();
+        room.accounts
+                .database
+                .sql()
+                .sql("update course_class set " + assignment)
+                .update();
     }
 
     private static Admission admitted(Result result) {

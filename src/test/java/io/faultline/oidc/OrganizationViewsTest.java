@@ -94,12 +94,14 @@ class OrganizationViewsTest extends SpringBrowserlessTest {
         organization.join(user, firstClass().code().printed(), "10.0.0.1");
         openAs(user);
         assertThat(heading()).isEqualTo("Choose a class");
-        assertThat(sections()).containsExactly("Instructor account", firstClass().name());
+        assertThat(sections())
+                .containsExactly("Instructor account", firstClass().name());
     }
 
     @Test
     void anAccountWithoutAPasswordCanNeitherChangeOneNorUnlink() {
-        actAs(external.create(user("no-password").identity(), NameScope.STAFF, "Noor").person());
+        actAs(external.create(user("no-password").identity(), NameScope.STAFF, "Noor")
+                .person());
         UI.getCurrent().navigate("change-password");
         assertThat(heading()).isEqualTo("Account");
         assertThat(find(Anchor.class).withText("Change password").all()).isEmpty();

@@ -108,9 +108,7 @@ class SignInCallbackTest extends OidcFlow {
         sql.sql("""
                         insert into attempt (owner_id, lab_id, content_hash, title, blueprint, seed, model_version,
                         opened_at, last_seen_at, mode)
-                        values (?, 'guest-lab', '', '', '', 1, 1, current_timestamp, current_timestamp, 'ASSISTED')""")
-                .param(guest.person().id().value())
-                .update();
+                        values (?, 'guest-lab', '', '', '', 1, 1, current_timestamp, current_timestamp, 'ASSISTED')""").param(guest.person().id().value()).update();
         browser.inRequest((request, response) -> door.remember(guest, request, response));
         assertThat(signIn(OidcPaths.START, "former-guest", TestProvider::sign)).isEqualTo(CHOOSE);
         assertThat(browser.person()).contains(guest.person());
@@ -179,7 +177,8 @@ class SignInCallbackTest extends OidcFlow {
     }
 
     private Person signInLocally(String name) {
-        Admission admission = ((EnrolResult.Enrolled) accounts.enrol(firstClass().scope(), name)).admission();
+        Admission admission =
+                ((EnrolResult.Enrolled) accounts.enrol(firstClass().scope(), name)).admission();
         classes.enrol(firstClass().id(), admission.person().id(), clock.instant());
         browser.inRequest((request, response) -> door.enter(admission, request, response));
         return admission.person();

@@ -67,7 +67,8 @@ final class TestBrowser implements AutoCloseable {
         this.access = access;
     }
 
-    /// Loads a page and returns where it redirects to: a path on the server, another address, or "" for no redirect.
+    /// Loads a page and returns where it redirects to: a path on the server, another address, or "" for no
+    /// redirect.
     String open(String address, String... headers) {
         String location = get(address, headers).headers().firstValue("Location").orElse("");
         return location.startsWith(server) ? location.substring(server.length()) : location;

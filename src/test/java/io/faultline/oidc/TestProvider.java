@@ -143,8 +143,7 @@ final class TestProvider implements AutoCloseable {
                     discoveries.incrementAndGet();
                     send(exchange, 200, metadata);
                 }
-                case "/tenant/keys" ->
-                    send(exchange, 200, new JWKSet(List.copyOf(publishedKeys)).toJSONObject(true));
+                case "/tenant/keys" -> send(exchange, 200, new JWKSet(List.copyOf(publishedKeys)).toJSONObject(true));
                 case "/tenant/token" -> redeem(exchange);
                 default -> send(exchange, 404, Map.of());
             }

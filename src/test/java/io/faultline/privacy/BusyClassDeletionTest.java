@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class BusyClassDeletionTest {
 
-    private static final List<String> GRADING_TABLES =
-            List.of("regrade_row", "regrade_result", "manual_mark", "grade_override", "grade_award", "assigned_attempt");
+    private static final List<String> GRADING_TABLES = List.of(
+            "regrade_row", "regrade_result", "manual_mark", "grade_override", "grade_award", "assigned_attempt");
 
     @Test
     void everyLearnerCanBeExportedAndErased(@TempDir Path labs) throws IOException {
@@ -49,7 +49,8 @@ class BusyClassDeletionTest {
         assertThat(exports).contains("Because of the memory", "\"mark_comment\" : \"Good", "\"voided\" : false");
         Map<String, Long> counts = DatabaseText.rowCounts(fixture.sql);
         assertThat(GRADING_TABLES).allSatisfy(table -> assertThat(counts).containsEntry(table, 0L));
-        assertThat(DatabaseText.columnsWith(fixture.sql, "Pupil ", "Because of the memory", "Was ill")).isEmpty();
+        assertThat(DatabaseText.columnsWith(fixture.sql, "Pupil ", "Because of the memory", "Was ill"))
+                .isEmpty();
         assertThat(fixture.verify()).isInstanceOf(AuditCheck.Whole.class);
         room.accounts.actAsNobody();
     }

@@ -48,7 +48,9 @@ class ClassDeletionTest {
         int entries = fixture.log().size();
         fixture.pass(Duration.ofDays(1));
 
-        assertThat(DatabaseText.columnsWith(fixture.sql, "Byron", "Tanaka", deleted.code().value())).isEmpty();
+        assertThat(DatabaseText.columnsWith(
+                        fixture.sql, "Byron", "Tanaka", deleted.code().value()))
+                .isEmpty();
         assertThat(DatabaseText.rowCounts(fixture.sql))
                 .containsAllEntriesOf(Map.of("course_class", 1L, "person", 2L, "assignment", 0L, "attempt", 0L));
         assertThat(fixture.verify()).isEqualTo(new AuditCheck.Whole(entries + 1));
@@ -66,7 +68,10 @@ class ClassDeletionTest {
         CourseClass next = createClassOfTheSameName();
 
         assertThat(room.get(Undo.class).undo(action).orElseThrow()).startsWith("Another class is now named");
-        fixture.sql.sql("update course_class set name = 'Next' where id = ?").param(next.id().value()).update();
+        fixture.sql
+                .sql("update course_class set name = 'Next' where id = ?")
+                .param(next.id().value())
+                .update();
         assertThat(room.get(Undo.class).undo(action)).isEmpty();
 
         assertThat(room.courses.classes()).extracting(CourseClass::name).containsExactly(deleted.name(), "Next");
@@ -79,6 +84,8 @@ class ClassDeletionTest {
     }
 
     private void archive() {
-        fixture.sql.sql("update course_class set archived_at = created_at, closed_at = created_at").update();
+        fixture.sql
+                .sql("update course_class set archived_at = created_at, closed_at = created_at")
+                .update();
     }
 }

@@ -24,7 +24,8 @@ final class DatabaseText {
                 for (int i = 1; i <= columns.getColumnCount(); i++) {
                     int type = columns.getColumnType(i);
                     String value = type == Types.VARCHAR || type == Types.CLOB ? row.getString(i) : null;
-                    if (value != null && Stream.of(texts).map(DatabaseText::lower).anyMatch(lower(value)::contains)) {
+                    if (value != null
+                            && Stream.of(texts).map(DatabaseText::lower).anyMatch(lower(value)::contains)) {
                         found.add(table + "." + lower(columns.getColumnLabel(i)));
                     }
                 }
@@ -36,7 +37,9 @@ final class DatabaseText {
     static Map<String, Long> rowCounts(JdbcClient sql) {
         var counts = new TreeMap<String, Long>();
         for (String table : tables(sql)) {
-            counts.put(table, sql.sql("select count(*) from " + table).query(Long.class).single());
+            counts.put(
+                    table,
+                    sql.sql("select count(*) from " + table).query(Long.class).single());
         }
         return counts;
     }
@@ -44,9 +47,7 @@ final class DatabaseText {
     private static List<String> tables(JdbcClient sql) {
         return sql.sql("""
                         select lower(table_name) from information_schema.tables
-                        where table_schema = current_schema and lower(table_name) <> 'flyway_schema_history'""")
-                .query((row, _) -> row.getString(1))
-                .list();
+                        where table_schema = current_schema and lower(table_name) <> 'flyway_schema_history'""").query((row, _) -> row.getString(1)).list();
     }
 
     private static String lower(String text) {

@@ -79,7 +79,8 @@ class LearnerDataTest {
                 .doesNotContain("Tanaka", "Participant Pat", "bcrypt", "hash\"", "Copied from");
         assertThat(fixture.log().getLast().became()).isEqualTo("with unreleased grades");
 
-        var open = new AttemptId(room.get(PrivacyRepository.class).attemptsOf(Set.of(learner)).getFirst());
+        var open = new AttemptId(
+                room.get(PrivacyRepository.class).attemptsOf(Set.of(learner)).getFirst());
         var dismissed = new AtomicBoolean();
         room.bench.workbench.enter(open).subscribe(_ -> {}, () -> dismissed.set(true));
         fixture.schedule(learner);
@@ -99,13 +100,18 @@ class LearnerDataTest {
         AuditEntry last = fixture.log().getLast();
         assertThat(last.what()).isEqualTo(AuditKind.LEARNER_DELETED);
         assertThat(last.who()).isEqualTo("instructor");
-        assertThat(last.became()).contains("entry: " + old.size() + ", hash " + old.getLast().hash(), "intact");
+        assertThat(last.became())
+                .contains("entry: " + old.size() + ", hash " + old.getLast().hash(), "intact");
         assertThat(fixture.log()).extracting(AuditEntry::reason).contains("Copied from [deleted] ([deleted])");
-        long version = fixture.sql.sql("select version from grade_override").query(Long.class).single();
+        long version = fixture.sql
+                .sql("select version from grade_override")
+                .query(Long.class)
+                .single();
         assertThat(fixture.log().get((int) version - 1).about().attempt()).contains(othersAttempt);
     }
 
-    /// Returns a learner who was renamed, has another email address than at first, and has done a bit of everything.
+    /// Returns a learner who was renamed, has another email address than at first, and has done a bit of
+    /// everything.
     private PersonId busyLearner(Assignment assignment) {
         String header = "Name,ID number,Email address\n";
         Admission enrolled = fixture.join("Zephyrine Xanthorpe").admission();
@@ -160,7 +166,8 @@ class LearnerDataTest {
         var external = room.get(ExternalEnrollment.class);
         assertThat(external.admitLearner(fixture.courseClass, EXTERNAL, "Ada", Identity.NONE))
                 .isInstanceOf(ExternalEnrollment.Result.Refused.class);
-        assertThat(room.tables.teaches(room.accounts.firstInstructor.id(), ada.id())).isFalse();
+        assertThat(room.tables.teaches(room.accounts.firstInstructor.id(), ada.id()))
+                .isFalse();
         assertThat(fixture.data.delete(classId, ada.id())).isInstanceOf(DeletionResult.Refused.class);
         assertThatThrownBy(() -> fixture.export(ada.id())).isInstanceOf(AccessDeniedException.class);
 
@@ -196,7 +203,10 @@ class LearnerDataTest {
     void aBrokenChainStaysBrokenAndTheDeletionRecordsThat() {
         List<Person> people = room.learners("Ada Byron", "Bo Tanaka", "Cy Young", "Di Prince");
         long seq = fixture.log().getLast().seq() - 2;
-        fixture.sql.sql("update audit_entry set reason = 'forged' where seq = ?").param(seq).update();
+        fixture.sql
+                .sql("update audit_entry set reason = 'forged' where seq = ?")
+                .param(seq)
+                .update();
         AuditCheck broken = fixture.verify();
 
         // The forged entry follows the first learner's entry, and is the second learner's.
@@ -216,7 +226,8 @@ class LearnerDataTest {
         room.awards.give(assignment.id(), people.get(3).id(), total("Worked with Ada Byron"));
         var merges = room.get(RosterMerges.class);
         for (int i = 0; i < 2; i++) {
-            var request = new MergeRequest(classId, people.get(i + 1).id(), people.get(i).id(), true);
+            var request = new MergeRequest(
+                    classId, people.get(i + 1).id(), people.get(i).id(), true);
             merges.merge(merges.preview(request).orElseThrow());
         }
         PersonId kept = people.get(2).id();
@@ -225,7 +236,8 @@ class LearnerDataTest {
 
         fixture.erase(kept);
 
-        assertThat(DatabaseText.columnsWith(fixture.sql, "Byron", "Lovelace", "Augusta", "private-qz")).isEmpty();
+        assertThat(DatabaseText.columnsWith(fixture.sql, "Byron", "Lovelace", "Augusta", "private-qz"))
+                .isEmpty();
         assertThat(DatabaseText.rowCounts(fixture.sql)).containsEntry("person", 2L);
         assertThat(fixture.verify()).isInstanceOf(AuditCheck.Whole.class);
     }
@@ -272,8 +284,9 @@ class LearnerDataTest {
 
         assertThat(referring)
                 .as("Add each table to ExportedTable.ALL or ExportedTable.LEFT_OUT")
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(exported.stream(), ExportedTable.LEFT_OUT.keySet().stream())
-                        .toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(exported.stream(), ExportedTable.LEFT_OUT.keySet().stream())
+                                .toList());
     }
 
     private static OverrideGiven total(String reason) {

@@ -53,7 +53,8 @@ final class PrivacyFixture {
 
     boolean canSignIn(JoinResult.Joined learner) {
         String name = learner.admission().person().name();
-        return room.joining.comeBack(courseClass.code().printed(), name, learner.key().printed(), "10.0.0.1")
+        return room.joining.comeBack(
+                        courseClass.code().printed(), name, learner.key().printed(), "10.0.0.1")
                 instanceof SignInResult.SignedIn;
     }
 

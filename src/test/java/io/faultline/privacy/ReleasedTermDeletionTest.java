@@ -44,7 +44,8 @@ class ReleasedTermDeletionTest {
             var room = new CourseRoom(LabLibrary.shipped(), accounts);
             room.atTheDesk();
             var fixture = new PrivacyFixture(
-                    room, room.tables.classBy(JoinCode.read("HQ2-2FN").orElseThrow()).orElseThrow());
+                    room,
+                    room.tables.classBy(JoinCode.read("HQ2-2FN").orElseThrow()).orElseThrow());
             assertLearnersAreErased(fixture);
             assertTheClassIsErased(fixture);
         } finally {
@@ -55,7 +56,9 @@ class ReleasedTermDeletionTest {
 
     private static void assertLearnersAreErased(PrivacyFixture fixture) throws IOException {
         Map<String, PersonId> ids = fixture.room.courses.roster(fixture.courseClass.id()).stream()
-                .collect(Collectors.toMap(member -> member.person().name(), member -> member.person().id()));
+                .collect(Collectors.toMap(
+                        member -> member.person().name(),
+                        member -> member.person().id()));
         var grades = new TreeMap<>(grades(fixture));
         for (String name : List.of("Zoë Łukasz", "Ann Lee (04714)")) {
             PersonId id = Objects.requireNonNull(ids.get(name));
@@ -66,7 +69,8 @@ class ReleasedTermDeletionTest {
             grades.remove(name);
         }
 
-        assertThat(DatabaseText.columnsWith(fixture.sql, "Zoë", "ukasz", "(04714)", "number 04714")).isEmpty();
+        assertThat(DatabaseText.columnsWith(fixture.sql, "Zoë", "ukasz", "(04714)", "number 04714"))
+                .isEmpty();
         assertThat(DatabaseText.columnsWith(fixture.sql, "04715")).contains("person.name", "audit_entry.became");
         assertThat(grades(fixture)).isEqualTo(grades);
         assertThat(fixture.verify()).isEqualTo(new AuditCheck.Whole(52 + 2 * 3));
@@ -82,7 +86,8 @@ class ReleasedTermDeletionTest {
         fixture.room.get(ClassDeletion.class).delete(fixture.courseClass.id());
         fixture.pass(Duration.ofDays(1));
 
-        assertThat(DatabaseText.columnsWith(fixture.sql, "O'Brien", "Ann Lee", "=A1+1", "04712")).isEmpty();
+        assertThat(DatabaseText.columnsWith(fixture.sql, "O'Brien", "Ann Lee", "=A1+1", "04712"))
+                .isEmpty();
         assertThat(DatabaseText.rowCounts(fixture.sql))
                 .containsAllEntriesOf(Map.of("assignment", 0L, "enrolment", 0L, "manual_mark", 0L, "regrade_job", 0L));
         assertThat(fixture.verify()).isEqualTo(new AuditCheck.Whole(52 + 2 * 3 + 2));

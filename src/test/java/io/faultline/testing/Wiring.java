@@ -13,8 +13,8 @@ import org.springframework.context.annotation.ClassPathScanningCandidateComponen
 import org.springframework.util.ClassUtils;
 
 /// Constructor injection without an application context, so that a test creates only the objects that it uses and
-/// method security is off. A class is created once; an interface or a `List` stands for the components that implement
-/// it.
+/// method security is off. A class is created once; an interface or a `List` stands for the components that
+/// implement it.
 public final class Wiring {
 
     private static final class Components {

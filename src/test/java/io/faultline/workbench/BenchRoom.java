@@ -56,7 +56,11 @@ public final class BenchRoom {
         JournalTables lines = new JournalTables(sql);
         TransactionTemplate transactions =
                 new TransactionTemplate(new JdbcTransactionManager(accounts.database.source()));
-        labs = new Labs(library, new LabRevisions(accounts.database.sql()), accounts.wiring().get(PublishedLabs.class), accounts.clock);
+        labs = new Labs(
+                library,
+                new LabRevisions(accounts.database.sql()),
+                accounts.wiring().get(PublishedLabs.class),
+                accounts.clock);
         around = new Surroundings(
                 new Wall(accounts.clock, () -> nanos),
                 Runnable::run,

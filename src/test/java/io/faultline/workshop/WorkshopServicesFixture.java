@@ -21,8 +21,8 @@ public final class WorkshopServicesFixture {
     public final Participation participation;
 
     public WorkshopServicesFixture(AccountRoom accounts, Workbench workbench) {
-        var store =
-                new WorkshopStore(accounts.database.sql(), accounts.database.transactions(), changes, accounts.clock, workbench);
+        var store = new WorkshopStore(
+                accounts.database.sql(), accounts.database.transactions(), changes, accounts.clock, workbench);
         workshops = new Workshops(store, accounts.current);
         facilitation = new Facilitation(store, accounts.current, workbench);
         participation = new Participation(store);

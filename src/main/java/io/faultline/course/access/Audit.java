@@ -126,7 +126,8 @@ public final class Audit {
         tables.moveTo(course, new AuditTables.Last(seq, before));
     }
 
-    /// What concerns one attempt: what was done to it, to its learner at its assignment, and to the whole assignment.
+    /// What concerns one attempt: what was done to it, to its learner at its assignment, and to the whole
+    /// assignment.
     public List<AuditEntry> about(Teaching.OwnAttempt own) {
         var attempt = own.attempt();
         return tables.about(own.course(), attempt.assignment(), attempt.learner(), attempt.id());

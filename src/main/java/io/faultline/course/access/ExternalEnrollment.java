@@ -24,8 +24,8 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Enrolls people whose identity a learning platform or an OpenID provider has confirmed. The caller has verified the
-/// token and decided that the person belongs in the class; nobody needs to be signed in.
+/// Enrolls people whose identity a learning platform or an OpenID provider has confirmed. The caller has verified
+/// the token and decided that the person belongs in the class; nobody needs to be signed in.
 @Component
 public final class ExternalEnrollment {
 
@@ -81,8 +81,8 @@ public final class ExternalEnrollment {
         return enrollments.isEnrolled(id, learner);
     }
 
-    /// Returns the learner with this identity, who is enrolled first if necessary. The name and the details are only
-    /// shown; they never identify anybody.
+    /// Returns the learner with this identity, who is enrolled first if necessary. The name and the details are
+    /// only shown; they never identify anybody.
     public Result admitLearner(CourseClass into, ExternalIdentity identity, String name, Identity details) {
         return audit.change(into.course(), () -> {
             var known = accounts.find(identity, into.scope());
@@ -100,7 +100,8 @@ public final class ExternalEnrollment {
             var admission = accounts.create(identity, into.scope(), name);
             Person learner = admission.person();
             enrollments.add(into.id(), learner.id(), details, clock.instant());
-            var joined = new Audit.Note(AuditKind.LEARNER_JOINED, AuditSubject.of(learner.id()), "", learner.name(), "");
+            var joined =
+                    new Audit.Note(AuditKind.LEARNER_JOINED, AuditSubject.of(learner.id()), "", learner.name(), "");
             audit.append(into, learner, List.of(joined));
             return new Result.Admitted(admission);
         });

@@ -50,8 +50,8 @@ public final class Teaching {
     /// Returns an assignment of a class in which the caller has the permission.
     public Own own(AssignmentId id, ClassPermission permission) {
         var assignment = assignments.find(id).orElseThrow(() -> noSuch("assignment"));
-        var access = tables.findAccess(assignment.classId(), current.require().id())
-                .orElseThrow(() -> noSuch("assignment"));
+        var access =
+                tables.findAccess(assignment.classId(), current.require().id()).orElseThrow(() -> noSuch("assignment"));
         return new Own(require(access, permission).course(), assignment);
     }
 

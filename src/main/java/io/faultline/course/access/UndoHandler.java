@@ -5,8 +5,8 @@ import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.UndoableAction;
 import java.util.Optional;
 
-/// Undoes or completes one kind of the actions in the [UndoLog]. Both methods run in a transaction that holds the lock
-/// of the course, and the action has been removed from the log by then.
+/// Undoes or completes one kind of the actions in the [UndoLog]. Both methods run in a transaction that holds the
+/// lock of the course, and the action has been removed from the log by then.
 public interface UndoHandler {
 
     /// Returns the kind under which the actions are recorded; it is stored, so it must not change.

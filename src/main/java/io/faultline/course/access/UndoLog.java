@@ -62,12 +62,16 @@ public final class UndoLog {
     }
 
     public Optional<UndoableAction> find(long id) {
-        return sql.sql(COLUMNS + "where u.id = ?").param(id).query(UndoLog::action).optional();
+        return sql.sql(COLUMNS + "where u.id = ?")
+                .param(id)
+                .query(UndoLog::action)
+                .optional();
     }
 
     /// Returns the actions in the classes that a person teaches, the latest first.
     public List<UndoableAction> findByStaffMember(PersonId person) {
-        return sql.sql(COLUMNS + "join class_staff s on s.class_id = u.class_id where s.person_id = ? order by u.id desc")
+        return sql.sql(COLUMNS
+                        + "join class_staff s on s.class_id = u.class_id where s.person_id = ? order by u.id desc")
                 .param(person.value())
                 .query(UndoLog::action)
                 .list();

@@ -39,7 +39,20 @@ public record Assignment(
             BigDecimal weight,
             String canvasId,
             Optional<Instant> releasedAt) {
-        this(id, classId, title, lab, mode, dates, attempts, late, seeds, weight, canvasId, releasedAt, EditedRubrics.NONE);
+        this(
+                id,
+                classId,
+                title,
+                lab,
+                mode,
+                dates,
+                attempts,
+                late,
+                seeds,
+                weight,
+                canvasId,
+                releasedAt,
+                EditedRubrics.NONE);
     }
 
     public boolean isReleased() {

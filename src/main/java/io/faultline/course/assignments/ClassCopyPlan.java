@@ -16,13 +16,15 @@ public record ClassCopyPlan(String name, int days, ZoneId zone, boolean withStaf
 
     public Dates shift(Dates dates) {
         Instant opens = shift(dates.opensAt());
-        var shifted = new Dates(opens, dates.dueAt().map(this::shift), dates.closesAt().map(this::shift));
+        var shifted = new Dates(
+                opens, dates.dueAt().map(this::shift), dates.closesAt().map(this::shift));
         if (shifted.fault().isEmpty()) {
             return shifted;
         }
         // A time in the hour that the clock skips has overtaken a later one, so the durations are kept instead.
         Duration by = Duration.between(dates.opensAt(), opens);
-        return new Dates(opens, dates.dueAt().map(due -> due.plus(by)), dates.closesAt().map(end -> end.plus(by)));
+        return new Dates(
+                opens, dates.dueAt().map(due -> due.plus(by)), dates.closesAt().map(end -> end.plus(by)));
     }
 
     private Instant shift(Instant time) {

@@ -39,7 +39,9 @@ public record EditedRubrics(Map<String, QuestionRubric> byCheck) {
     public Lab applyWithRetiredTo(Lab lab) {
         return replace(
                 lab,
-                rubric -> Stream.concat(rubric.items().stream(), rubric.retired().stream().map(EditedRubrics::labeled))
+                rubric -> Stream.concat(
+                                rubric.items().stream(),
+                                rubric.retired().stream().map(EditedRubrics::labeled))
                         .toList());
     }
 

@@ -15,5 +15,6 @@ public record ExamConditions(
         boolean closesAdvisor,
         boolean closesSandbox) {
 
-    public static final ExamConditions NONE = new ExamConditions(Optional.empty(), Optional.empty(), false, false, false);
+    public static final ExamConditions NONE =
+            new ExamConditions(Optional.empty(), Optional.empty(), false, false, false);
 }

@@ -46,7 +46,8 @@ public record MyAssignment(
 
     /// Returns a copy with the state of the class and the effects of an exam.
     public MyAssignment with(Dates shifted, ClassState state, ExamConditions conditions) {
-        return new MyAssignment(id, className, title, lab, mode, shifted, rule, late, tried, released, state, conditions);
+        return new MyAssignment(
+                id, className, title, lab, mode, shifted, rule, late, tried, released, state, conditions);
     }
 
     /// The attempt that is neither handed in nor lost.

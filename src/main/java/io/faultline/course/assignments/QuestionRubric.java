@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The rubric of one manually graded question in an assignment. Scores refer to items by ID, so an ID is never given to
-/// another criterion: an item that is changed or removed is retired, and its replacement gets a new ID.
+/// The rubric of one manually graded question in an assignment. Scores refer to items by ID, so an ID is never
+/// given to another criterion: an item that is changed or removed is retired, and its replacement gets a new ID.
 ///
 /// @param retired items of earlier versions, which existing scores may still refer to
 public record QuestionRubric(List<RubricItem> items, List<RubricItem> retired) {
@@ -45,13 +45,15 @@ public record QuestionRubric(List<RubricItem> items, List<RubricItem> retired) {
         }
         List<String> current = ids(edited);
         return new QuestionRubric(
-                edited, all().stream().filter(item -> !current.contains(item.id())).toList());
+                edited,
+                all().stream().filter(item -> !current.contains(item.id())).toList());
     }
 
     /// Returns the items of which an edit changes only the text.
     public List<Rewording> rewordings(List<RubricItem> wanted) {
         return reworded(wanted).entrySet().stream()
-                .map(entry -> new Rewording(entry.getValue(), wanted.get(entry.getKey()).text()))
+                .map(entry -> new Rewording(
+                        entry.getValue(), wanted.get(entry.getKey()).text()))
                 .toList();
     }
 

@@ -31,7 +31,8 @@ public sealed interface RubricPreview {
         /// Returns the items that no current item stands for.
         public List<RubricItem> addedItems() {
             return after.items().stream()
-                    .filter(item -> before.items().stream().noneMatch(old -> old.id().equals(item.id())))
+                    .filter(item ->
+                            before.items().stream().noneMatch(old -> old.id().equals(item.id())))
                     .toList();
         }
     }

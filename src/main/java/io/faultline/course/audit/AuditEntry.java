@@ -40,7 +40,8 @@ public record AuditEntry(
 
     /// Returns whether a deletion has removed the values and the reason.
     public boolean isRedacted() {
-        var texts = Stream.of(was, became, reason).filter(text -> !text.isEmpty()).toList();
+        var texts =
+                Stream.of(was, became, reason).filter(text -> !text.isEmpty()).toList();
         return !texts.isEmpty() && texts.stream().allMatch(REDACTED::equals);
     }
 }

@@ -10,12 +10,11 @@ public record AuditRedaction(long previousSeq, String previousHash, int redacted
 
     /// Returns the text of the entry that records the redaction.
     public String describe() {
-        String verification =
-                switch (check) {
-                    case AuditCheck.Whole _ -> "The log was intact before.";
-                    case AuditCheck.Broken(long seq, var why) ->
-                        "Entry " + seq + " had failed verification before, and still does. " + why;
-                };
+        String verification = switch (check) {
+            case AuditCheck.Whole _ -> "The log was intact before.";
+            case AuditCheck.Broken(long seq, var why) ->
+                "Entry " + seq + " had failed verification before, and still does. " + why;
+        };
         return redacted + (redacted == 1 ? " entry" : " entries") + " redacted. Previous last entry: " + previousSeq
                 + ", hash " + previousHash + ". " + verification;
     }

@@ -9,7 +9,14 @@ import java.util.Optional;
 /// @param rosterOnly whether joining with the class code is refused
 /// @param archivedAt since when it is read-only; an archived class is also closed
 public record CourseClass(
-        ClassId id, CourseId course, String name, JoinCode code, Instant createdAt, Optional<Instant> closedAt, boolean rosterOnly, Optional<Instant> archivedAt) {
+        ClassId id,
+        CourseId course,
+        String name,
+        JoinCode code,
+        Instant createdAt,
+        Optional<Instant> closedAt,
+        boolean rosterOnly,
+        Optional<Instant> archivedAt) {
 
     /// So many learners fit: a limit on everything, and a leaked code cannot fill the database.
     public static final int MOST_MEMBERS = 1_000;

@@ -87,18 +87,16 @@ public final class ExamPolicy implements AttemptPolicy {
                               p.handed_in_at, c.archived_at, c.deleted_at
                             from assigned_attempt t join attempt p on p.id = t.attempt_id
                             join assignment a on a.id = t.assignment_id join course_class c on c.id = a.class_id
-                            where t.attempt_id in (:ids) and a.taken_back_at is null""")
-                    .param("ids", ids)
-                    .query(row -> {
-                        var attempt = AssignedAttempts.attempt(row, 0);
-                        assigned.put(
-                                attempt.id(),
-                                new Assigned(
-                                        attempt,
-                                        row.getObject("handed_in_at") != null,
-                                        row.getObject("archived_at") != null,
-                                        row.getObject("deleted_at") != null));
-                    });
+                            where t.attempt_id in (:ids) and a.taken_back_at is null""").param("ids", ids).query(row -> {
+                var attempt = AssignedAttempts.attempt(row, 0);
+                assigned.put(
+                        attempt.id(),
+                        new Assigned(
+                                attempt,
+                                row.getObject("handed_in_at") != null,
+                                row.getObject("archived_at") != null,
+                                row.getObject("deleted_at") != null));
+            });
         }
         return assigned;
     }

@@ -127,7 +127,8 @@ public final class ExamTables implements ClassCopier {
                 .list();
     }
 
-    /// Starts a pause unless it has been started, and returns whether it did. The caller holds the lock of the course.
+    /// Starts a pause unless it has been started, and returns whether it did. The caller holds the lock of the
+    /// course.
     public boolean pause(AssignmentId id, Optional<PersonId> learner, Instant now) {
         if (pauses(id).stream()
                 .anyMatch(pause ->

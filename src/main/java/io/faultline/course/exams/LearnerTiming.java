@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /// The deadlines of one learner at one assignment, after exceptions, extra time, pauses and downtime.
 public final class LearnerTiming {
 
-    private static final String PAUSED = "Your supervisor has paused the exam. Your time and the simulation are stopped.";
+    private static final String PAUSED =
+            "Your supervisor has paused the exam. Your time and the simulation are stopped.";
 
     private final LateRule late;
     private final Optional<TimeLimit> limit;
@@ -45,8 +46,8 @@ public final class LearnerTiming {
         paused = pauses.stream().anyMatch(pause -> pause.endedAt().isEmpty());
 
         // Before an attempt begins, downtime costs time only after the last moment at which the whole limit still fits.
-        var latestStart = limit.flatMap(
-                time -> unshifted.dueAt().or(unshifted::closesAt).map(end -> end.minus(time.total())));
+        var latestStart =
+                limit.flatMap(time -> unshifted.dueAt().or(unshifted::closesAt).map(end -> end.minus(time.total())));
         var credited = downtime.since(earliest(begun, latestStart).orElse(now));
         stoppages = new Stoppages(pauses.stream()
                         .map(pause -> new Stoppages.Period(
@@ -55,8 +56,8 @@ public final class LearnerTiming {
                 .plus(credited)
                 .since(begun.filter(dates.opensAt()::isAfter).orElse(dates.opensAt()));
 
-        var limitEnd = begun.flatMap(
-                start -> limit.map(time -> stoppages.since(start).postpone(start.plus(time.total()))));
+        var limitEnd =
+                begun.flatMap(start -> limit.map(time -> stoppages.since(start).postpone(start.plus(time.total()))));
         // A countdown must not run on past the moment at which the attempt loses all its points.
         var lastDate = limit.isPresent() && late instanceof LateRule.NotAccepted
                 ? unshifted.dueAt().or(unshifted::closesAt)

@@ -26,7 +26,14 @@ final class RestrictionQuery {
 
     /// An assignment that restricts something.
     private record Source(
-            long id, long classId, String lab, String title, boolean exam, boolean withholds, boolean advisor, boolean sandbox) {}
+            long id,
+            long classId,
+            String lab,
+            String title,
+            boolean exam,
+            boolean withholds,
+            boolean advisor,
+            boolean sandbox) {}
 
     private final JdbcClient sql;
 

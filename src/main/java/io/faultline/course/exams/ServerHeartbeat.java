@@ -15,8 +15,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Records when no server could write to the database. All servers move one shared timestamp, so a stop, a crash and a
-/// database outage all leave the same gap, and none is left while another server is still working.
+/// Records when no server could write to the database. All servers move one shared timestamp, so a stop, a crash
+/// and a database outage all leave the same gap, and none is left while another server is still working.
 @Component
 public final class ServerHeartbeat {
 

@@ -1,7 +1,7 @@
 package io.faultline.course.export;
 
-/// Whose gradebook a file is for, or a spreadsheet. Moodle finds people by the one column that its user maps, so that
-/// has to be said.
+/// Whose gradebook a file is for, or a spreadsheet. Moodle finds people by the one column that its user maps, so
+/// that has to be said.
 public enum ExportShape {
     WORKBOOK("Excel workbook (xlsx)"),
     MOODLE_BY_EMAIL("Moodle, by email address"),

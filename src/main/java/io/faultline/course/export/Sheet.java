@@ -19,7 +19,8 @@ final class Sheet {
     private static final Pattern FORMULA =
             Pattern.compile("^[\\s\\p{Z}\\p{Cf}]*" + FORMULA_SIGN + ".*|^[\\t\\r\\n].*", Pattern.DOTALL);
 
-    /// A spreadsheet that expects semicolons or tabs starts a new cell inside a comma-separated value, quoted or not.
+    /// A spreadsheet that expects semicolons or tabs starts a new cell inside a comma-separated value, quoted or
+    /// not.
     private static final Pattern INNER_FORMULA = Pattern.compile("(?<=[;\\t\\r\\n])(?=\"*" + FORMULA_SIGN + ")");
 
     private static final String MONTH = "(jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?"

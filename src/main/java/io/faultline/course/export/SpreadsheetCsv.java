@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// For a double click: spreadsheets take the signs of their own country. Where numbers have a comma, a semicolon stands
-/// between the cells.
+/// For a double click: spreadsheets take the signs of their own country. Where numbers have a comma, a semicolon
+/// stands between the cells.
 public final class SpreadsheetCsv {
 
     private SpreadsheetCsv() {}

@@ -21,8 +21,8 @@ public record GradeMatrix(List<Column> columns, List<Row> rows) {
 
         /// Returns a column for each assignment of a class.
         ///
-        /// Select columns after this call: other gradebooks match columns by heading, so a heading must not depend on
-        /// which assignments are exported.
+        /// Select columns after this call: other gradebooks match columns by heading, so a heading must not
+        /// depend on which assignments are exported.
         public static List<Column> of(List<Assignment> assignments) {
             var taken = new HashSet<String>();
             var columns = new ArrayList<Column>();

@@ -83,7 +83,8 @@ public record GradeSheet(
                 inputs);
     }
 
-    /// As it would be if the lab had no such checks; the same where a person set the total, or where nothing is left.
+    /// As it would be if the lab had no such checks; the same where a person set the total, or where nothing is
+    /// left.
     GradeSheet without(Set<String> ids) {
         var other = ids.isEmpty() || isOverridden() ? this : of(inputs.without(ids));
         return other.possible.signum() == 0 ? this : other;

@@ -14,8 +14,8 @@ public record TaskFailures(String check, int failed, int graded, int waiting) {
 
     /// Returns the checks that are worth points, the highest share of failures first, then in the order of the lab.
     ///
-    /// Each enrolled learner contributes the submitted attempt that the grade comes from. A learner whose final grade
-    /// is overridden has no such attempt.
+    /// Each enrolled learner contributes the submitted attempt that the grade comes from. A learner whose final
+    /// grade is overridden has no such attempt.
     public static List<TaskFailures> of(List<GradeRow> rows) {
         var byCheck = new LinkedHashMap<String, TaskFailures>();
         rows.stream()
@@ -39,7 +39,8 @@ public record TaskFailures(String check, int failed, int graded, int waiting) {
         if (line.isWaiting()) {
             return new TaskFailures(check, 0, 0, 1);
         }
-        boolean failed = line.counts().compareTo(BigDecimal.valueOf(line.result().possible())) < 0;
+        boolean failed =
+                line.counts().compareTo(BigDecimal.valueOf(line.result().possible())) < 0;
         return new TaskFailures(check, failed ? 1 : 0, 1, 0);
     }
 

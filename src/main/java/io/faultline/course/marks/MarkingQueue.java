@@ -32,7 +32,9 @@ public record MarkingQueue(String check, String ask, int points, QuestionRubric 
 
     /// Returns whether the score of an answer selects an item that is no longer in the rubric.
     public boolean needsReview(Item item) {
-        return item.mark().filter(mark -> questionRubric.needsReview(mark.rubric())).isPresent();
+        return item.mark()
+                .filter(mark -> questionRubric.needsReview(mark.rubric()))
+                .isPresent();
     }
 
     /// Returns whether an answer has no score, or one that needs review.

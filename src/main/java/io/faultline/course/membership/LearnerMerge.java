@@ -38,8 +38,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Merges one learner into another, and undoes that. The caller holds the lock of the course.
 ///
-/// A running attempt does not know its owner, but a page that shows it does. So whoever loses attempts is signed out:
-/// the merged learner by the merge, and the kept learner when it is undone.
+/// A running attempt does not know its owner, but a page that shows it does. So whoever loses attempts is signed
+/// out: the merged learner by the merge, and the kept learner when it is undone.
 @Component
 public final class LearnerMerge implements UndoHandler {
 
@@ -117,7 +117,13 @@ public final class LearnerMerge implements UndoHandler {
         roster.markMerged(from, to, clock.instant());
         accounts.releaseName(from);
         accounts.signOut(from);
-        audit.append(in, note(AuditKind.LEARNERS_MERGED, to, merged.person().name(), kept.person().name()));
+        audit.append(
+                in,
+                note(
+                        AuditKind.LEARNERS_MERGED,
+                        to,
+                        merged.person().name(),
+                        kept.person().name()));
 
         var extraAttempts = new HashMap<AssignmentId, Integer>();
         var zeroed = new ArrayList<MergeTables.Zeroed>();

@@ -3,11 +3,11 @@ package io.faultline.course.membership;
 import java.util.List;
 import java.util.Map;
 
-/// A column that names a learner, and that a merge points to the kept learner. A new foreign key to `person` needs an
-/// entry in [#MOVED] or [#NOT_MOVED]; a test checks that.
+/// A column that names a learner, and that a merge points to the kept learner. A new foreign key to `person` needs
+/// an entry in [#MOVED] or [#NOT_MOVED]; a test checks that.
 ///
-/// @param key the other columns that identify a row among those of one learner. If both learners have a row with the
-///     same key, the kept learner's stays and the other is deleted; undoing the merge restores it.
+/// @param key the other columns that identify a row among those of one learner. If both learners have a row with
+///     the same key, the kept learner's stays and the other is deleted; undoing the merge restores it.
 /// @param label what the preview calls the rows, in the plural; empty to leave them out of it
 record PersonReference(String table, String column, List<String> key, String label) {
 

@@ -59,7 +59,10 @@ public final class RosterTable {
     boolean remove(PersonId learner, Instant now) {
         return sql.sql("""
                         update enrolment set left_at = ?
-                        where person_id = ? and (left_at is null or left_at = withdrawn_at)""").params(now.atOffset(ZoneOffset.UTC), learner.value()).update() > 0;
+                        where person_id = ? and (left_at is null or left_at = withdrawn_at)""")
+                        .params(now.atOffset(ZoneOffset.UTC), learner.value())
+                        .update()
+                > 0;
     }
 
     /// Returns a removed learner to the state before: enrolled, or withdrawn.

@@ -56,8 +56,9 @@ record StoredRow(List<Value> values) {
     }
 
     StoredRow only(List<String> columns) {
-        return new StoredRow(
-                values.stream().filter(value -> columns.contains(value.column())).toList());
+        return new StoredRow(values.stream()
+                .filter(value -> columns.contains(value.column()))
+                .toList());
     }
 
     StoredRow with(String column, long id) {

@@ -11,8 +11,8 @@ import java.util.function.ToLongFunction;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 
-/// Cuts text into rows of cells. Which sign stands between the cells is seen in the first lines: the one that makes the
-/// most known headings of one of them, else the one that most of them have.
+/// Cuts text into rows of cells. Which sign stands between the cells is seen in the first lines: the one that makes
+/// the most known headings of one of them, else the one that most of them have.
 final class Cells {
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
@@ -35,8 +35,8 @@ final class Cells {
                 .orElseThrow();
     }
 
-    /// All rows that are not blank, up to the first that cannot be read. Lines that were saved as one quoted cell each,
-    /// as after a table was opened in a spreadsheet of another country, are cut once more.
+    /// All rows that are not blank, up to the first that cannot be read. Lines that were saved as one quoted cell
+    /// each, as after a table was opened in a spreadsheet of another country, are cut once more.
     static List<Row> parse(String text, char separator, Problems problems) {
         var rows = cut(text, separator, problems);
         if (rows.stream().anyMatch(row -> row.cells().size() > 1) || text.indexOf('"') < 0) {

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What a column of a list holds, by the names that learning platforms, offices and people give it, in the languages of
-/// their courses. Where a list has several columns of a kind, the one whose name stands first here is taken.
+/// What a column of a list holds, by the names that learning platforms, offices and people give it, in the
+/// languages of their courses. Where a list has several columns of a kind, the one whose name stands first here is
+/// taken.
 enum Column {
     /// Written by the export, and read as it stands: `Lee, Ann` is not turned around.
     EXACT_NAME("Name on roster"),

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Infers the columns of a table without a header row: an email address, one or two names, and perhaps an ID number.
+/// Infers the columns of a table without a header row: an email address, one or two names, and perhaps an ID
+/// number.
 final class HeaderlessColumns {
 
     private static final int MAX_WIDTH = 4;
@@ -53,9 +54,8 @@ final class HeaderlessColumns {
     private static List<Integer> matching(List<Row> rows, int width, Predicate<String> test) {
         return IntStream.range(0, width)
                 .filter(column -> !rows.getFirst().cell(column).isEmpty())
-                .filter(column -> rows.stream()
-                        .map(row -> row.cell(column))
-                        .allMatch(cell -> cell.isEmpty() || test.test(cell)))
+                .filter(column ->
+                        rows.stream().map(row -> row.cell(column)).allMatch(cell -> cell.isEmpty() || test.test(cell)))
                 .boxed()
                 .toList();
     }
@@ -63,8 +63,8 @@ final class HeaderlessColumns {
     /// A column in which every value has several words holds whole names, so the other one is something else.
     private static boolean areNameParts(List<Row> rows, List<Integer> columns) {
         return columns.stream()
-                .noneMatch(column ->
-                        rows.stream().allMatch(row -> row.cell(column).contains(" ")));
+                .noneMatch(
+                        column -> rows.stream().allMatch(row -> row.cell(column).contains(" ")));
     }
 
     /// Counts the addresses that suggest this order: `zoe@`, `zoe.adler@` or `zadler@`.

@@ -126,7 +126,8 @@ public final class RosterText {
                 .orElse(rows);
     }
 
-    /// Below the heading. Printed reports repeat it on each page; another one, with its title, begins another table.
+    /// Below the heading. Printed reports repeat it on each page; another one, with its title, begins another
+    /// table.
     private static List<Row> people(List<Row> rows) {
         var heading = rows.getFirst();
         var people = new ArrayList<Row>();

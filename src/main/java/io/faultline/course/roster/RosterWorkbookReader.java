@@ -127,7 +127,8 @@ final class RosterWorkbookReader {
     /// Leaves out empty columns, and keeps empty rows so that messages name the row that Excel shows.
     private static String join(TreeMap<Integer, List<String>> rows) {
         int[] used = IntStream.range(0, MAX_COLUMNS)
-                .filter(column -> rows.values().stream().anyMatch(cells -> !cell(cells, column).isEmpty()))
+                .filter(column -> rows.values().stream()
+                        .anyMatch(cells -> !cell(cells, column).isEmpty()))
                 .toArray();
         return IntStream.rangeClosed(1, rows.isEmpty() ? 0 : rows.lastKey())
                 .mapToObj(number -> rows.getOrDefault(number, List.of()))
@@ -153,8 +154,8 @@ final class RosterWorkbookReader {
         return Objects.toString(value, "").strip();
     }
 
-    /// Returns a number as Excel shows it under a format such as `000`. One that has lost digits stays in scientific
-    /// notation, which is refused as an ID.
+    /// Returns a number as Excel shows it under a format such as `000`. One that has lost digits stays in
+    /// scientific notation, which is refused as an ID.
     private static String text(BigDecimal number, String format) {
         if (Math.abs((long) number.precision() - number.scale()) > EXACT_DIGITS) {
             return number.unscaledValue().toString().replaceFirst("(\\d)(\\d+)", "$1.$2") + "E"

@@ -1,6 +1,5 @@
 package io.faultline.course.staff;
 
-import org.springframework.stereotype.Component;
 import io.faultline.account.PersonId;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.StaffRole;
@@ -14,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /// The table `staff_invitation`. Queries return only the invitations that can still be accepted.
 @Component
@@ -34,7 +34,9 @@ public final class InvitationTable {
     }
 
     public void add(ClassId classId, StaffRole role, String recipient, String secret, PersonId invitedBy) {
-        sql.sql("delete from staff_invitation where expires_at <= ?").param(now()).update();
+        sql.sql("delete from staff_invitation where expires_at <= ?")
+                .param(now())
+                .update();
         sql.sql("""
                 insert into staff_invitation (class_id, role, recipient, token_hash, invited_by, expires_at)
                 values (?, ?, ?, ?, ?, ?)""")

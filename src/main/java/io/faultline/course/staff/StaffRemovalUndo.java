@@ -1,6 +1,5 @@
 package io.faultline.course.staff;
 
-import org.springframework.stereotype.Component;
 import io.faultline.account.Accounts;
 import io.faultline.account.PersonId;
 import io.faultline.course.access.Audit;
@@ -14,6 +13,7 @@ import io.faultline.course.classes.UndoableAction;
 import io.faultline.course.store.StaffTable;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /// Gives a removed member of the staff their role back. The detail of the action is that role.
 @Component

@@ -76,8 +76,9 @@ public final class AssignmentTables {
         return new AssignmentId(Objects.requireNonNull(keys.getKey()).longValue());
     }
 
-    /// Copies an assignment with its pinned lab, rubrics, terms and weight. The copy is not released and has no Canvas
-    /// ID, exceptions or attempts. The caller passes the returned ID to every `ClassCopier` in the same transaction.
+    /// Copies an assignment with its pinned lab, rubrics, terms and weight. The copy is not released and has no
+    /// Canvas ID, exceptions or attempts. The caller passes the returned ID to every `ClassCopier` in the same
+    /// transaction.
     public AssignmentId copy(AssignmentId source, ClassId into, String title, Dates dates, Instant now) {
         var keys = new GeneratedKeyHolder();
         sql.sql("""

@@ -63,7 +63,8 @@ public final class AuditTables {
 
     /// Adds entries about a class. If none is given, that of each entry's assignment is taken.
     public void add(Optional<ClassId> classId, List<AuditEntry> entries) {
-        batches.batchUpdate("""
+        batches.batchUpdate(
+                """
                 insert into audit_entry (course_id, seq, made_at, who_id, who_name, what, assignment_id, learner_id,
                 attempt_id, check_id, was, became, reason, hash, class_id)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,

@@ -1,12 +1,12 @@
 package io.faultline.course.store;
 
-import org.springframework.stereotype.Component;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /// Changes the name and the state of a row of `course_class`.
 @Component
@@ -28,11 +28,15 @@ public final class ClassSettingsTable {
     }
 
     public void rename(ClassId id, String name) {
-        sql.sql("update course_class set name = ? where id = ?").params(name, id.value()).update();
+        sql.sql("update course_class set name = ? where id = ?")
+                .params(name, id.value())
+                .update();
     }
 
     public void reopen(ClassId id) {
-        sql.sql("update course_class set closed_at = null where id = ?").param(id.value()).update();
+        sql.sql("update course_class set closed_at = null where id = ?")
+                .param(id.value())
+                .update();
     }
 
     public void archive(ClassId id, Instant now) {
@@ -43,7 +47,9 @@ public final class ClassSettingsTable {
     }
 
     public void restore(ClassId id) {
-        sql.sql("update course_class set archived_at = null where id = ?").param(id.value()).update();
+        sql.sql("update course_class set archived_at = null where id = ?")
+                .param(id.value())
+                .update();
     }
 
     public void copySettings(CourseClass source, ClassId copy) {

@@ -119,7 +119,9 @@ public final class CourseTables {
     }
 
     public List<CourseClass> classesWith(PersonId member) {
-        return sql.sql(CLASSES + "join enrolment e on e.class_id = c.id where e.person_id = :member and c.deleted_at is null order by c.id")
+        return sql.sql(
+                        CLASSES
+                                + "join enrolment e on e.class_id = c.id where e.person_id = :member and c.deleted_at is null order by c.id")
                 .param("member", member.value())
                 .query(CourseTables::courseClass)
                 .list();
@@ -132,7 +134,8 @@ public final class CourseTables {
                 .optional();
     }
 
-    /// Adds a class that the owner of the course owns. Throws Spring's `DuplicateKeyException` when the code or the name is in use.
+    /// Adds a class that the owner of the course owns. Throws Spring's `DuplicateKeyException` when the code or the
+    /// name is in use.
     public CourseClass addClass(CourseId course, String name, JoinCode code, Instant now) {
         var keys = new GeneratedKeyHolder();
         sql.sql("""
@@ -146,10 +149,7 @@ public final class CourseTables {
         var id = new ClassId(numberFrom(keys));
         sql.sql("""
                         insert into class_staff (class_id, person_id, role)
-                        select :class, owner_id, 'OWNER' from course where id = :course""")
-                .param("class", id.value())
-                .param("course", course.value())
-                .update();
+                        select :class, owner_id, 'OWNER' from course where id = :course""").param("class", id.value()).param("course", course.value()).update();
         return new CourseClass(id, course, name, code, now, Optional.empty(), false, Optional.empty());
     }
 

@@ -124,7 +124,8 @@ public final class MarkTables {
                 .list();
     }
 
-    /// The comments last given for a check of a lab in the classes that a person teaches, each once, the latest first.
+    /// The comments last given for a check of a lab in the classes that a person teaches, each once, the latest
+    /// first.
     public List<String> comments(PersonId grader, String lab, String check, int most) {
         return sql.sql("""
                         select m.mark_comment from manual_mark m

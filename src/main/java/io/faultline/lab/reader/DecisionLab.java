@@ -22,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A scenario as a lab without a fabric: learners decide, and hand in the record of their decision. A person marks it
-/// by a rubric. Its files are made and kept like those of any lab, so that every later build reads them.
+/// A scenario as a lab without a fabric: learners decide, and hand in the record of their decision. A person marks
+/// it by a rubric. Its files are made and kept like those of any lab, so that every later build reads them.
 public final class DecisionLab {
 
     /// The check that asks for the record.

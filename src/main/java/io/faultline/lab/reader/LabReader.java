@@ -113,8 +113,7 @@ final class LabReader {
         tooLong(root.required("id"));
         Params params = params(root);
         boolean fabric = !root.has("scenarios");
-        Language language =
-                new Language(params, fabric ? Language.Ground.FABRIC : Language.Ground.NOTHING, origin());
+        Language language = new Language(params, fabric ? Language.Ground.FABRIC : Language.Ground.NOTHING, origin());
         Marking marking = new Marking(params.examples().keySet(), texts);
         Variants variants = fabric ? variants(root, params, language) : withoutFabric(root, params, language);
         WindowsVersion windows = root.optional("windows")
@@ -200,8 +199,7 @@ final class LabReader {
     private Params params(YamlNode root) {
         List<Param> drawn = root.optional("params").map(ParamReader::read).orElse(List.of());
         List<Expression> required = new ArrayList<>();
-        Vocabulary words =
-                new Language(new Params(drawn, List.of()), Language.Ground.FABRIC, origin()).ofParams();
+        Vocabulary words = new Language(new Params(drawn, List.of()), Language.Ground.FABRIC, origin()).ofParams();
         for (YamlNode condition : root.optional("require").map(YamlNode::list).orElse(List.of())) {
             words.condition(condition).ifPresent(required::add);
         }

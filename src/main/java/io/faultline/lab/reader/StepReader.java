@@ -64,7 +64,8 @@ final class StepReader {
         YamlNode file = node.required("text");
         String text = folder.read(file.text()).orElse("");
         if (text.isEmpty() && folder.read(file.text()).isPresent()) {
-            file.report("The text file '" + file.text() + "' is empty.", "Begin it with a heading, such as # Drain HV01.");
+            file.report(
+                    "The text file '" + file.text() + "' is empty.", "Begin it with a heading, such as # Drain HV01.");
         } else if (text.isEmpty() && !file.text().isEmpty()) {
             List<String> there =
                     folder.list("text").stream().map(found -> "text/" + found).toList();

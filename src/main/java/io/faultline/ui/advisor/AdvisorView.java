@@ -48,7 +48,12 @@ public class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicT
     private final Anchor give = new Anchor("", "Assign to a class");
     private String title = "Advisor";
 
-    AdvisorView(Advisors advisors, AnalysisQueue queue, Errands errands, Workbench workbench, Visitor visitor,
+    AdvisorView(
+            Advisors advisors,
+            AnalysisQueue queue,
+            Errands errands,
+            Workbench workbench,
+            Visitor visitor,
             ScenarioExamBanners banners) {
         this.banners = banners;
         this.advisors = advisors;

@@ -79,7 +79,8 @@ final class DraftTextEditor extends Div {
         getElement().executeJs(MODULE + ".then(() => this.editor.save())");
     }
 
-    /// Drops the text that the browser keeps of this file. It also works if the editor is closed in the same request.
+    /// Drops the text that the browser keeps of this file. It also works if the editor is closed in the same
+    /// request.
     void discardUnsaved() {
         getUI().ifPresent(ui -> ui.getPage().executeJs(MODULE + ".then(module => module.discard($0))", path));
     }

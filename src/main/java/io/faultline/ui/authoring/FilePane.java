@@ -132,11 +132,13 @@ final class FilePane extends Div {
             }
         }
         entries.forEach((path, entry) -> {
-            long count = findings.stream().filter(one -> one.file().equals(path)).count();
+            long count =
+                    findings.stream().filter(one -> one.file().equals(path)).count();
             entry.getElement()
                     .setAttribute("aria-current", String.valueOf(path.equals(editor.path())))
                     .setAttribute("data-findings", count == 0 ? "" : String.valueOf(count))
-                    .setAttribute("aria-label", count == 0 ? path : path + ", " + Count.of(count, "finding", "findings"));
+                    .setAttribute(
+                            "aria-label", count == 0 ? path : path + ", " + Count.of(count, "finding", "findings"));
         });
     }
 
@@ -184,7 +186,8 @@ final class FilePane extends Div {
         var choices = Controls.box(
                 "lab-actions",
                 Controls.button("Keep my version", () -> editor.overwrite(stored.version())),
-                Controls.button("Discard my version", () -> discard(stored.exists() ? stored.path() : DraftLimits.DEFINITION)));
+                Controls.button(
+                        "Discard my version", () -> discard(stored.exists() ? stored.path() : DraftLimits.DEFINITION)));
         conflict.add(choices);
         if (stored.exists()) {
             choices.add(Controls.button("Keep both…", this::keepBoth));

@@ -32,7 +32,8 @@ final class FindingsPanel extends Section {
         var status = new Div(summary, fullCheck);
         status.getElement().setAttribute("role", "status");
         progress.setAttribute("max", "100").setAttribute("aria-label", "Progress of the full check");
-        add(Controls.box("lab-pane-head", new H2("Findings"), Controls.button("Run full check", startFullCheck, "small")));
+        add(Controls.box(
+                "lab-pane-head", new H2("Findings"), Controls.button("Run full check", startFullCheck, "small")));
         add(status);
         getElement().appendChild(progress);
         add(lists);
@@ -41,7 +42,8 @@ final class FindingsPanel extends Section {
     void show(DraftChecks checks) {
         LintReport report = checks.report();
         long errors = report.countErrors();
-        boolean checking = checks.quick().isPending() && checks.currentFullReport().isEmpty();
+        boolean checking =
+                checks.quick().isPending() && checks.currentFullReport().isEmpty();
         summary.setText(
                 checking
                         ? "Checking…"
@@ -89,7 +91,8 @@ final class FindingsPanel extends Section {
 
     private ListItem row(LintReport.Item finding) {
         String place = finding.file().isEmpty() ? "Whole lab" : finding.file();
-        var link = new NativeButton(finding.line() > 0 ? place + ":" + finding.line() : place, _ -> selected.accept(finding));
+        var link = new NativeButton(
+                finding.line() > 0 ? place + ":" + finding.line() : place, _ -> selected.accept(finding));
         link.addClassName("mono");
         var severity = new Span((finding.blocksPublishing() ? "Error " : "Warning ") + finding.code());
         severity.addClassNames("xs", finding.blocksPublishing() ? "down" : "isolated");

@@ -55,7 +55,8 @@ class LabEditorView extends Div implements BeforeEnterObserver {
     public void beforeEnter(BeforeEnterEvent event) {
         removeAll();
         try {
-            add(new Workspace(drafts.get(event.getRouteParameters().get("lab").orElse("")).id()));
+            add(new Workspace(
+                    drafts.get(event.getRouteParameters().get("lab").orElse("")).id()));
         } catch (AccessDeniedException notVisible) {
             event.rerouteToError(NotFoundException.class);
         }
@@ -168,7 +169,8 @@ class LabEditorView extends Div implements BeforeEnterObserver {
                         drafts.get(lab).draftVersion(),
                         checks -> !checks.quick().isPending(),
                         failure,
-                        () -> Desk.go("/bench/" + drafts.preview(lab, mode.getValue().orElse(Mode.GUIDED))));
+                        () -> Desk.go(
+                                "/bench/" + drafts.preview(lab, mode.getValue().orElse(Mode.GUIDED))));
                 refresh();
             }
         }
@@ -182,7 +184,9 @@ class LabEditorView extends Div implements BeforeEnterObserver {
             if (!before.allowsPublishing()) {
                 drafts.startFullCheck(lab);
             }
-            told.note("The lab will be published to “" + into.name() + "” if the full check passes.", "Keep this page open.");
+            told.note(
+                    "The lab will be published to “" + into.name() + "” if the full check passes.",
+                    "Keep this page open.");
             long version = before.draftVersion();
             waiting = new Waiting(version, checks -> checks.currentFullReport().isPresent(), failure, () -> {
                 var published = publishing.publish(into.id(), lab, version, practice);

@@ -83,7 +83,8 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
         var lead = new Paragraph("Copy a lab, change its texts and checks, and publish it to your classes. "
                 + "Learners see nothing until you publish.");
         lead.addClassName("dim");
-        var upload = new FileButton("Upload zip…", DraftLimits.MAX_ZIP_MEGABYTES, (_, zip) -> upload(zip), this::refuse);
+        var upload =
+                new FileButton("Upload zip…", DraftLimits.MAX_ZIP_MEGABYTES, (_, zip) -> upload(zip), this::refuse);
         add(lead, Controls.box("lab-actions", Controls.button("Copy a lab…", this::chooseTemplate, "primary"), upload));
         add(told, lists);
         showLabs();
@@ -111,7 +112,10 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
     private ListItem row(AuthoredLab lab) {
         String classes = publishing.targets(lab.id()).stream()
                 .flatMap(target ->
-                        target.publication().map(one -> target.courseClass().name() + " (r" + one.revision() + ")").stream())
+                        target
+                                .publication()
+                                .map(one -> target.courseClass().name() + " (r" + one.revision() + ")")
+                                .stream())
                 .collect(Collectors.joining(", "));
         String facts = (lab.access() == Access.OWN ? "" : "By " + lab.owner() + " · ")
                 + (classes.isEmpty() ? "Not published to your current classes" : "Published to " + classes)
@@ -144,7 +148,8 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
         var template = new NativeChoice<Lab>("Lab to copy", OwnLabsView::titleOf);
         template.setItems(drafts.templates());
         var dialog = copyDialog(() -> template.getValue().map(Lab::id).orElse(""));
-        Runnable suggest = () -> template.getValue().ifPresent(lab -> dialog.field().setValue(titleOf(lab) + " (copy)"));
+        Runnable suggest =
+                () -> template.getValue().ifPresent(lab -> dialog.field().setValue(titleOf(lab) + " (copy)"));
         template.onChange(suggest);
         suggest.run();
         dialog.addComponentAsFirst(template);
@@ -162,13 +167,16 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
     }
 
     private NameDialog copyDialog(Supplier<String> source) {
-        return new NameDialog("Copy a lab", "Title", "Create copy", title -> Desk.go(pathOf(drafts.copy(source.get(), title))));
+        return new NameDialog(
+                "Copy a lab", "Title", "Create copy", title -> Desk.go(pathOf(drafts.copy(source.get(), title))));
     }
 
     private void upload(byte[] zip) {
         try {
             var uploaded = drafts.upload(zip);
-            told.note("“" + drafts.get(uploaded.id()).title() + "” was uploaded.", Controls.describeSkipped(uploaded.skipped()));
+            told.note(
+                    "“" + drafts.get(uploaded.id()).title() + "” was uploaded.",
+                    Controls.describeSkipped(uploaded.skipped()));
             showLabs();
         } catch (AuthoringException refused) {
             refuse(refused.reason());

@@ -120,7 +120,8 @@ final class PublishPanel extends Section {
         if (published) {
             try {
                 publishing.setPractice(one.id(), lab, practice);
-                Said.done("The lab is " + (practice ? "now" : "no longer") + " in the catalog of “" + one.name() + "”.");
+                Said.done(
+                        "The lab is " + (practice ? "now" : "no longer") + " in the catalog of “" + one.name() + "”.");
             } catch (AuthoringException refused) {
                 Said.done(refused.reason());
                 unpublished.run();

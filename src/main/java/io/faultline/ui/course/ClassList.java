@@ -26,7 +26,9 @@ final class ClassList extends Nav {
         remaining.removeIf(CourseClass::isArchived);
         var own = courses.courses();
         for (var course : own) {
-            var ofCourse = remaining.stream().filter(one -> one.course().equals(course.id())).toList();
+            var ofCourse = remaining.stream()
+                    .filter(one -> one.course().equals(course.id()))
+                    .toList();
             remaining.removeAll(ofCourse);
             var fresh = new NativeButton("New class…", _ -> new NewClassDialog(courses, course).open());
             fresh.addClassNames("btn", "small");
@@ -42,10 +44,18 @@ final class ClassList extends Nav {
             add(archive);
         }
         if (!own.isEmpty()) {
-            add(new H2("Tools"), new UnorderedList(item(Desk.TEACH + "/labs", "Own labs"), item(RecentlyRemovedView.ROUTE, "Recently removed")));
+            add(
+                    new H2("Tools"),
+                    new UnorderedList(
+                            item(Desk.TEACH + "/labs", "Own labs"),
+                            item(RecentlyRemovedView.ROUTE, "Recently removed")));
         }
         if (administrator) {
-            add(new H2("Server"), new UnorderedList(item(GuestSettingsView.ROUTE, "Guest access"), item(Desk.TEACH + "/platforms", "Learning platforms")));
+            add(
+                    new H2("Server"),
+                    new UnorderedList(
+                            item(GuestSettingsView.ROUTE, "Guest access"),
+                            item(Desk.TEACH + "/platforms", "Learning platforms")));
         }
     }
 

@@ -69,7 +69,11 @@ final class CodeBox extends Div {
     private void close() {
         new Question(
                         "Close “" + one.name() + "”?",
-                        "Nobody can join, and its " + Count.learners(courses.roster(one.id()).stream().filter(Member::isIn).count()) + " cannot start new attempts at assignments. They can finish open attempts and view their work. You can reopen the class.",
+                        "Nobody can join, and its "
+                                + Count.learners(courses.roster(one.id()).stream()
+                                        .filter(Member::isIn)
+                                        .count())
+                                + " cannot start new attempts at assignments. They can finish open attempts and view their work. You can reopen the class.",
                         "Cancel",
                         "Close class",
                         () -> {

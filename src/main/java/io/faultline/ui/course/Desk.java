@@ -1,7 +1,5 @@
 package io.faultline.ui.course;
 
-import io.faultline.course.classes.ClassPermission;
-import io.faultline.course.classes.ClassPermissionException;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.NotFoundException;
@@ -10,6 +8,8 @@ import io.faultline.course.Assignments;
 import io.faultline.course.Courses;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
+import io.faultline.course.classes.ClassPermission;
+import io.faultline.course.classes.ClassPermissionException;
 import io.faultline.course.classes.CourseClass;
 import java.util.List;
 import java.util.Optional;

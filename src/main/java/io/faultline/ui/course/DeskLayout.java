@@ -63,13 +63,18 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
         var chosen = desk.find(event);
         chosen.ifPresent(one -> desk.requirePermission(one, event.getNavigationTarget()));
         setClassName("wide", Wide.class.isAssignableFrom(event.getNavigationTarget()));
-        var around = new Around(courses.classes(), chosen.map(one -> courses.access(one.id())), ClassTabs.segment(event.getLocation()));
+        var around = new Around(
+                courses.classes(), chosen.map(one -> courses.access(one.id())), ClassTabs.segment(event.getLocation()));
         if (around.equals(drawn)) {
             return;
         }
         drawn = around;
         list.removeAll();
-        list.add(new ClassList(courses, around.classes(), chosen.orElse(null), visitor.person().filter(Person::isAdministrator).isPresent()));
+        list.add(new ClassList(
+                courses,
+                around.classes(),
+                chosen.orElse(null),
+                visitor.person().filter(Person::isAdministrator).isPresent()));
         head.removeAll();
         around.chosen().ifPresent(access -> head.add(new ClassHead(courses, lifecycle, access, around.tab())));
     }

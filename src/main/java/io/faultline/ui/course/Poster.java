@@ -30,7 +30,13 @@ public final class Poster extends Dialog {
         code.addClassName("poster-code");
         var place = new Span(way.typed());
         place.addClassName("num");
-        var words = new Paragraph(new Span("Open "), place, new Span(one.rosterOnly() ? " and enter your personal sign-in code. Later, sign in with this class code." : " and enter this code and your name."));
+        var words = new Paragraph(
+                new Span("Open "),
+                place,
+                new Span(
+                        one.rosterOnly()
+                                ? " and enter your personal sign-in code. Later, sign in with this class code."
+                                : " and enter this code and your name."));
         var text = new Div(code, words);
         add(text);
         if (way.isShared()) {

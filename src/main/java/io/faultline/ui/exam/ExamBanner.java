@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Shows the remaining time of an attempt, or why it accepts nothing. The browser counts down from the duration that it
-/// was sent, so its own clock may be wrong. Screen readers hear the two warnings and each change of state, but not the
-/// seconds.
+/// Shows the remaining time of an attempt, or why it accepts nothing. The browser counts down from the duration
+/// that it was sent, so its own clock may be wrong. Screen readers hear the two warnings and each change of state,
+/// but not the seconds.
 public final class ExamBanner extends Div {
 
     private static final Duration SHOWN_IN_EXAM = Duration.ofHours(100);
@@ -67,7 +67,8 @@ public final class ExamBanner extends Div {
         var banner = new ExamBanner(attempt, clock);
         banner.addAttachListener(event -> {
             UI ui = event.getUI();
-            banner.views = attempt.observe(view -> Later.show(ui, CompletableFuture.completedFuture(view), banner::show));
+            banner.views =
+                    attempt.observe(view -> Later.show(ui, CompletableFuture.completedFuture(view), banner::show));
         });
         banner.addDetachListener(_ -> Optional.ofNullable(banner.views).ifPresent(Subscription::close));
         return banner;
@@ -81,7 +82,8 @@ public final class ExamBanner extends Div {
             return;
         }
         boolean first = shown == null;
-        boolean timedOut = submitted && shown != null && shown.at(clock.instant()).equals(AttemptAccess.TIME_UP);
+        boolean timedOut =
+                submitted && shown != null && shown.at(clock.instant()).equals(AttemptAccess.TIME_UP);
         shown = access;
         state.setText(timedOut ? "Time is up. The attempt has been submitted." : access.reason());
         setClassName("paused", isPaused());

@@ -3,8 +3,8 @@ package io.faultline.ui.field;
 import com.vaadin.flow.component.AbstractSinglePropertyField;
 import com.vaadin.flow.component.Tag;
 
-/// A plain text of several lines, as every browser has it. It reports what was typed half a second after the last key,
-/// and at once when it is left.
+/// A plain text of several lines, as every browser has it. It reports what was typed half a second after the last
+/// key, and at once when it is left.
 @Tag("textarea")
 public final class LinesField extends AbstractSinglePropertyField<LinesField, String> {
 

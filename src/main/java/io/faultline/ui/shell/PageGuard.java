@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
-/// Closes the pages that an exam withholds: the routes of the advisor and the workshops, and any page that was already
-/// open when the restriction began.
+/// Closes the pages that an exam withholds: the routes of the advisor and the workshops, and any page that was
+/// already open when the restriction began.
 @SpringComponent
 public final class PageGuard implements VaadinServiceInitListener {
 

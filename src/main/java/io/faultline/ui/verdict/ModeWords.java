@@ -20,8 +20,8 @@ public final class ModeWords {
         };
     }
 
-    /// What to know before an exam begins: how long it is, what each answer is worth, what is not told, and that one
-    /// may leave.
+    /// What to know before an exam begins: how long it is, what each answer is worth, what is not told, and that
+    /// one may leave.
     public static List<String> beforeExam(Lab lab) {
         List<String> said = new ArrayList<>();
         said.add("The exam takes about " + lab.minutes()

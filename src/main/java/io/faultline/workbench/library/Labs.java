@@ -43,15 +43,16 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         this.clock = clock;
     }
 
-    /// Returns the labs of the catalog, then those that the caller's classes offer for practice. What cannot be read
-    /// is left out.
+    /// Returns the labs of the catalog, then those that the caller's classes offer for practice. What cannot be
+    /// read is left out.
     public List<Lab> offered() {
         return Stream.concat(catalogLabs(), read(published.findForPractice())).toList();
     }
 
     /// Returns the labs that can be assigned in a class: those of the catalog, then those published to it.
     public List<Lab> offeredToClass(long classId) {
-        return Stream.concat(catalogLabs(), read(published.findByClass(classId))).toList();
+        return Stream.concat(catalogLabs(), read(published.findByClass(classId)))
+                .toList();
     }
 
     /// Returns the revision that a new assignment in a class gets, and stores it.
@@ -174,15 +175,18 @@ public final class Labs extends BeforeVisitors implements LabFinder {
     /// @return its hash
     public String keep(String id) {
         if (AuthoredLabIds.matches(id)) { // Stored when it was published.
-            return revisions.of(id).stream().findFirst().orElseThrow(() -> notOffered(id)).hash();
+            return revisions.of(id).stream()
+                    .findFirst()
+                    .orElseThrow(() -> notOffered(id))
+                    .hash();
         }
         Lab lab = lab(id);
         revisions.keep(lab, clock.instant());
         return lab.hash();
     }
 
-    /// Returns the files of a lab of the catalog, with its solutions, by their paths. A shared blueprint is among them
-    /// as `blueprint`.
+    /// Returns the files of a lab of the catalog, with its solutions, by their paths. A shared blueprint is among
+    /// them as `blueprint`.
     ///
     /// @throws ProblemException when the catalog has no such lab, or it is not sound
     public Map<String, String> sourceFiles(String id) {

@@ -4,8 +4,8 @@ import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.Wall;
 import java.util.Optional;
 
-/// The last known [AttemptAccess] of an attempt in memory. A command costs one volatile read, and one look at the wall
-/// clock if there is a deadline, so the deadline holds exactly however late the next refresh is. Thread-safe.
+/// The last known [AttemptAccess] of an attempt in memory. A command costs one volatile read, and one look at the
+/// wall clock if there is a deadline, so the deadline holds exactly however late the next refresh is. Thread-safe.
 public final class AccessGate {
 
     private final Wall wall;

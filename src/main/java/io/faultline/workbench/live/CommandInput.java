@@ -85,8 +85,8 @@ final class CommandInput {
         return !queue.isEmpty() && !given.holdsPrompt(run);
     }
 
-    /// Returns whether a command has just begun to wait and should start a paused clock. A blocking console never does:
-    /// most of its commands wait, and the learner could not step through them.
+    /// Returns whether a command has just begun to wait and should start a paused clock. A blocking console never
+    /// does: most of its commands wait, and the learner could not step through them.
     boolean startsClock(Run run) {
         return isWaiting(run) && !notices.has(Kind.WAITING) && !given.isBlocking();
     }

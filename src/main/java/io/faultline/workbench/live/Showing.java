@@ -6,8 +6,8 @@ import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.replay.Run;
 import java.util.List;
 
-/// What of an attempt its screens have still to be shown, and when. What the learner does is shown at once; what they
-/// only watch has its slots, and fewer of them while the server is late.
+/// What of an attempt its screens have still to be shown, and when. What the learner does is shown at once; what
+/// they only watch has its slots, and fewer of them while the server is late.
 final class Showing {
     private static final long LIVELY = 5 * Slots.SECOND;
 

@@ -28,12 +28,7 @@ public final class Tasks {
     /// @throws io.faultline.source.ProblemException when there is no such lab or blueprint
     public Beginning of(Task task, Terms terms) {
         return switch (task) {
-            case Task.OfLab(var id) ->
-                of(
-                        task,
-                        labs.forNewAttempt(id, terms.hash()),
-                        terms.mode(),
-                        terms.seed());
+            case Task.OfLab(var id) -> of(task, labs.forNewAttempt(id, terms.hash()), terms.mode(), terms.seed());
             case Task.FreeBench(var name) -> {
                 String text = Blueprints.text(name);
                 Blueprint blueprint = Blueprint.read(name + ".yaml", text);

@@ -101,8 +101,7 @@ class GradeCsvTest {
 
     @Test
     void whatCanvasGetsIsAListThatWeRead() {
-        var reading = RosterText.read(
-                csv(write("", table, ExportShape.CANVAS, Locale.ENGLISH)));
+        var reading = RosterText.read(csv(write("", table, ExportShape.CANVAS, Locale.ENGLISH)));
         assertThat(reading.problems()).isEmpty();
         assertThat(reading.entries())
                 .extracting(entry -> entry.name())
@@ -118,7 +117,8 @@ class GradeCsvTest {
         var rows = IntStream.rangeClosed(1, 2_000)
                 .mapToObj(i -> {
                     var cells = columns.stream()
-                            .map(column -> GradeCell.graded(BigDecimal.valueOf(i * column.assignment().id().value(), 2)))
+                            .map(column -> GradeCell.graded(BigDecimal.valueOf(
+                                    i * column.assignment().id().value(), 2)))
                             .toList();
                     return GradeMatrix.Row.of(member(i, "Learner " + i, Identity.NONE), columns, cells);
                 })
@@ -204,8 +204,7 @@ class GradeCsvTest {
         var german = csv(write("", table, ExportShape.SPREADSHEET, Locale.GERMANY));
         assertThat(german.lines().findFirst().orElseThrow()).startsWith("Name;ID number;Username;");
         assertThat(german).contains(";10,00");
-        assertThat(csv(write("", table, ExportShape.SPREADSHEET, Locale.UK)))
-                .contains(",10.00");
+        assertThat(csv(write("", table, ExportShape.SPREADSHEET, Locale.UK))).contains(",10.00");
         assertThat(RosterText.read(german).entries())
                 .extracting(entry -> entry.name())
                 .containsExactly("Zoë Ek", "Adam", "=HYPERLINK(\"x\")");

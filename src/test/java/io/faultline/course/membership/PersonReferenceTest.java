@@ -14,7 +14,8 @@ class PersonReferenceTest {
 
     @Test
     void everyForeignKeyToPersonIsMergedOrDeliberatelyLeft() {
-        List<String> foreignKeys = sql.sql("""
+        List<String> foreignKeys =
+                sql.sql("""
                 select lower(child.table_name || '.' || child.column_name)
                 from information_schema.referential_constraints r
                 join information_schema.key_column_usage child

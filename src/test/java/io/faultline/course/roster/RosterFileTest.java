@@ -58,7 +58,8 @@ class RosterFileTest {
             Zoë Adler;Evening;zoe@example.org   | ''
             """)
     void columnsWithoutAHeaderAreInferred(String line, String expected) {
-        assertThat(String.join("", people(line.getBytes(StandardCharsets.UTF_8)))).isEqualTo(expected);
+        assertThat(String.join("", people(line.getBytes(StandardCharsets.UTF_8))))
+                .isEqualTo(expected);
     }
 
     @Test
@@ -93,7 +94,8 @@ class RosterFileTest {
                 new Identity("007", "@x", "a@example.org", "10-12", "31"),
                 Optional.empty());
 
-        try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(RosterWorkbookWriter.write(List.of(member))))) {
+        try (var workbook =
+                new ReadableWorkbook(new ByteArrayInputStream(RosterWorkbookWriter.write(List.of(member))))) {
             assertThat(workbook.getFirstSheet().read().getLast().stream().map(Cell::asString))
                     .containsExactly("=1+A1", "007", "@x", "a@example.org", "10-12", "31");
         }
@@ -101,7 +103,8 @@ class RosterFileTest {
 
     @Test
     void oversizedDamagedAndForeignFilesAreRefusedWithTheCause() throws IOException {
-        assertRefused(zip("[Content_Types].xml", RosterWorkbookReader.MAX_UNPACKED_BYTES + 1), "too large when unpacked");
+        assertRefused(
+                zip("[Content_Types].xml", RosterWorkbookReader.MAX_UNPACKED_BYTES + 1), "too large when unpacked");
         assertRefused(zip("[Content_Types].xml", 10), "damaged");
         assertRefused(Arrays.copyOf(RosterWorkbookWriter.write(List.of()), 300), "damaged");
         assertRefused(zip("mimetype", 10), "not an Excel workbook");
@@ -130,7 +133,8 @@ class RosterFileTest {
 
     private static List<String> people(byte[] file) {
         return read(file).entries().stream()
-                .map(entry -> entry.name() + "/" + entry.identity().studentId() + "/" + entry.identity().email())
+                .map(entry -> entry.name() + "/" + entry.identity().studentId() + "/"
+                        + entry.identity().email())
                 .toList();
     }
 }

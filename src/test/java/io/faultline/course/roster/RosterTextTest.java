@@ -3,7 +3,6 @@ package io.faultline.course.roster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.course.classes.Identity;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -43,7 +43,9 @@ class DecisionLabTest {
     @Test
     void itemsCanHaveDecimalPointsAndTheRecordIsWorthTheWholePointsOfTheirTotal() {
         var items = DecisionLab.rubric("4,5 Names the witness\n0.25 Is short\n10 Says why");
-        var record = DecisionLab.of(SCENARIO, "A", "B", items).check(DecisionLab.RECORD).orElseThrow();
+        var record = DecisionLab.of(SCENARIO, "A", "B", items)
+                .check(DecisionLab.RECORD)
+                .orElseThrow();
         assertThat(record.rubric())
                 .extracting(RubricItem::line)
                 .containsExactly("4.5 Names the witness", "0.25 Is short", "10 Says why");

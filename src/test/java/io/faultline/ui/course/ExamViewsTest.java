@@ -76,7 +76,9 @@ class ExamViewsTest extends SpringBrowserlessTest {
 
         open(Desk.path(one, "assignments", "new"));
         selectExamMode();
-        assertThat(find(Span.class).all()).extracting(Span::getText).contains("This lab is also assigned as “Homework”.");
+        assertThat(find(Span.class).all())
+                .extracting(Span::getText)
+                .contains("This lab is also assigned as “Homework”.");
         field("Time limit").setValue("0");
         click("Create assignment");
         assertThat(assignments.of(one.id())).hasSize(1);

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.browserless.SpringBrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.router.RouteConfiguration;
 import com.vaadin.flow.router.QueryParameters;
+import com.vaadin.flow.router.RouteConfiguration;
 import com.vaadin.flow.router.RouteData;
 import io.faultline.Application;
-import org.springframework.security.core.authority.AuthorityUtils;
 import io.faultline.account.ExternalIdentity;
 import io.faultline.account.FirstInstructor;
 import io.faultline.account.GuestAccounts;
@@ -57,6 +56,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 
 /// Opens every route as every kind of visitor, and compares who gets the page with `routes.txt`.
@@ -69,7 +69,8 @@ class RouteRolesTest extends SpringBrowserlessTest {
 
     private static final Pattern PARAMETER = Pattern.compile(":(\\w+)\\??(\\(.*?\\))?(?=/|$)");
 
-    private static final Map<String, String> QUERIES = Map.of("sign-in", "way=password", "advisor/record", "case=no-san");
+    private static final Map<String, String> QUERIES =
+            Map.of("sign-in", "way=password", "advisor/record", "case=no-san");
 
     /// The headings of the pages that refuse a visitor themselves.
     private static final Pattern REFUSAL = Pattern.compile("Attempt not found|You do not have access to this workshop");
@@ -112,7 +113,9 @@ class RouteRolesTest extends SpringBrowserlessTest {
         ui.navigate(route.getTemplate().equals("glossary") ? "ledger" : "glossary");
         ui.navigate(path, QueryParameters.fromString(QUERIES.getOrDefault(path, "")));
         Object shown = ui.getInternals().getActiveRouterTargetsChain().getFirst();
-        assertThat(shown.getClass().getSimpleName()).as("%s for %s", path, visitor).isNotEqualTo("FaultView");
+        assertThat(shown.getClass().getSimpleName())
+                .as("%s for %s", path, visitor)
+                .isNotEqualTo("FaultView");
         return route.getNavigationTarget().isInstance(shown)
                 && !REFUSAL.matcher(ui.getElement().getTextRecursively()).find();
     }
@@ -127,8 +130,9 @@ class RouteRolesTest extends SpringBrowserlessTest {
         Person owner = instructor.apply("Route owner");
         actAs(Optional.of(owner));
         var courses = beans.getBean(Courses.class);
-        var courseClass =
-                ((ClassResult.Created) courses.createClass(courses.courses().getFirst().id(), "Routes")).created();
+        var courseClass = ((ClassResult.Created)
+                        courses.createClass(courses.courses().getFirst().id(), "Routes"))
+                .created();
         Person coInstructor = instructor.apply("Route instructor");
         Person assistant = instructor.apply("Route assistant");
         external.addStaff(courseClass, coInstructor, StaffRole.INSTRUCTOR);
@@ -157,11 +161,15 @@ class RouteRolesTest extends SpringBrowserlessTest {
         parameters.put("attempt", String.valueOf(attempt.value()));
         parameters.put("person", String.valueOf(learner.id().value()));
         parameters.put("secret", invitation.secret());
-        parameters.put("workshop", String.valueOf(beans.getBean(Facilitation.class).create("Routes").value()));
+        parameters.put(
+                "workshop",
+                String.valueOf(
+                        beans.getBean(Facilitation.class).create("Routes").value()));
         parameters.put("version", "1");
         parameters.put("check", "defend");
         visitors.put('N', Optional.empty());
-        visitors.put('G', Optional.of(beans.getBean(GuestAccounts.class).create().person()));
+        visitors.put(
+                'G', Optional.of(beans.getBean(GuestAccounts.class).create().person()));
         visitors.put('C', Optional.of(classmate));
         visitors.put('L', Optional.of(learner));
         visitors.put('A', Optional.of(assistant));

@@ -21,8 +21,8 @@ import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
 import java.time.InstantSource;
 
-/// The record of a decision. Its address carries all of it, so that it can be kept anywhere; what opens it judges it
-/// anew.
+/// The record of a decision. Its address carries all of it, so that it can be kept anywhere; what opens it judges
+/// it anew.
 @Route(value = RecordView.ROUTE, layout = MainLayout.class)
 @AnonymousAllowed
 public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTitle {

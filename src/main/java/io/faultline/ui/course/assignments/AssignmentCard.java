@@ -27,7 +27,10 @@ final class AssignmentCard extends Article {
         var title = new H4(new Anchor(Desk.path(one, "assignments", given.id()), given.title()));
         var tags = new Div(
                 tag(given.mode().shown()),
-                tag(DecisionLab.is(given.lab().id()) ? "scenario" : "r" + given.lab().revision()));
+                tag(
+                        DecisionLab.is(given.lab().id())
+                                ? "scenario"
+                                : "r" + given.lab().revision()));
         tags.addClassName("tags");
         if (given.isReleased()) {
             tags.add(tag("released"));

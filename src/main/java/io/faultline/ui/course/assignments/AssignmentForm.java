@@ -95,9 +95,10 @@ final class AssignmentForm extends Div {
 
     /// Why it cannot be given, field by field.
     Optional<String> faults() {
-        return FormField.faults(Stream.of(List.of(weight), dates.fields(), late.fields(), attempts.fields(), restrictions.fields())
-                .flatMap(List::stream)
-                .toList());
+        return FormField.faults(
+                Stream.of(List.of(weight), dates.fields(), late.fields(), attempts.fields(), restrictions.fields())
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     /// Empty while something cannot be read.

@@ -49,7 +49,16 @@ class AssignmentView extends Div implements BeforeEnterObserver, HasDynamicTitle
     private final InstantSource clock;
     private String title = "Assignment";
 
-    AssignmentView(Desk desk, Assignments assignments, Courses courses, Extensions extensions, Rubrics rubrics, Undo undo, AttemptLabs labs, Preview preview, InstantSource clock) {
+    AssignmentView(
+            Desk desk,
+            Assignments assignments,
+            Courses courses,
+            Extensions extensions,
+            Rubrics rubrics,
+            Undo undo,
+            AttemptLabs labs,
+            Preview preview,
+            InstantSource clock) {
         this.desk = desk;
         this.assignments = assignments;
         this.courses = courses;

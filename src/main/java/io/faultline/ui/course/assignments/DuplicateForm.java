@@ -58,7 +58,8 @@ final class DuplicateForm extends Section {
         title.focus();
     }
 
-    /// Shifts the dates by whole weeks into the future, so that learners cannot start the copy before it is checked.
+    /// Shifts the dates by whole weeks into the future, so that learners cannot start the copy before it is
+    /// checked.
     static Dates proposedDates(Dates dates, LocalTimes times, Instant now) {
         long weeks = 1 + Math.max(0, ChronoUnit.WEEKS.between(times.local(dates.opensAt()), times.local(now)));
         UnaryOperator<Instant> shift = time -> times.instant(times.local(time).plusWeeks(weeks));
@@ -70,7 +71,9 @@ final class DuplicateForm extends Section {
 
     private void create() {
         FormField.faults(dates.fields())
-                .ifPresentOrElse(why -> told.refuse(NOT_CREATED, why), () -> dates.dates().ifPresent(this::create));
+                .ifPresentOrElse(
+                        why -> told.refuse(NOT_CREATED, why),
+                        () -> dates.dates().ifPresent(this::create));
     }
 
     private void create(Dates chosen) {

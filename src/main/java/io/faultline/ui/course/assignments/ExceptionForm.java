@@ -86,7 +86,8 @@ final class ExceptionForm extends Div {
         picker.addClassName("learner-picker");
         Map<String, List<Member>> sections = members.stream()
                 .filter(member -> !member.identity().section().isEmpty())
-                .collect(Collectors.groupingBy(member -> member.identity().section(), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        member -> member.identity().section(), TreeMap::new, Collectors.toList()));
         if (!sections.isEmpty()) {
             var section = new ComboBox<String>("Add a section", List.copyOf(sections.keySet()));
             section.addValueChangeListener(_ -> section.getOptionalValue().ifPresent(name -> {
@@ -112,7 +113,8 @@ final class ExceptionForm extends Div {
         remove.setVisible(!replaced.isEmpty());
         if (selected == 1 && Stream.of(extraTime, attempts, reason).allMatch(TextField::isEmpty)) {
             replaced.stream()
-                    .flatMap(member -> Stream.ofNullable(existing.get(member.person().id())))
+                    .flatMap(member ->
+                            Stream.ofNullable(existing.get(member.person().id())))
                     .forEach(this::show);
         }
     }

@@ -54,7 +54,8 @@ final class ExceptionsPane extends Section {
         Map<PersonId, Allowance> byLearner =
                 allowances.stream().collect(Collectors.toMap(Allowance::learner, Function.identity()));
         candidates = roster.stream()
-                .filter(member -> member.isIn() || byLearner.containsKey(member.person().id()))
+                .filter(member ->
+                        member.isIn() || byLearner.containsKey(member.person().id()))
                 .sorted(Comparator.comparing(member -> member.person().name(), String.CASE_INSENSITIVE_ORDER))
                 .toList();
         addClassName("exceptions");
@@ -101,8 +102,8 @@ final class ExceptionsPane extends Section {
     }
 
     private Article card(Terms terms, List<Member> members, Instant now, boolean editable) {
-        var shared = new Allowance(
-                members.getFirst().person().id(), terms.extraMinutes(), terms.attempts(), terms.reason());
+        var shared =
+                new Allowance(members.getFirst().person().id(), terms.extraMinutes(), terms.attempts(), terms.reason());
         String who = ExceptionWords.who(members);
         var what = new Paragraph(ExceptionWords.of(shared));
         what.addClassName("s");

@@ -54,8 +54,8 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
     private final InstantSource clock;
     private final Told told = new Told();
 
-    NewAssignmentView(Desk desk, 
-            Assignments assignments, Exams exams, Labs labs, Preview preview, InstantSource clock) {
+    NewAssignmentView(
+            Desk desk, Assignments assignments, Exams exams, Labs labs, Preview preview, InstantSource clock) {
         this.exams = exams;
         this.desk = desk;
         this.assignments = assignments;
@@ -126,7 +126,8 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
         var give = new NativeButton("Create assignment", _ -> give(one, form, lab));
         give.addClassNames("btn", "primary");
         var see = new NativeButton(
-                "Preview as a learner", _ -> lab.get().ifPresent(chosen -> preview.open(chosen.id(), form.mode(), chosen.hash())));
+                "Preview as a learner",
+                _ -> lab.get().ifPresent(chosen -> preview.open(chosen.id(), form.mode(), chosen.hash())));
         see.addClassName("btn");
         var acts = new Div(give, see);
         acts.addClassName("act");

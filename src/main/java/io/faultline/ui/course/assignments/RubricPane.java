@@ -64,10 +64,10 @@ final class RubricPane extends Section {
             head.add(edit);
         }
         add(head, new Paragraph(ask()), list(question.rubric().items()));
-        totalNote(question.rubric().total(), question.check().points())
-                .ifPresent(note -> add(new Paragraph(note)));
+        totalNote(question.rubric().total(), question.check().points()).ifPresent(note -> add(new Paragraph(note)));
         if (question.toReview() > 0) {
-            String path = Desk.path(courseClass, "marking", given.id(), question.check().id());
+            String path = Desk.path(
+                    courseClass, "marking", given.id(), question.check().id());
             add(new Paragraph(new Anchor(
                     path, "Review " + Count.of(question.toReview(), "score", "scores") + " from an earlier rubric")));
         }
@@ -122,7 +122,8 @@ final class RubricPane extends Section {
         acts.addClassName("act");
         if (question.isEdited()) {
             var original = new NativeButton(
-                    "Use original items", _ -> lines.setValue(text(question.check().rubric())));
+                    "Use original items",
+                    _ -> lines.setValue(text(question.check().rubric())));
             original.addClassName("btn");
             acts.add(original);
         }
@@ -144,12 +145,13 @@ final class RubricPane extends Section {
                     .collect(Collectors.joining("\n")));
             return;
         }
-        Function<Boolean, RubricPreview> previews =
-                keepReworded -> rubrics.preview(given.id(), new RubricEdit(question.check().id(), items, keepReworded));
+        Function<Boolean, RubricPreview> previews = keepReworded ->
+                rubrics.preview(given.id(), new RubricEdit(question.check().id(), items, keepReworded));
         switch (previews.apply(false)) {
             case RubricPreview.Refused(var why) -> refuse(why);
             case RubricPreview.Ready ready -> {
-                if (ready.scored() == 0 || (ready.retiredItems().isEmpty() && ready.addedItems().isEmpty())) {
+                if (ready.scored() == 0
+                        || (ready.retiredItems().isEmpty() && ready.addedItems().isEmpty())) {
                     save(ready);
                 } else {
                     new RubricChangeDialog(ready, previews, given.isReleased(), this::save).open();

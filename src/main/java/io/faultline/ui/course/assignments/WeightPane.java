@@ -75,7 +75,8 @@ final class WeightPane extends Section {
                 "Save weight",
                 _ -> FormField.faults(weight)
                         .or(() -> assignments.changeWeights(
-                                given.classId(), Map.of(given.id(), weight.read().orElseThrow())))
+                                given.classId(),
+                                Map.of(given.id(), weight.read().orElseThrow())))
                         .ifPresentOrElse(why -> told.refuse("Nothing was changed.", why), () -> {
                             Said.done("The weight was saved.");
                             Desk.again();

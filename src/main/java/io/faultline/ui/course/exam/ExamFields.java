@@ -87,7 +87,8 @@ public final class ExamFields extends Div {
 
     private void warn() {
         String open = titles(others.stream().filter(other -> other.mode() != Mode.EXAM));
-        String exams = titles(others.stream().filter(other -> other.mode() == Mode.EXAM && withholding.contains(other)));
+        String exams =
+                titles(others.stream().filter(other -> other.mode() == Mode.EXAM && withholding.contains(other)));
         if (withhold.getValue() && !open.isEmpty()) {
             overlap.note(
                     "This lab is also assigned as " + open + ".",

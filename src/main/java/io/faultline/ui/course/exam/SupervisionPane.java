@@ -106,7 +106,8 @@ final class SupervisionPane extends Section {
         paused = status.paused();
         pause.setText(paused ? "Resume exam" : "Pause exam");
         if (paused) {
-            pausedNote.note("The exam is paused.", "Time and simulations are stopped, and no learner can work or start.");
+            pausedNote.note(
+                    "The exam is paused.", "Time and simulations are stopped, and no learner can work or start.");
         } else {
             pausedNote.hush();
         }
@@ -134,6 +135,8 @@ final class SupervisionPane extends Section {
     }
 
     private static long count(ExamStatus status, ExamStatus.Progress progress) {
-        return status.learners().stream().filter(one -> one.progress() == progress).count();
+        return status.learners().stream()
+                .filter(one -> one.progress() == progress)
+                .count();
     }
 }

@@ -51,7 +51,8 @@ final class ExportDialog extends Dialog {
         this.courseClass = courseClass;
         addClassName("grades-dialog");
         setHeaderTitle("Export grades");
-        var help = new Paragraph("The file has one row per enrolled learner. Each export is recorded in the audit log.");
+        var help =
+                new Paragraph("The file has one row per enrolled learner. Each export is recorded in the audit log.");
         help.addClassNames("dim", "s");
         shape.setLabel("Format");
         shape.setItems(ExportShape.values());

@@ -75,10 +75,11 @@ final class GradeMatrixPane extends Div {
 
     private static boolean matches(GradeMatrix.Row row, List<String> words) {
         var identity = row.learner().identity();
-        var keys = List.of(row.name(), identity.studentId(), identity.login(), identity.email(), identity.section())
-                .stream()
-                .map(PersonName::keyOf)
-                .toList();
+        var keys =
+                List.of(row.name(), identity.studentId(), identity.login(), identity.email(), identity.section())
+                        .stream()
+                        .map(PersonName::keyOf)
+                        .toList();
         return words.stream().allMatch(word -> keys.stream().anyMatch(key -> key.contains(word)));
     }
 

@@ -19,7 +19,9 @@ record Subjects(Map<AssignmentId, String> titles, Map<PersonId, String> names) {
         var titles = new LinkedHashMap<AssignmentId, String>();
         var names = new LinkedHashMap<PersonId, String>();
         assignments.of(id).forEach(given -> titles.put(given.id(), given.title()));
-        courses.roster(id).forEach(member -> names.put(member.person().id(), member.person().name()));
+        courses.roster(id)
+                .forEach(member ->
+                        names.put(member.person().id(), member.person().name()));
         return new Subjects(titles, names);
     }
 

@@ -12,14 +12,14 @@ record QueuePlace(MarkingQueue queue, MarkingQueue.Item item) {
     static Optional<QueuePlace> of(List<MarkingQueue> queues, Optional<String> check, Optional<Long> attempt) {
         var queue = check.flatMap(id ->
                         queues.stream().filter(one -> one.check().equals(id)).findFirst())
-                .or(() -> queues.stream().filter(one -> one.unmarked() + one.toReview() > 0).findFirst())
+                .or(() -> queues.stream()
+                        .filter(one -> one.unmarked() + one.toReview() > 0)
+                        .findFirst())
                 .or(() -> queues.stream().filter(one -> !one.items().isEmpty()).findFirst());
         return queue.flatMap(one -> attempt.flatMap(id -> one.items().stream()
                         .filter(item -> item.attempt().value() == id)
                         .findFirst())
-                .or(() -> one.items().stream()
-                        .filter(one::isPending)
-                        .findFirst())
+                .or(() -> one.items().stream().filter(one::isPending).findFirst())
                 .or(() -> one.items().stream().findFirst())
                 .map(item -> new QueuePlace(one, item)));
     }

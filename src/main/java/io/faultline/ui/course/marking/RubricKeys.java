@@ -27,7 +27,8 @@ final class RubricKeys extends OrderedList {
             key.getElement().setAttribute("aria-hidden", "true");
             var words = new Span(item.text());
             words.addClassName("words");
-            var points = new Span((item.points().signum() < 0 ? "−" : "+") + Count.points(item.points().abs()));
+            var points = new Span((item.points().signum() < 0 ? "−" : "+")
+                    + Count.points(item.points().abs()));
             points.addClassName("num");
             var button = new NativeButton("", _ -> toggle.accept(item));
             button.add(key, words, points);

@@ -26,8 +26,8 @@ final class ExamBriefing {
             MineState.end(given)
                     .map(end -> Duration.between(now, end))
                     .filter(left -> left.compareTo(limit) < 0)
-                    .ifPresent(left -> facts.add("The exam closes in " + DurationText.of(left)
-                            + ", so you will not have the full time."));
+                    .ifPresent(left -> facts.add(
+                            "The exam closes in " + DurationText.of(left) + ", so you will not have the full time."));
         });
         if (given.exam().closesAdvisor()) {
             facts.add("The advisor and workshops are closed to you until you submit.");

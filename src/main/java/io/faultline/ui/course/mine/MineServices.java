@@ -9,4 +9,5 @@ import java.time.InstantSource;
 
 /// What the learner's cards ask.
 @SpringComponent
-record MineServices(Assignments assignments, Gradebook gradebook, Workbench workbench, Labs labs, InstantSource clock) {}
+record MineServices(
+        Assignments assignments, Gradebook gradebook, Workbench workbench, Labs labs, InstantSource clock) {}

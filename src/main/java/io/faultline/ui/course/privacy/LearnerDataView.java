@@ -53,7 +53,8 @@ class LearnerDataView extends Div implements BeforeEnterObserver {
 
     static final String PERSON = "person";
 
-    private static final String BACKUPS = "Existing backups, downloaded files and a learning platform keep their copies.";
+    private static final String BACKUPS =
+            "Existing backups, downloaded files and a learning platform keep their copies.";
 
     private final Desk desk;
     private final LearnerData data;
@@ -73,7 +74,8 @@ class LearnerDataView extends Div implements BeforeEnterObserver {
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        var target = new Target(desk.classAt(event), new PersonId(Desk.number(event, PERSON).orElseThrow()));
+        var target = new Target(
+                desk.classAt(event), new PersonId(Desk.number(event, PERSON).orElseThrow()));
         show(target, find(target).orElseThrow(NotFoundException::new));
     }
 
@@ -163,14 +165,21 @@ class LearnerDataView extends Div implements BeforeEnterObserver {
     }
 
     private Section deletion(Target target) {
-        var button = button("Delete learner…", () -> withCurrent(target, learner -> new Question(
-                        "Delete " + learner.name() + "?",
-                        "This deletes the account with " + DeletionTexts.work(learner.counts())
-                                + ". The learner is signed out at once. " + auditWarning(target) + UndoNotice.HINT,
-                        "Cancel",
-                        "Delete learner",
-                        () -> report(target, data.delete(target.courseClass().id(), target.id())))
-                .open()));
+        var button = button(
+                "Delete learner…",
+                () -> withCurrent(
+                        target,
+                        learner -> new Question(
+                                        "Delete " + learner.name() + "?",
+                                        "This deletes the account with " + DeletionTexts.work(learner.counts())
+                                                + ". The learner is signed out at once. " + auditWarning(target)
+                                                + UndoNotice.HINT,
+                                        "Cancel",
+                                        "Delete learner",
+                                        () -> report(
+                                                target,
+                                                data.delete(target.courseClass().id(), target.id())))
+                                .open()));
         button.addClassName("hot");
         return section(
                 "Delete",
@@ -185,19 +194,28 @@ class LearnerDataView extends Div implements BeforeEnterObserver {
             Said.done(undo.undo(action.id()).orElse("The learner has been restored."));
             refresh(target);
         });
-        var erase = button("Delete permanently now…", () -> withCurrent(target, learner -> new Question(
-                        "Delete " + learner.name() + " permanently?",
-                        "This deletes the account with " + DeletionTexts.work(learner.counts())
-                                + ", and redacts the audit log. " + auditWarning(target) + "It cannot be undone.",
-                        "Cancel",
-                        "Delete permanently",
-                        () -> report(target, data.deleteNow(target.courseClass().id(), target.id())))
-                .open()));
+        var erase = button(
+                "Delete permanently now…",
+                () -> withCurrent(
+                        target,
+                        learner -> new Question(
+                                        "Delete " + learner.name() + " permanently?",
+                                        "This deletes the account with " + DeletionTexts.work(learner.counts())
+                                                + ", and redacts the audit log. " + auditWarning(target)
+                                                + "It cannot be undone.",
+                                        "Cancel",
+                                        "Delete permanently",
+                                        () -> report(
+                                                target,
+                                                data.deleteNow(
+                                                        target.courseClass().id(), target.id())))
+                                .open()));
         erase.addClassName("hot");
         return section(
                 "Deletion scheduled",
                 new Paragraph(action.doneBy() + " deleted this learner, who is now hidden and cannot sign in. The data "
-                        + "will be deleted permanently on " + LocalTimes.ofBrowser().inFull(action.expiresAt()) + ". "
+                        + "will be deleted permanently on "
+                        + LocalTimes.ofBrowser().inFull(action.expiresAt()) + ". "
                         + BACKUPS),
                 actions(restore, erase));
     }

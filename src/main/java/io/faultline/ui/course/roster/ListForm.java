@@ -20,7 +20,6 @@ import java.util.function.Consumer;
 /// Where a list is pasted, or a file of one is dropped.
 final class ListForm extends Div {
 
-
     private final TextArea text = new TextArea("Learner list");
     private final Told told = new Told();
     private final Select<CodePage> letters = new Select<>();

@@ -108,10 +108,7 @@ final class PreviewPane extends Div {
         if (rows.isEmpty()) {
             return;
         }
-        var group = new Group(
-                "new",
-                rows.size() + " new",
-                "Each learner gets an account and a one-time sign-in code.");
+        var group = new Group("new", rows.size() + " new", "Each learner gets an account and a one-time sign-in code.");
         rows.forEach(row -> group.add(
                 row.entry().line(),
                 row.entry().name(),
@@ -124,7 +121,8 @@ final class PreviewPane extends Div {
         if (rows.isEmpty()) {
             return;
         }
-        var group = new Group("changed", rows.size() + " changed", "Their sign-in codes and recovery phrases do not change.");
+        var group = new Group(
+                "changed", rows.size() + " changed", "Their sign-in codes and recovery phrases do not change.");
         rows.forEach(row -> group.add(row.entry().line(), row.person().name(), row.says()));
         add(group);
     }

@@ -58,8 +58,8 @@ final class RosterActions {
                         effect + " The code is shown only once.",
                         "Cancel",
                         "Issue code",
-                        () -> showCodes.accept(List.of(
-                                services.members().issueCode(in.id(), row.person().id()))))
+                        () -> showCodes.accept(List.of(services.members()
+                                .issueCode(in.id(), row.person().id()))))
                 .open();
     }
 

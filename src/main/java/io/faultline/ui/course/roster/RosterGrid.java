@@ -107,8 +107,8 @@ final class RosterGrid extends Grid<RosterMember> {
 
     /// A class that joined by its code has none of the ids that a list brings.
     void hideUnused(List<RosterMember> all) {
-        identities.forEach((column, value) -> column.setVisible(
-                all.stream().anyMatch(row -> !value.apply(row.member().identity()).isEmpty())));
+        identities.forEach((column, value) -> column.setVisible(all.stream()
+                .anyMatch(row -> !value.apply(row.member().identity()).isEmpty())));
     }
 
     void show(List<RosterMember> rows) {

@@ -17,7 +17,8 @@ final class SignInCodeFile {
     /// Returns a name, a code and a link per line, separated by tabs.
     static String lines(List<NewLearner> codes, String server) {
         return codes.stream()
-                .map(issued -> String.join("\t", pastedName(issued), issued.code().printed(), link(issued, server)))
+                .map(issued ->
+                        String.join("\t", pastedName(issued), issued.code().printed(), link(issued, server)))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -47,7 +47,14 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
     private final Undo undo;
 
     ClassSettingsView(
-            Desk desk, Courses courses, ClassLifecycle lifecycle, Assignments assignments, StaffSection staff, ClassDeletion deletion, AuditTrail auditTrail, Undo undo) {
+            Desk desk,
+            Courses courses,
+            ClassLifecycle lifecycle,
+            Assignments assignments,
+            StaffSection staff,
+            ClassDeletion deletion,
+            AuditTrail auditTrail,
+            Undo undo) {
         this.desk = desk;
         this.courses = courses;
         this.lifecycle = lifecycle;
@@ -73,7 +80,9 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
         add(staff.create(access));
         var platform = new Anchor(Desk.path(courseClass, "platform"), "Show link, roster and grade return");
         platform.addClassName("btn");
-        add(new SettingsSection("Learning platform", "A class can be linked to a course in Moodle or another LTI 1.3 platform.").with(platform));
+        add(new SettingsSection(
+                        "Learning platform", "A class can be linked to a course in Moodle or another LTI 1.3 platform.")
+                .with(platform));
         if (access.allows(ClassPermission.EXPORT)) {
             add(new SettingsSection(
                             "Next term",
@@ -93,15 +102,17 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
         name.setValue(courseClass.name());
         name.setManualValidation(true);
         name.setValueChangeMode(ValueChangeMode.EAGER);
-        var save = button("Rename", () -> lifecycle
-                .rename(courseClass.id(), name.getValue())
-                .ifPresentOrElse(
-                        reason -> {
-                            name.setErrorMessage(reason);
-                            name.setInvalid(true);
-                            name.focus();
-                        },
-                        () -> done("The class was renamed.")));
+        var save = button(
+                "Rename",
+                () -> lifecycle
+                        .rename(courseClass.id(), name.getValue())
+                        .ifPresentOrElse(
+                                reason -> {
+                                    name.setErrorMessage(reason);
+                                    name.setInvalid(true);
+                                    name.focus();
+                                },
+                                () -> done("The class was renamed.")));
         save.addClickShortcut(Key.ENTER).listenOn(name);
         return new SettingsSection("Name", "Learners see the name with their assignments.").with(name, save);
     }
@@ -115,17 +126,22 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
     }
 
     private SettingsSection archived(CourseClass courseClass) {
-        return new SettingsSection("Archive", "This class is archived. A restored class stays closed until you reopen it.")
-                .with(button("Restore class", () -> {
-                    lifecycle.restore(courseClass.id());
-                    done("The class was restored.");
-                }), new DeleteClassButton(deletion, auditTrail, undo, courseClass));
+        return new SettingsSection(
+                        "Archive", "This class is archived. A restored class stays closed until you reopen it.")
+                .with(
+                        button("Restore class", () -> {
+                            lifecycle.restore(courseClass.id());
+                            done("The class was restored.");
+                        }),
+                        new DeleteClassButton(deletion, auditTrail, undo, courseClass));
     }
 
     private void confirmArchive(CourseClass courseClass) {
         var all = assignments.of(courseClass.id());
-        long learners = courses.roster(courseClass.id()).stream().filter(Member::isIn).count();
-        long unreleased = all.stream().filter(assignment -> !assignment.isReleased()).count();
+        long learners =
+                courses.roster(courseClass.id()).stream().filter(Member::isIn).count();
+        long unreleased =
+                all.stream().filter(assignment -> !assignment.isReleased()).count();
         String text = "It has " + Count.learners(learners) + " and " + Count.of(all.size(), "assignment", "assignments")
                 + (unreleased == 0 ? "" : ", " + unreleased + " with unreleased grades")
                 + ". Learners can view their work but not continue it, and nobody can change grades. "

@@ -80,7 +80,9 @@ final class CopyClassDialog extends Dialog {
             Dates dates = plan.shift(assignment.dates());
             var shifted = new Span("Opens " + times.inFull(dates.opensAt())
                     + dates.dueAt().map(due -> "; due " + times.inFull(due)).orElse("")
-                    + dates.closesAt().map(end -> "; closes " + times.inFull(end)).orElse(""));
+                    + dates.closesAt()
+                            .map(end -> "; closes " + times.inFull(end))
+                            .orElse(""));
             shifted.addClassNames("dim", "s");
             preview.add(new ListItem(new Span(assignment.title()), shifted));
         }));

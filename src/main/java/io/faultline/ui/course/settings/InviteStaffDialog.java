@@ -2,6 +2,7 @@ package io.faultline.ui.course.settings;
 
 import static io.faultline.ui.course.settings.SettingsSection.button;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.dialog.Dialog;
@@ -20,7 +21,6 @@ import io.faultline.ui.course.WayIn;
 import io.faultline.ui.shell.CopyButton;
 import io.faultline.ui.shell.signin.StaffInvitationView;
 import java.net.URI;
-import com.vaadin.flow.component.Component;
 
 /// Asks whom to invite in which role, and then shows the link once.
 final class InviteStaffDialog extends Dialog {
@@ -52,7 +52,9 @@ final class InviteStaffDialog extends Dialog {
                 removeAll();
                 getFooter().removeAll();
                 // Only the browser knows under which name this server is reached.
-                UI.getCurrent().getPage().fetchCurrentURL(url -> showLink(WayIn.of(URI.create(url.toString())), secret));
+                UI.getCurrent()
+                        .getPage()
+                        .fetchCurrentURL(url -> showLink(WayIn.of(URI.create(url.toString())), secret));
             }
             case InvitationResult.Refused(var reason) -> {
                 recipient.setErrorMessage(reason);

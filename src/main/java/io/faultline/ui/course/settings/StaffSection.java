@@ -114,7 +114,8 @@ final class StaffSection {
     }
 
     private void confirmLeaving(CourseClass courseClass) {
-        Runnable leave = () -> staff.leave(courseClass.id()).ifPresentOrElse(Said::done, () -> Desk.go("/" + Desk.TEACH));
+        Runnable leave =
+                () -> staff.leave(courseClass.id()).ifPresentOrElse(Said::done, () -> Desk.go("/" + Desk.TEACH));
         String text = "You lose access to it. To return, you need a new invitation from an owner.";
         new Question("Leave “" + courseClass.name() + "”?", text, "Cancel", "Leave class", leave).open();
     }

@@ -80,7 +80,9 @@ public class AccountView extends Div implements BeforeEnterObserver {
                         button("End session", visitor::signOut)));
         parts.addClassName("sign-ins");
         removeAll();
-        add(new Doorway("You are a guest").say(expiry).put(arrival.organizationButton(Optional.empty(), Optional.empty()), parts));
+        add(new Doorway("You are a guest")
+                .say(expiry)
+                .put(arrival.organizationButton(Optional.empty(), Optional.empty()), parts));
     }
 
     private static Anchor link(String text, String route) {

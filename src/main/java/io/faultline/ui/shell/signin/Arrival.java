@@ -19,7 +19,8 @@ import java.net.URI;
 import java.util.Optional;
 import org.springframework.security.web.savedrequest.HttpSessionRequestCache;
 
-/// Lets somebody in, and leads them where they wanted to go. The page is loaded anew, since the session has a new id.
+/// Lets somebody in, and leads them where they wanted to go. The page is loaded anew, since the session has a new
+/// id.
 @SpringComponent
 class Arrival implements SessionEntry {
 
@@ -83,7 +84,8 @@ class Arrival implements SessionEntry {
         return wished.or(() -> turnedAway).orElse("/");
     }
 
-    /// Drops a requested attempt or result page. It belongs to an earlier user of this browser if the account is new.
+    /// Drops a requested attempt or result page. It belongs to an earlier user of this browser if the account is
+    /// new.
     void forgetRequestedAttempt() {
         var request = VaadinServletRequest.getCurrent();
         var response = VaadinServletResponse.getCurrent();

@@ -93,7 +93,10 @@ public class JoinView extends Div implements BeforeEnterObserver {
     private void askSignInCode(String givenCode) {
         show(new Doorway("Sign in for the first time")
                 .say("Enter the personal sign-in code from your instructor. You then get your own recovery phrase.")
-                .put(ways(Method.SIGN_IN_CODE), new FirstSignInForm(joining, givenCode, this::accepted), guestOption()));
+                .put(
+                        ways(Method.SIGN_IN_CODE),
+                        new FirstSignInForm(joining, givenCode, this::accepted),
+                        guestOption()));
     }
 
     private void askKey(String typedCode, String typedName) {
@@ -132,7 +135,10 @@ public class JoinView extends Div implements BeforeEnterObserver {
         if (!accepted.hasAttempts()) {
             arrival.forgetRequestedAttempt();
         }
-        showPhrase(accepted.admission(), accepted.phrase(), Optional.of(accepted.into().code()));
+        showPhrase(
+                accepted.admission(),
+                accepted.phrase(),
+                Optional.of(accepted.into().code()));
     }
 
     private void showPhrase(Admission admission, ReturnKey phrase, Optional<JoinCode> classCode) {

@@ -55,9 +55,11 @@ public class StaffInvitationView extends Div implements BeforeEnterObserver {
         var page = new Doorway("Join the staff of “" + invitation.className() + "”")
                 .say("You are invited with the role " + invitation.role().label() + ".");
         if (visitor.teaches()) {
-            var accept = new NativeButton("Accept invitation", _ -> invitations
-                    .accept(secret)
-                    .ifPresentOrElse(id -> UI.getCurrent().navigate("teach/" + id.value()), this::showInvalid));
+            var accept = new NativeButton(
+                    "Accept invitation",
+                    _ -> invitations
+                            .accept(secret)
+                            .ifPresentOrElse(id -> UI.getCurrent().navigate("teach/" + id.value()), this::showInvalid));
             accept.addClassNames("btn", "primary", "big");
             String account = visitor.person().map(Person::name).orElse("");
             add(page.put(new Paragraph("You are signed in as " + account + "."), accept));

@@ -62,7 +62,8 @@ final class LabCard extends Article {
         }
     }
 
-    /// Returns the objectives and prerequisites as one element, which is much less to send than a component for each.
+    /// Returns the objectives and prerequisites as one element, which is much less to send than a component for
+    /// each.
     private static Html outline(LearningPath.Item item, List<LearningPath.Item> prerequisites, CatalogVisitor visitor) {
         var details = new Element("details");
         details.appendElement("summary").text(prerequisites.isEmpty() ? "Objectives" : "Objectives and prerequisites");

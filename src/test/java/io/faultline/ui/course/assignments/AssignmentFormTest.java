@@ -25,7 +25,8 @@ class AssignmentFormTest {
         Lab first = lab(folder.resolve("a"), "scoring: { exam: [1.0, 0.8] }");
         Lab second = lab(folder.resolve("b"), "scoring: { exam: [1.0, 0.5, 0.25] }");
         Lab withoutExam = lab(folder.resolve("c"), "modes: [guided]");
-        var form = new AssignmentForm(List.of(first), new ExamFields(List.of(), List.of()), new LocalTimes(ZoneOffset.UTC), Instant.EPOCH);
+        var form = new AssignmentForm(
+                List.of(first), new ExamFields(List.of(), List.of()), new LocalTimes(ZoneOffset.UTC), Instant.EPOCH);
         chooseExam(form);
         assertThat(rule(form)).isEqualTo(new AttemptRule(2, List.of(1.0, 0.8)));
 

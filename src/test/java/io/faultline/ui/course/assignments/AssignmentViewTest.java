@@ -98,7 +98,8 @@ class AssignmentViewTest extends SpringBrowserlessTest {
                 needs: { unplannedHostFailure: yes }
                 have: { hosts: 3, sharedStorage: yes }
                 """);
-        Lab lab = DecisionLab.of(scenario, "Night shift", "The bakery must not stop.", DecisionLab.rubric("9 Says why"));
+        Lab lab =
+                DecisionLab.of(scenario, "Night shift", "The bakery must not stop.", DecisionLab.rubric("9 Says why"));
         labs.keep(lab);
         var plan = new AssignmentPlan(
                 lab.id(),

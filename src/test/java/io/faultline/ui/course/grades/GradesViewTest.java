@@ -129,7 +129,10 @@ class GradesViewTest extends SpringBrowserlessTest {
         click("Save weights");
         sortBy(1);
         assertThat(names()).containsExactly("Zoë Adler", "Ann Zed");
-        assertThat(beans.getBean(Assignments.class).of(courseClass.id()).getLast().weight())
+        assertThat(beans.getBean(Assignments.class)
+                        .of(courseClass.id())
+                        .getLast()
+                        .weight())
                 .isEqualByComparingTo("4");
     }
 

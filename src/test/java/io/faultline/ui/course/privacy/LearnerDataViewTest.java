@@ -86,8 +86,7 @@ class LearnerDataViewTest extends SpringBrowserlessTest {
         Desk.go(Desk.path(courseClass, "learner", learner));
 
         click("Export data");
-        assertThat(find(Anchor.class).all())
-                .anyMatch(link -> link.getText().startsWith("Download learner-" + learner));
+        assertThat(find(Anchor.class).all()).anyMatch(link -> link.getText().startsWith("Download learner-" + learner));
         click("Delete learner…");
         assertThat(paragraphs()).anyMatch(text -> text.contains("0 attempts") && text.endsWith(UndoNotice.HINT));
         click("Delete learner");
@@ -110,10 +109,15 @@ class LearnerDataViewTest extends SpringBrowserlessTest {
         CourseClass open = createClass("Class deletion");
         var refused = new DeleteClassButton(deletion, trail, undo, open);
         UI.getCurrent().add(refused);
-        assertThat(find(NativeButton.class).withText("Delete class…").single().isEnabled()).isFalse();
+        assertThat(find(NativeButton.class).withText("Delete class…").single().isEnabled())
+                .isFalse();
         refused.removeFromParent();
-        sql.sql("update course_class set archived_at = created_at where id = ?").param(open.id().value()).update();
-        UI.getCurrent().add(new DeleteClassButton(deletion, trail, undo, courses.access(open.id()).courseClass()));
+        sql.sql("update course_class set archived_at = created_at where id = ?")
+                .param(open.id().value())
+                .update();
+        UI.getCurrent()
+                .add(new DeleteClassButton(
+                        deletion, trail, undo, courses.access(open.id()).courseClass()));
 
         click("Delete class…");
         assertThat(paragraphs()).anyMatch(text -> text.startsWith("This deletes 0 assignments and 0 learners"));
@@ -125,7 +129,10 @@ class LearnerDataViewTest extends SpringBrowserlessTest {
 
     private CourseClass createClass(String name) {
         courses.createClass(courses.courses().getFirst().id(), name);
-        return courses.classes().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+        return courses.classes().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void click(String label) {

@@ -26,7 +26,8 @@ class MergePreviewPaneTest {
         RosterMember kept = row(1, "Zoë", new Identity("007", "", "", "A", ""), LearnerStatus.NOT_SIGNED_IN);
         RosterMember merged = row(2, "Zoe L", new Identity("8", "", "", "A", ""), LearnerStatus.HAS_PHRASE);
         var preview = new MergePreview(
-                new MergeRequest(new ClassId(1), kept.person().id(), merged.person().id(), false),
+                new MergeRequest(
+                        new ClassId(1), kept.person().id(), merged.person().id(), false),
                 kept,
                 merged,
                 new LearnerWork(1, 0, 2, 0),

@@ -21,8 +21,8 @@ class PreviewWordsTest {
 
     private static final Person ZOE = new Person(new PersonId(2), "Zoë", Role.LEARNER);
     private static final RosterRow NEW = new RosterRow.New(entry(1, "Ada"));
-    private static final RosterRow CHANGED = new RosterRow.Changed(
-            entry(2, "Zoë"), ZOE, Identity.NONE, Identity.NONE, true, "re-enrolled");
+    private static final RosterRow CHANGED =
+            new RosterRow.Changed(entry(2, "Zoë"), ZOE, Identity.NONE, Identity.NONE, true, "re-enrolled");
     private static final RosterRow SAME = new RosterRow.Same(entry(3, "Cy"), ZOE);
     private static final RosterRow UNCLEAR =
             new RosterRow.Ambiguous(entry(4, "Bo"), List.of(ZOE), true, "Another line has the same name.");

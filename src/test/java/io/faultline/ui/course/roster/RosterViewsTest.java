@@ -15,7 +15,6 @@ import io.faultline.Application;
 import io.faultline.account.FirstInstructor;
 import io.faultline.account.Person;
 import io.faultline.account.Role;
-import io.faultline.ui.course.Told;
 import io.faultline.course.Courses;
 import io.faultline.course.RosterMembers;
 import io.faultline.course.Rosters;
@@ -24,6 +23,7 @@ import io.faultline.course.membership.LearnerStatus;
 import io.faultline.course.roster.RosterResult;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
+import io.faultline.ui.course.Told;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.signin.JoinView;
 import java.nio.charset.StandardCharsets;
@@ -98,7 +98,8 @@ class RosterViewsTest extends SpringBrowserlessTest {
         CourseClass one = newClass("Roster roles");
         rosters.add(one.id(), "Ada", "", "");
         go(Desk.path(one, "roster"));
-        assertThat(controls()).containsExactly("Export xlsx", "Import roster…", "Add learner…", "Issue new codes…", "actions");
+        assertThat(controls())
+                .containsExactly("Export xlsx", "Import roster…", "Add learner…", "Issue new codes…", "actions");
 
         update("update course_class set archived_at = created_at, closed_at = created_at where id = ?", one);
         assertThat(controls()).containsExactly("Export xlsx");
@@ -120,7 +121,8 @@ class RosterViewsTest extends SpringBrowserlessTest {
         test(find(NativeButton.class).withText("Continue").single()).click();
 
         assertThat(find(Paragraph.class).all())
-                .anyMatch(text -> text.getText().contains(one.code().printed() + " and these four words to sign in as Ada"));
+                .anyMatch(text ->
+                        text.getText().contains(one.code().printed() + " and these four words to sign in as Ada"));
         assertThat(status(one)).isEqualTo(LearnerStatus.HAS_PHRASE);
     }
 
