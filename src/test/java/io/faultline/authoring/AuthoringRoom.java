@@ -82,8 +82,12 @@ public final class AuthoringRoom {
                 "solutions/wrong-c.yaml", "mustFail: [drained]\nscript: [Get-VM]\n"));
     }
 
+    public static byte[] smallLabZip() {
+        return LabZip.write(smallLab());
+    }
+
     String upload() {
-        return drafts.upload(LabZip.write(smallLab())).id();
+        return drafts.upload(smallLabZip()).id();
     }
 
     /// Publishes a new small lab to the first class, also for practice.

@@ -2,10 +2,14 @@ package io.faultline.course;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Database;
+import io.faultline.account.Person;
 import io.faultline.authoring.AuthoringRoom;
+import io.faultline.course.access.ExternalEnrollment;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.StartResult;
+import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.StaffRole;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.ServerHeartbeat;
 import io.faultline.course.marks.MarkGiven;
@@ -57,6 +61,7 @@ public final class SchoolDay {
         room.atTheDesk();
         new AuthoringRoom(room).publishSmallLab();
         exam();
+        staff();
     }
 
     /// And again.
@@ -122,6 +127,15 @@ public final class SchoolDay {
         room.get(ServerHeartbeat.class).beat();
         room.accounts.clock.pass(Duration.ofMinutes(1));
         room.get(ServerHeartbeat.class).beat();
+    }
+
+    private void staff() {
+        ClassId id = room.theClass().id();
+        room.get(StaffInvitations.class).invite(id, StaffRole.INSTRUCTOR, name("Colleague"));
+        Person assistant = room.accounts.instructor(name("Assistant"));
+        room.get(ExternalEnrollment.class).addStaff(room.theClass(), assistant, StaffRole.ASSISTANT);
+        room.atTheDesk();
+        room.get(ClassStaff.class).remove(id, assistant.id());
     }
 
     private void retry() {

@@ -1,0 +1,347 @@
+package io.faultline.journeys;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.faultline.journeys.JoinIT.button;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsVisibleOptions;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+import io.faultline.authoring.AuthoringRoom;
+import io.faultline.database.DataFolder;
+import io.faultline.database.RecoveringDataSource;
+import io.faultline.testing.TestLtiPlatform;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// A whole term with two instructors and three learners. Ana and Bo come from a learning platform, and Cy from an
+/// imported list.
+class TermIT extends Journey {
+
+    private static final double SLOW_MILLIS = 120_000;
+    private static final IsVisibleOptions SLOW = new IsVisibleOptions().setTimeout(SLOW_MILLIS);
+    private static final String EXAM = "Final exam";
+    private static final String PASSWORD = "two nodes and a witness";
+    private static final String QUESTION = "Why drain a node first?";
+
+    private final List<String> accessibility = new ArrayList<>();
+    private final Page colleague = anotherVisitor();
+    private final Page ana = anotherVisitor();
+    private final Page bo = anotherVisitor();
+    private final Page cy = anotherVisitor();
+
+    @TempDir
+    private Path data;
+
+    private FaultlineServer server;
+    private TestLtiPlatform platform;
+
+    @AfterEach
+    void stop() {
+        platform.close();
+        server.close();
+    }
+
+    @Test
+    void aTermFromTheRosterToTheNextTerm() {
+        server = FaultlineServer.on(data);
+        platform = new TestLtiPlatform(server.url());
+        platform.addUser("2", "Olga Owner", TestLtiPlatform.INSTRUCTOR);
+        platform.addUser("3", "Ana Zeller", TestLtiPlatform.LEARNER);
+        platform.addUser("4", "Bo Adler", TestLtiPlatform.LEARNER);
+        Desk.signIn(page, server);
+
+        linkPlatform();
+        String signInCode = fillRoster();
+        inviteColleague();
+        publishOwnLab();
+        createExam();
+        sitExam(signInCode);
+        markAndRelease();
+        checkTotalsAndPlatform();
+        copyToNextTerm();
+        deleteLearner();
+
+        Assertions.assertThat(accessibility).isEmpty();
+    }
+
+    private void linkPlatform() {
+        var settings = platform.settings();
+        link(page, "Learning platforms").click();
+        button(page, "Register platform…").click();
+        field(page, "Name").fill(settings.name());
+        field(page, "Issuer").fill(settings.issuer());
+        field(page, "Client ID").fill(settings.clientId());
+        field(page, "Deployment IDs").fill(TestLtiPlatform.DEPLOYMENT_ID);
+        field(page, "Key set URL").fill(settings.keySetUrl());
+        field(page, "Token URL").fill(settings.tokenUrl());
+        field(page, "Authorization URL").fill(settings.authorizationUrl());
+        button(page, "Register").click();
+        assertThat(page.getByText(settings.name()).first()).isVisible();
+
+        launch(page, "2", TestLtiPlatform.PLAIN_LAUNCH);
+        page.getByLabel("First class").check();
+        button(page, "Link class").click();
+        page.waitForURL("**/teach/1**");
+    }
+
+    /// Returns Cy's personal sign-in code.
+    private String fillRoster() {
+        go(page, "/teach/1/platform");
+        button(page, "Synchronize roster…").click();
+        button(page, "Apply").click();
+        assertThat(page.getByText("The roster has been synchronized.")).isVisible();
+        go(page, "/teach/1/roster/list");
+        page.getByLabel("Learner list").fill("Name,Email address\nCy van Moor,cy@example.org\n");
+        page.getByRole(AriaRole.BUTTON, named("^Add 1")).click();
+        String code = page.locator(".key-cards .key").textContent();
+        button(page, "Done").click();
+        go(page, "/teach/1/roster");
+        page.getByLabel("Only people on the roster can join").check();
+        assertThat(page.getByText("Ana Zeller").first()).isVisible();
+
+        go(cy, "/join?code=" + server.classCode());
+        cy.getByLabel("Your name").fill("Moor, Cy");
+        button(cy, "Join").click();
+        assertThat(cy.getByText(Pattern.compile("roster")).first()).isVisible();
+        assertThat(cy.locator(".identity")).hasCount(0);
+        return code;
+    }
+
+    private void inviteColleague() {
+        go(page, "/teach/1/settings");
+        button(page, "Invite…").click();
+        field(page, "Name or email address").fill("ines@example.org");
+        button(page, "Create link").click();
+        colleague.navigate(field(page, "Invitation link").inputValue());
+        button(page, "Done").click();
+        check(page, "term-settings");
+        field(colleague, "Your name").fill("Ines Roth");
+        field(colleague, "Password").fill(PASSWORD);
+        field(colleague, "Confirm password").fill(PASSWORD);
+        check(colleague, "term-invitation");
+        button(colleague, "Create account").click();
+        assertThat(colleague.getByText("Your role: Instructor")).isVisible();
+    }
+
+    private void publishOwnLab() {
+        link(colleague, "Own labs").click();
+        colleague
+                .waitForFileChooser(() -> colleague.getByText("Upload zip…").click())
+                .setFiles(new FilePayload("drain.zip", "application/zip", AuthoringRoom.smallLabZip()));
+        Locator text = field(colleague, "Text of lab.yaml");
+        assertThat(text).hasValue(Pattern.compile("Drain a node"));
+        String withQuestion = text.inputValue().replace("points: 100", "points: 90").replace("guards:", """
+                  - id: why
+                    step: drain
+                    points: 10
+                    answer: { kind: text, min: 10, ask: "%s" }
+                    rubric:
+                      - { id: roles, points: 6, text: Says that the roles move away }
+                      - { id: downtime, points: 4, text: Says that there is no downtime }
+                    fail: "Nothing was written."
+                guards:""".formatted(QUESTION));
+        text.fill(withQuestion);
+        edit("text/drain.md", "2. ::task[Explain why.]{checks=why}\n");
+        edit("solutions/golden.yaml", "- answer: { why: The roles move away first. }\n");
+        button(colleague, "Publish").click();
+        assertThat(colleague.getByText("Revision 1 is published.")).isVisible(SLOW);
+        check(colleague, "term-lab-editor");
+    }
+
+    private void edit(String file, String addition) {
+        assertThat(colleague.getByText("Saved", new Page.GetByTextOptions().setExact(true))).isVisible();
+        colleague.getByText(file).first().click();
+        Locator text = field(colleague, "Text of " + file);
+        assertThat(text).not().isEmpty();
+        text.fill(text.inputValue() + addition);
+    }
+
+    private void createExam() {
+        go(colleague, "/teach/1/assignments/new");
+        colleague.locator(".assignment-form vaadin-select").first().click();
+        colleague.getByRole(AriaRole.OPTION, named("Drain a node in Köln")).click();
+        colleague.getByRole(AriaRole.RADIO, named("^Exam")).check();
+        field(colleague, "Title").fill(EXAM);
+        colleague.getByLabel("Time limit").fill("30");
+        button(colleague, "Create assignment").click();
+        colleague.waitForURL("**/assignments/1");
+
+        page.navigate(platform.courseUrl("2"));
+        link(page, TestLtiPlatform.SELECT_CONTENT).click();
+        var picker = page.frameLocator("iframe");
+        picker.getByLabel(EXAM).check();
+        picker.getByText("Add to course").click();
+        page.waitForCondition(() -> !platform.activities().isEmpty());
+    }
+
+    private void sitExam(String signInCode) {
+        go(cy, "/join?first=" + signInCode);
+        button(cy, "Continue").click();
+        button(cy, "I have written it down").click();
+        start(cy);
+        Hands.withMouse(cy).handIn();
+
+        launch(bo, "4", EXAM);
+        start(bo);
+        drain(bo);
+        Hands.withMouse(bo).handIn();
+
+        launch(ana, "3", EXAM);
+        start(ana);
+        drain(ana);
+        String attempt = ana.url();
+        restartAfterTwoHours();
+
+        launch(ana, "3", EXAM);
+        ana.navigate(attempt);
+        assertThat(ana.locator("command-line [role=log]")).containsText("Suspend-ClusterNode HV01");
+        assertThat(ana.locator(".time-left")).containsText(Pattern.compile("Time left: 2\\d:\\d\\d"));
+        Locator card = ana.getByRole(AriaRole.GROUP, named(QUESTION)).first();
+        card.locator("textarea").fill("So that its roles move away.");
+        card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Save")).click();
+        Hands.withMouse(ana).handIn();
+    }
+
+    private static void start(Page learner) {
+        learner.getByRole(AriaRole.BUTTON, named("^Start.*: " + EXAM)).click();
+        button(learner, "Start exam").click();
+        assertThat(learner.locator(".time-left")).containsText("Time left");
+    }
+
+    private static void drain(Page learner) {
+        LabByConsoleIT.type(learner, "Suspend-ClusterNode HV01");
+        assertThat(learner.locator("command-line [role=log]")).containsText("Paused");
+    }
+
+    /// Kills the server, and moves the stored times back so that it has been down for longer than the exam lasts.
+    private void restartAfterTwoHours() {
+        String port = String.valueOf(URI.create(server.url()).getPort());
+        server.kill();
+        try (var database = RecoveringDataSource.open(new DataFolder(data))) {
+            for (String column : List.of("assignment.opens_at", "assigned_attempt.opened_at", "server_heartbeat.beat_at")) {
+                JdbcClient.create(database)
+                        .sql("update %s set %s = %2$s - interval '2' hour".formatted((Object[]) column.split("\\.", 2)))
+                        .update();
+            }
+        }
+        server = FaultlineServer.started(FaultlineServer.command(
+                FaultlineServer.jvm("run"), List.of("run", "--port", port, "--data", data.toString())));
+        Desk.signInAgain(page, server);
+        go(colleague, "/teach");
+        field(colleague, "Name").fill("Ines Roth");
+        field(colleague, "Password").fill(PASSWORD);
+        colleague.keyboard().press("Enter");
+        colleague.waitForURL("**/teach");
+    }
+
+    private void markAndRelease() {
+        go(colleague, "/teach/1/marking/1");
+        assertThat(colleague.getByText("So that its roles move away.").first()).isVisible();
+        colleague.locator("body").press("1");
+        assertThat(colleague.getByLabel("Points")).hasValue("6");
+        colleague.keyboard().press("Control+Enter");
+        assertThat(colleague.getByText("1 of 1 answer graded")).isVisible();
+        Assertions.assertThat(platform.services().scores()).as("before the release").isEmpty();
+
+        go(page, "/teach/1/grades/1");
+        button(page, "Release grades…").click();
+        button(page, "Release grades").click();
+        assertThat(button(page, "Hide grades…")).isVisible();
+    }
+
+    private void checkTotalsAndPlatform() {
+        go(page, "/teach/1/grades");
+        Locator rows = page.locator(".grade-matrix");
+        assertThat(rows).containsText(Pattern.compile("Bo Adler.*90.*Cy van Moor.*0.*Ana Zeller.*96", Pattern.DOTALL));
+        check(page, "gradebook");
+
+        page.waitForCondition(
+                () -> platform.services().scores().size() >= 2, new Page.WaitForConditionOptions().setTimeout(SLOW_MILLIS));
+        Assertions.assertThat(score("3")).contains("96");
+        Assertions.assertThat(score("4")).contains("90");
+    }
+
+    private Optional<String> score(String user) {
+        return platform.services().score(user, EXAM).map(BigDecimal::stripTrailingZeros).map(BigDecimal::toPlainString);
+    }
+
+    private void copyToNextTerm() {
+        go(page, "/teach/1/settings");
+        button(page, "Copy class…").click();
+        field(page, "Name of the copy").fill("Next term");
+        field(page, "First assignment opens on").fill(LocalDate.now(ZoneOffset.UTC).plusDays(182).toString());
+        assertThat(page.getByText(Pattern.compile("^Opens .*; due "))).isVisible();
+        check(page, "term-copy");
+        button(page, "Copy class").click();
+        page.waitForURL("**/teach/2/assignments");
+        go(colleague, "/teach/2/exam/2");
+        assertThat(colleague.getByLabel("Time limit")).hasValue("30");
+
+        go(page, "/teach/1/settings");
+        button(page, "Archive class…").click();
+        assertThat(page.getByText("It has 3 learners and 1 assignment.")).isVisible();
+        button(page, "Archive class").click();
+        assertThat(button(page, "Restore class")).isVisible();
+    }
+
+    private void deleteLearner() {
+        go(page, "/teach/1/roster");
+        page.getByRole(AriaRole.LINK, named("Export or delete.*Ana Zeller")).click();
+        button(page, "Delete learner…").click();
+        button(page, "Delete learner").click();
+        assertThat(page.getByText("Deletion scheduled").first()).isVisible();
+        go(page, "/teach/removed");
+        check(page, "term-removed");
+        page.getByRole(AriaRole.LINK, named("Ana Zeller")).click();
+        button(page, "Delete permanently now…").click();
+        button(page, "Delete permanently").click();
+        page.waitForURL("**/roster");
+
+        go(page, "/teach/1/audit");
+        button(page, "Verify integrity").click();
+        assertThat(page.getByText(Pattern.compile("^Verified: \\d+ entries are intact"))).isVisible();
+        assertThat(page.locator("main")).containsText("Bo Adler");
+        assertThat(page.locator("main")).not().containsText("Zeller");
+    }
+
+    private void launch(Page visitor, String user, String activity) {
+        visitor.navigate(platform.courseUrl(user));
+        link(visitor, activity).click();
+        visitor.waitForURL(url -> url.startsWith(server.url()) && !url.matches(".*/lti/(login|launch).*"));
+    }
+
+    private void go(Page visitor, String path) {
+        visitor.navigate(server.url() + path);
+    }
+
+    private void check(Page visitor, String name) {
+        picture(name, visitor);
+        accessibility.addAll(Axe.serious(visitor, name));
+    }
+
+    private static Locator field(Page visitor, String label) {
+        return visitor.getByLabel(label, new Page.GetByLabelOptions().setExact(true));
+    }
+
+    private static Locator link(Page visitor, String name) {
+        return visitor.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    private static Page.GetByRoleOptions named(String regex) {
+        return new Page.GetByRoleOptions().setName(Pattern.compile(regex));
+    }
+}
