@@ -74,24 +74,25 @@ public final class ExternalClasses {
         var learners = new LinkedHashMap<String, PersonId>();
         sql.sql("""
                 select i.subject, i.person_id from enrolment e join external_identity i on i.person_id = e.person_id
-                where e.class_id = ? and i.issuer = ? order by i.person_id, i.subject""")
-                .params(id.value(), issuer)
-                .query(row -> {
-                    learners.put(row.getString("subject"), new PersonId(row.getLong("person_id")));
-                });
+                where e.class_id = ? and i.issuer = ?
+                order by i.person_id, i.subject""").params(id.value(), issuer).query(row -> {
+            learners.put(row.getString("subject"), new PersonId(row.getLong("person_id")));
+        });
         return learners;
     }
 
     /// Changes the role of a member of the staff, in their own name.
     public void changeRole(ClassAccess access, Person member, StaffRole role) {
         staff.setRole(access.courseClass().id(), member.id(), role);
-        var changed = new Audit.Note(AuditKind.STAFF_CHANGED, AuditSubject.NONE, access.role().label(), role.label(), "");
+        var changed = new Audit.Note(
+                AuditKind.STAFF_CHANGED, AuditSubject.NONE, access.role().label(), role.label(), "");
         audit.append(access.courseClass(), member, List.of(changed));
     }
 
     /// Marks learners as withdrawn, in the name of the caller.
     public void withdraw(CourseClass from, List<Member> learners) {
-        learners.forEach(learner -> enrollments.leave(from.id(), learner.person().id(), clock.instant()));
+        learners.forEach(
+                learner -> enrollments.leave(from.id(), learner.person().id(), clock.instant()));
         audit.append(from, notes(AuditKind.LEARNER_LEFT, learners));
     }
 
@@ -109,7 +110,8 @@ public final class ExternalClasses {
 
     private static List<Audit.Note> notes(AuditKind kind, List<Member> learners) {
         return learners.stream()
-                .map(learner -> new Audit.Note(kind, AuditSubject.of(learner.person().id()), "", "", ""))
+                .map(learner ->
+                        new Audit.Note(kind, AuditSubject.of(learner.person().id()), "", "", ""))
                 .toList();
     }
 }

@@ -84,7 +84,8 @@ final class AccessTokens {
                 .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
                 .build());
         try {
-            return client.getTokenResponse(new OAuth2ClientCredentialsGrantRequest(registration)).getAccessToken();
+            return client.getTokenResponse(new OAuth2ClientCredentialsGrantRequest(registration))
+                    .getAccessToken();
         } catch (OAuth2AuthorizationException refused) {
             if (refused.getCause() instanceof ResourceAccessException unreachable) {
                 throw PlatformHttp.unreachable(platform.tokenUrl(), unreachable);
@@ -92,9 +93,11 @@ final class AccessTokens {
             if (refused.getCause() instanceof RestClientResponseException failed
                     && failed.getStatusCode().is5xxServerError()) {
                 throw new PlatformException(
-                        Kind.UNAVAILABLE, "The platform is unavailable (HTTP " + failed.getStatusCode().value() + ").");
+                        Kind.UNAVAILABLE,
+                        "The platform is unavailable (HTTP "
+                                + failed.getStatusCode().value() + ").");
             }
-            throw noToken(Json.shorten(refused.getError().getErrorCode(), 100));
+            throw noToken(PlatformJson.shorten(refused.getError().getErrorCode(), 100));
         } catch (HttpMessageConversionException unreadable) {
             throw noToken("unreadable response");
         }

@@ -33,10 +33,13 @@ final class AssignmentCopies implements ClassCopier {
             return;
         }
         // A copy within one class is a further assignment, not a replacement.
-        copies.forEach((source, copy) -> idsOf(source).forEach(id -> sql.sql("""
+        copies.forEach((source, copy) -> idsOf(source)
+                .forEach(id -> sql.sql("""
                 insert into lti_assignment_copy (copy_id, source_id)
                 select c.id, cast(? as bigint) from assignment c join assignment s on s.class_id <> c.class_id
-                where c.id = ? and s.id = ?""").params(id.value(), copy.value(), source.value()).update()));
+                where c.id = ? and s.id = ?""")
+                        .params(id.value(), copy.value(), source.value())
+                        .update()));
     }
 
     /// Returns the assignment of a class that an activity means: the one that it names, or a copy of that.
@@ -45,7 +48,9 @@ final class AssignmentCopies implements ClassCopier {
         return assignments.stream()
                 .filter(assignment -> assignment.id().equals(named))
                 .findFirst()
-                .or(() -> assignments.stream().filter(assignment -> idsOf(assignment.id()).contains(named)).findFirst());
+                .or(() -> assignments.stream()
+                        .filter(assignment -> idsOf(assignment.id()).contains(named))
+                        .findFirst());
     }
 
     /// Returns the IDs by which a platform may know an assignment, its own first.

@@ -31,7 +31,10 @@ final class CourseLinkRepository {
     }
 
     Optional<CourseLink> findByClass(ClassId id) {
-        return sql.sql("select * from lti_course where class_id = ?").param(id.value()).query(CourseLinkRepository::link).optional();
+        return sql.sql("select * from lti_course where class_id = ?")
+                .param(id.value())
+                .query(CourseLinkRepository::link)
+                .optional();
     }
 
     Optional<CourseLink> findByCourse(PlatformCourse course) {
@@ -72,19 +75,30 @@ final class CourseLinkRepository {
 
     /// Locks a link until the transaction ends, and returns whether it still exists.
     boolean lock(long id) {
-        return sql.sql("select id from lti_course where id = ? for update").param(id).query(Long.class).optional().isPresent();
+        return sql.sql("select id from lti_course where id = ? for update")
+                .param(id)
+                .query(Long.class)
+                .optional()
+                .isPresent();
     }
 
     Optional<String> findGradeRevision(long id) {
-        return sql.sql("select grade_revision from lti_course where id = ?").param(id).query(String.class).optional();
+        return sql.sql("select grade_revision from lti_course where id = ?")
+                .param(id)
+                .query(String.class)
+                .optional();
     }
 
     void setGradeRevision(long id, String revision) {
-        sql.sql("update lti_course set grade_revision = ? where id = ?").params(revision, id).update();
+        sql.sql("update lti_course set grade_revision = ? where id = ?")
+                .params(revision, id)
+                .update();
     }
 
     void setRosterSyncedAt(long id, Instant time) {
-        sql.sql("update lti_course set roster_synced_at = ? where id = ?").params(time.atOffset(ZoneOffset.UTC), id).update();
+        sql.sql("update lti_course set roster_synced_at = ? where id = ?")
+                .params(time.atOffset(ZoneOffset.UTC), id)
+                .update();
     }
 
     /// Returns the role with which a member of the staff last opened a class from a platform.
@@ -97,14 +111,17 @@ final class CourseLinkRepository {
     }
 
     void setStaffRole(ClassId classId, PersonId person, PlatformRole role) {
-        sql.sql("delete from lti_staff where class_id = ? and person_id = ?").params(classId.value(), person.value()).update();
+        sql.sql("delete from lti_staff where class_id = ? and person_id = ?")
+                .params(classId.value(), person.value())
+                .update();
         sql.sql("insert into lti_staff (class_id, person_id, platform_role) values (?, ?, ?)")
                 .params(classId.value(), person.value(), role.name())
                 .update();
     }
 
     private static List<String> details(PlatformCourse course) {
-        return List.of(course.title(), course.membersUrl(), course.lineItemsUrl(), String.join(" ", course.gradeScopes()));
+        return List.of(
+                course.title(), course.membersUrl(), course.lineItemsUrl(), String.join(" ", course.gradeScopes()));
     }
 
     private static CourseLink link(ResultSet row, int number) throws SQLException {
@@ -120,6 +137,7 @@ final class CourseLinkRepository {
                 row.getLong("id"),
                 new ClassId(row.getLong("class_id")),
                 course,
-                Optional.ofNullable(row.getObject("roster_synced_at", OffsetDateTime.class)).map(OffsetDateTime::toInstant));
+                Optional.ofNullable(row.getObject("roster_synced_at", OffsetDateTime.class))
+                        .map(OffsetDateTime::toInstant));
     }
 }

@@ -29,7 +29,8 @@ public final class CourseLinking {
     ///
     /// @param hasAccount whether the platform's user has an instructor account already
     /// @param linkable the unlinked classes that this account or the signed-in one owns
-    public record Choices(String platformName, String courseTitle, String userName, boolean hasAccount, List<CourseClass> linkable) {}
+    public record Choices(
+            String platformName, String courseTitle, String userName, boolean hasAccount, List<CourseClass> linkable) {}
 
     private final PlatformRepository platforms;
     private final LaunchRepository launches;
@@ -74,7 +75,10 @@ public final class CourseLinking {
                 launch.course().title(),
                 launch.user().name(),
                 accountOf(launch).isPresent(),
-                owners(launch, signedIn).stream().flatMap(owner -> linkableBy(owner).stream()).distinct().toList());
+                owners(launch, signedIn).stream()
+                        .flatMap(owner -> linkableBy(owner).stream())
+                        .distinct()
+                        .toList());
     }
 
     /// Returns the instructor account of the platform's user, which is created if necessary.
@@ -120,7 +124,10 @@ public final class CourseLinking {
                 .ifPresent(toDeletedClass -> links.delete(toDeletedClass.id()));
         CourseLink link = links.insert(courseClass.id(), launch.course());
         String description = launch.platform().name() + ": " + launch.course().title();
-        audit.append(courseClass, owner, List.of(new Audit.Note(AuditKind.PLATFORM_LINKED, AuditSubject.NONE, "", description, "")));
+        audit.append(
+                courseClass,
+                owner,
+                List.of(new Audit.Note(AuditKind.PLATFORM_LINKED, AuditSubject.NONE, "", description, "")));
         return link;
     }
 

@@ -51,11 +51,17 @@ final class CourseUnlinking implements UndoHandler {
             if (!links.lock(link.id())) {
                 throw new LtiException("The class has already been unlinked.");
             }
-            String detail = Json.MAPPER.writeValueAsString(new Removed(link.course(), lineItems.findAll(link)));
+            String detail = PlatformJson.MAPPER.writeValueAsString(new Removed(link.course(), lineItems.findAll(link)));
             links.delete(link.id());
             String title = link.course().title();
             audit.append(courseClass, new Audit.Note(AuditKind.PLATFORM_UNLINKED, AuditSubject.NONE, title, "", ""));
-            return undoLog.record(courseClass.id(), kind(), link.id(), Optional.empty(), "Unlinked the course “" + title + "”", detail);
+            return undoLog.record(
+                    courseClass.id(),
+                    kind(),
+                    link.id(),
+                    Optional.empty(),
+                    "Unlinked the course “" + title + "”",
+                    detail);
         });
     }
 
@@ -71,20 +77,29 @@ final class CourseUnlinking implements UndoHandler {
 
     @Override
     public Optional<String> undo(CourseClass courseClass, UndoableAction action) {
-        Removed removed = Json.MAPPER.readValue(action.detail(), Removed.class);
+        Removed removed = PlatformJson.MAPPER.readValue(action.detail(), Removed.class);
         if (platforms.find(removed.course().platformId()).isEmpty()) {
             return Optional.of("The learning platform has been removed.");
         }
         try {
             CourseLink link = links.insert(courseClass.id(), removed.course());
-            List<AssignmentId> existing = classes.assignmentsOf(courseClass.id()).stream().map(Assignment::id).toList();
+            List<AssignmentId> existing = classes.assignmentsOf(courseClass.id()).stream()
+                    .map(Assignment::id)
+                    .toList();
             removed.lineItems().stream()
                     .filter(item -> existing.contains(item.assignment()))
                     .forEach(item -> lineItems.remember(link, item.assignment(), item.url()));
         } catch (LtiException linkedAgain) {
             return Optional.of(linkedAgain.getMessage());
         }
-        audit.append(courseClass, new Audit.Note(AuditKind.PLATFORM_LINKED, AuditSubject.NONE, "", removed.course().title(), ""));
+        audit.append(
+                courseClass,
+                new Audit.Note(
+                        AuditKind.PLATFORM_LINKED,
+                        AuditSubject.NONE,
+                        "",
+                        removed.course().title(),
+                        ""));
         return Optional.empty();
     }
 }

@@ -36,7 +36,8 @@ public final class DeepLinking {
     ///
     /// @param courseClass empty if the course is not linked yet
     /// @param origins the sites that may show the page in a frame
-    public record Picker(Optional<CourseClass> courseClass, List<Assignment> assignments, boolean multiple, List<String> origins) {}
+    public record Picker(
+            Optional<CourseClass> courseClass, List<Assignment> assignments, boolean multiple, List<String> origins) {}
 
     /// A signed reply, which the browser must post to the return URL.
     public record Reply(String returnUrl, String token, List<String> origins) {}
@@ -112,13 +113,15 @@ public final class DeepLinking {
         if (message.user().role() != PlatformRole.INSTRUCTOR) {
             throw new LtiException("Only an instructor of the course can add Faultline assignments to it.");
         }
-        Optional<CourseClass> linked = admission.findLinkedClass(message.course()).map(LaunchAdmission.LinkedClass::courseClass);
+        Optional<CourseClass> linked =
+                admission.findLinkedClass(message.course()).map(LaunchAdmission.LinkedClass::courseClass);
         linked.ifPresent(courseClass -> requireManager(platform, message.user(), courseClass));
         List<String> origins = Stream.concat(
                         platform.settings().origins().stream(), PlatformUrls.originOf(selection.returnUrl()).stream())
                 .distinct()
                 .toList();
-        List<Assignment> assignments = linked.map(courseClass -> classes.assignmentsOf(courseClass.id())).orElse(List.of());
+        List<Assignment> assignments = linked.map(courseClass -> classes.assignmentsOf(courseClass.id()))
+                .orElse(List.of());
         return new Picker(linked, assignments, selection.multiple(), origins);
     }
 
@@ -127,9 +130,10 @@ public final class DeepLinking {
         ClassAccess access = classes.findAccess(courseClass.id(), person.id())
                 .orElseThrow(() -> new LtiException(LaunchAdmission.REMOVED_FROM_STAFF));
         if (!access.allows(ClassPermission.MANAGE)) {
-            throw new LtiException(courseClass.isArchived()
-                    ? "The class “" + courseClass.name() + "” is archived."
-                    : "Assistants of a class cannot add its assignments to a course.");
+            throw new LtiException(
+                    courseClass.isArchived()
+                            ? "The class “" + courseClass.name() + "” is archived."
+                            : "Assistants of a class cannot add its assignments to a course.");
         }
     }
 
@@ -142,7 +146,11 @@ public final class DeepLinking {
         item.put("type", "ltiResourceLink");
         item.put("title", assignment.title());
         item.put("url", launchUrl);
-        item.put("custom", Map.of(LtiNames.ASSIGNMENT_PARAMETER, Long.toString(assignment.id().value())));
+        item.put(
+                "custom",
+                Map.of(
+                        LtiNames.ASSIGNMENT_PARAMETER,
+                        Long.toString(assignment.id().value())));
         item.put("window", Map.of("targetName", "_blank"));
         if (withLineItem && assignment.lab().possible() > 0) {
             item.put("lineItem", LineItems.describe(assignment));

@@ -66,27 +66,34 @@ final class IdTokenVerifier {
         if (idToken.isEmpty() || idToken.length() > MAX_TOKEN_LENGTH) {
             throw new LtiException("The ID token of the launch is missing or too long.");
         }
-        var decoder = NimbusJwtDecoder.withJwkSource(keySets.computeIfAbsent(platform.settings().keySetUrl(), this::keySet))
+        var decoder = NimbusJwtDecoder.withJwkSource(
+                        keySets.computeIfAbsent(platform.settings().keySetUrl(), this::keySet))
                 .jwsAlgorithm(SignatureAlgorithm.RS256)
                 .build();
         decoder.setClaimSetConverter(IdTokenVerifier::convertClaims);
         decoder.setJwtValidator(validator(platform.settings(), nonce));
         try {
-            return LaunchMessage.of(platform.id(), Json.MAPPER.valueToTree(decoder.decode(idToken).getClaims()));
+            return LaunchMessage.of(
+                    platform.id(),
+                    PlatformJson.MAPPER.valueToTree(decoder.decode(idToken).getClaims()));
         } catch (JwtValidationException invalid) {
-            throw new LtiException(String.valueOf(invalid.getErrors().iterator().next().getDescription()));
+            throw new LtiException(
+                    String.valueOf(invalid.getErrors().iterator().next().getDescription()));
         } catch (JwtException unverified) {
-            if (unverified.getCause() instanceof KeySourceException cause && !(cause instanceof RateLimitReachedException)) {
+            if (unverified.getCause() instanceof KeySourceException cause
+                    && !(cause instanceof RateLimitReachedException)) {
                 throw new LtiException("Faultline could not load the platform's public keys. Try again in a minute."
                         + " If the error remains, the administrator must check the key set URL.");
             }
-            throw new LtiException("The signature of the launch could not be verified with the platform's public keys.");
+            throw new LtiException(
+                    "The signature of the launch could not be verified with the platform's public keys.");
         }
     }
 
     /// Spring's converter makes up a missing `iat` claim, which LTI requires.
     private static Map<String, Object> convertClaims(Map<String, Object> claims) {
-        var converted = new HashMap<>(MappedJwtClaimSetConverter.withDefaults(Map.of()).convert(claims));
+        var converted =
+                new HashMap<>(MappedJwtClaimSetConverter.withDefaults(Map.of()).convert(claims));
         if (claims.get("iat") == null) {
             converted.remove("iat");
         }
@@ -98,15 +105,22 @@ final class IdTokenVerifier {
         timestamps.setClock(clock.withZone(ZoneOffset.UTC));
         timestamps.setAllowEmptyExpiryClaim(false);
         return new DelegatingOAuth2TokenValidator<>(List.of(
-                rule(jwt -> platform.issuer().equals(jwt.getClaimAsString("iss")), "The launch is from another issuer."),
-                rule(jwt -> isAddressedTo(jwt, platform.clientId()), "The launch is addressed to another tool (client ID)."),
+                rule(
+                        jwt -> platform.issuer().equals(jwt.getClaimAsString("iss")),
+                        "The launch is from another issuer."),
+                rule(
+                        jwt -> isAddressedTo(jwt, platform.clientId()),
+                        "The launch is addressed to another tool (client ID)."),
                 rule(
                         jwt -> !timestamps.validate(jwt).hasErrors() && isRecent(jwt.getIssuedAt()),
                         "The launch has expired or is not valid yet. If this happens again, the administrator must"
                                 + " check the clocks of both servers."),
-                rule(jwt -> nonce.equals(jwt.getClaimAsString("nonce")), "The launch belongs to another sign-in (nonce)."),
                 rule(
-                        jwt -> platform.deploymentIds().stream().anyMatch(id -> id.equals(jwt.getClaimAsString(LtiNames.DEPLOYMENT_ID))),
+                        jwt -> nonce.equals(jwt.getClaimAsString("nonce")),
+                        "The launch belongs to another sign-in (nonce)."),
+                rule(
+                        jwt -> platform.deploymentIds().stream()
+                                .anyMatch(id -> id.equals(jwt.getClaimAsString(LtiNames.DEPLOYMENT_ID))),
                         "The deployment ID of the launch is not registered in Faultline. Contact the administrator."),
                 rule(
                         jwt -> LtiNames.LTI_VERSION.equals(jwt.getClaimAsString(LtiNames.VERSION)),
@@ -116,12 +130,15 @@ final class IdTokenVerifier {
     private static boolean isAddressedTo(Jwt jwt, String clientId) {
         List<String> audience = Objects.requireNonNullElse(jwt.getAudience(), List.of());
         String authorizedParty = jwt.getClaimAsString("azp");
-        return audience.contains(clientId) && (authorizedParty == null ? audience.size() == 1 : authorizedParty.equals(clientId));
+        return audience.contains(clientId)
+                && (authorizedParty == null ? audience.size() == 1 : authorizedParty.equals(clientId));
     }
 
     private boolean isRecent(@Nullable Instant issuedAt) {
         Instant now = clock.instant();
-        return issuedAt != null && issuedAt.isAfter(now.minus(MAX_TOKEN_AGE)) && issuedAt.isBefore(now.plus(CLOCK_SKEW));
+        return issuedAt != null
+                && issuedAt.isAfter(now.minus(MAX_TOKEN_AGE))
+                && issuedAt.isBefore(now.plus(CLOCK_SKEW));
     }
 
     private static OAuth2TokenValidator<Jwt> rule(Predicate<Jwt> holds, String message) {
@@ -132,7 +149,9 @@ final class IdTokenVerifier {
 
     private JWKSource<SecurityContext> keySet(String url) {
         try {
-            return JWKSourceBuilder.create(URI.create(url).toURL(), this::download).refreshAheadCache(false).build();
+            return JWKSourceBuilder.create(URI.create(url).toURL(), this::download)
+                    .refreshAheadCache(false)
+                    .build();
         } catch (MalformedURLException malformed) {
             throw new IllegalStateException("The registered key set URL is not valid: " + url, malformed);
         }
@@ -140,9 +159,11 @@ final class IdTokenVerifier {
 
     private Resource download(URL url) throws IOException {
         try {
-            var response = http.send(HttpMethod.GET, url.toString(), headers -> headers.setAccept(List.of(MediaType.ALL)), "");
+            var response =
+                    http.send(HttpMethod.GET, url.toString(), headers -> headers.setAccept(List.of(MediaType.ALL)), "");
             if (!response.status().is2xxSuccessful()) {
-                throw new IOException("The key set URL answered with HTTP " + response.status().value());
+                throw new IOException("The key set URL answered with HTTP "
+                        + response.status().value());
             }
             return new Resource(response.body(), MediaType.APPLICATION_JSON_VALUE);
         } catch (PlatformException failed) {

@@ -19,7 +19,8 @@ public final class LaunchAdmission {
     /// Somebody who may be signed in, and the assignment that they opened.
     ///
     /// @param notice why they cannot go on to the class or the assignment; they are signed in nevertheless
-    public record Entry(Admission admission, CourseClass courseClass, Optional<AssignmentId> assignment, Optional<String> notice) {}
+    public record Entry(
+            Admission admission, CourseClass courseClass, Optional<AssignmentId> assignment, Optional<String> notice) {}
 
     /// A course's link, and its class, which has not been deleted.
     record LinkedClass(CourseLink link, CourseClass courseClass) {}
@@ -61,7 +62,8 @@ public final class LaunchAdmission {
         Platform platform = platforms.requireEnabled(message.course().platformId());
         PlatformUser user = message.user();
         if (user.role() == PlatformRole.OTHER) {
-            throw new LtiException("Only the learners, instructors and teaching assistants of a course can open Faultline.");
+            throw new LtiException(
+                    "Only the learners, instructors and teaching assistants of a course can open Faultline.");
         }
         Optional<LinkedClass> linked = findLinkedClass(message.course());
         if (linked.isEmpty()) {
@@ -74,12 +76,16 @@ public final class LaunchAdmission {
         launches.consume(ticket);
         CourseClass courseClass = linked.get().courseClass();
         boolean learner = user.role() == PlatformRole.LEARNER;
-        Admission admission = learner ? admitLearner(platform, user, courseClass) : admitStaff(platform, user, courseClass);
-        if (!learner && classes.findAccess(courseClass.id(), admission.person().id()).isEmpty()) {
+        Admission admission =
+                learner ? admitLearner(platform, user, courseClass) : admitStaff(platform, user, courseClass);
+        if (!learner
+                && classes.findAccess(courseClass.id(), admission.person().id()).isEmpty()) {
             // They need a session to accept an invitation.
             return Optional.of(new Entry(admission, courseClass, Optional.empty(), Optional.of(REMOVED_FROM_STAFF)));
         }
-        Optional<AssignmentId> assignment = message.assignment().flatMap(id -> copies.resolve(courseClass.id(), id)).map(Assignment::id);
+        Optional<AssignmentId> assignment = message.assignment()
+                .flatMap(id -> copies.resolve(courseClass.id(), id))
+                .map(Assignment::id);
         if (assignment.isPresent() && !message.lineItemUrl().isEmpty()) {
             lineItems.remember(linked.get().link(), assignment.get(), message.lineItemUrl());
         }
@@ -104,7 +110,8 @@ public final class LaunchAdmission {
         boolean instructor = user.role() == PlatformRole.INSTRUCTOR;
         StaffRole role = instructor ? StaffRole.INSTRUCTOR : StaffRole.ASSISTANT;
         return audit.change(courseClass.course(), () -> {
-            Admission admission = enrollment.admitInstructor(platform.identityOf(user.subject()), user.name(), instructor);
+            Admission admission =
+                    enrollment.admitInstructor(platform.identityOf(user.subject()), user.name(), instructor);
             Person person = admission.person();
             Optional<PlatformRole> before = links.findStaffRole(courseClass.id(), person.id());
             if (before.equals(Optional.of(user.role()))) {
@@ -123,7 +130,8 @@ public final class LaunchAdmission {
     }
 
     private Admission admitLearner(Platform platform, PlatformUser user, CourseClass courseClass) {
-        var result = enrollment.admitLearner(courseClass, platform.identityOf(user.subject()), user.name(), user.details());
+        var result =
+                enrollment.admitLearner(courseClass, platform.identityOf(user.subject()), user.name(), user.details());
         return switch (result) {
             case ExternalEnrollment.Result.Admitted(var admission) -> admission;
             case ExternalEnrollment.Result.Refused(var reason) -> throw new LtiException(reason);

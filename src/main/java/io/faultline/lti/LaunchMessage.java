@@ -27,22 +27,26 @@ record LaunchMessage(
     ///
     /// @throws LtiException if something that Faultline needs is missing
     static LaunchMessage of(long platformId, JsonNode claims) {
-        String type = Json.text(claims.path(LtiNames.MESSAGE_TYPE));
+        String type = PlatformJson.text(claims.path(LtiNames.MESSAGE_TYPE));
         Optional<Selection> selection = switch (type) {
             case "LtiResourceLinkRequest" -> {
-                if (Json.text(claims.path(LtiNames.RESOURCE_LINK).path("id")).isEmpty()) {
+                if (PlatformJson.text(claims.path(LtiNames.RESOURCE_LINK).path("id"))
+                        .isEmpty()) {
                     throw new LtiException("The launch does not name an activity (resource link).");
                 }
                 yield Optional.empty();
             }
             case "LtiDeepLinkingRequest" -> Optional.of(selection(claims.path(LtiNames.DEEP_LINKING_SETTINGS)));
             default ->
-                throw new LtiException("The message type “" + Json.shorten(type, 60) + "” is not supported.");
+                throw new LtiException("The message type “" + PlatformJson.shorten(type, 60) + "” is not supported.");
         };
         var user = PlatformUser.of(
-                claims, claims.path("sub"), claims.path(LtiNames.ROLES), claims.path(LtiNames.LIS).path("person_sourcedid"));
+                claims,
+                claims.path("sub"),
+                claims.path(LtiNames.ROLES),
+                claims.path(LtiNames.LIS).path("person_sourcedid"));
         Optional<AssignmentId> assignment = Optional.of(
-                        Json.text(claims.path(LtiNames.CUSTOM).path(LtiNames.ASSIGNMENT_PARAMETER)))
+                        PlatformJson.text(claims.path(LtiNames.CUSTOM).path(LtiNames.ASSIGNMENT_PARAMETER)))
                 .filter(id -> id.matches("[1-9][0-9]{0,17}"))
                 .map(id -> new AssignmentId(Long.parseLong(id)));
         String lineItemUrl = url(claims.path(LtiNames.GRADE_SERVICE).path("lineitem"));
@@ -51,44 +55,44 @@ record LaunchMessage(
 
     private static PlatformCourse course(long platformId, JsonNode claims) {
         JsonNode context = claims.path(LtiNames.CONTEXT);
-        String id = Json.text(context.path("id"));
+        String id = PlatformJson.text(context.path("id"));
         if (id.isBlank() || id.length() > MAX_CONTEXT_ID_LENGTH) {
             throw new LtiException("The launch does not name a course. Open Faultline from inside a course.");
         }
-        String title = Stream.of(Json.text(context.path("title")), Json.text(context.path("label")))
+        String title = Stream.of(PlatformJson.text(context.path("title")), PlatformJson.text(context.path("label")))
                 .filter(text -> !text.isBlank())
                 .findFirst()
                 .orElse("Course " + id);
         JsonNode grades = claims.path(LtiNames.GRADE_SERVICE);
         return new PlatformCourse(
                 platformId,
-                Json.text(claims.path(LtiNames.DEPLOYMENT_ID)),
+                PlatformJson.text(claims.path(LtiNames.DEPLOYMENT_ID)),
                 id,
-                Json.shorten(title, MAX_TITLE_LENGTH),
+                PlatformJson.shorten(title, MAX_TITLE_LENGTH),
                 url(claims.path(LtiNames.ROSTER_SERVICE).path("context_memberships_url")),
                 url(grades.path("lineitems")),
                 Stream.of(LtiNames.SCORE_SCOPE, LtiNames.LINE_ITEM_SCOPE, LtiNames.LINE_ITEM_READ_SCOPE)
-                        .filter(Json.texts(grades.path("scope"))::contains)
+                        .filter(PlatformJson.texts(grades.path("scope"))::contains)
                         .toList());
     }
 
     private static Selection selection(JsonNode settings) {
-        String returnUrl = Json.text(settings.path("deep_link_return_url"));
+        String returnUrl = PlatformJson.text(settings.path("deep_link_return_url"));
         if (PlatformUrls.originOf(returnUrl).isEmpty()) {
             throw new LtiException("The platform's return URL is missing or is not https.");
         }
-        if (!Json.texts(settings.path("accept_types")).contains("ltiResourceLink")) {
+        if (!PlatformJson.texts(settings.path("accept_types")).contains("ltiResourceLink")) {
             throw new LtiException("The platform does not accept links to activities in this place.");
         }
         return new Selection(
                 returnUrl,
                 settings.path("accept_multiple").asBoolean(false),
                 settings.path("accept_lineitem").asBoolean(true),
-                settings.hasNonNull("data") ? Optional.of(Json.text(settings.path("data"))) : Optional.empty());
+                settings.hasNonNull("data") ? Optional.of(PlatformJson.text(settings.path("data"))) : Optional.empty());
     }
 
     private static String url(JsonNode node) {
-        String url = Json.text(node);
+        String url = PlatformJson.text(node);
         return url.length() <= PlatformUrls.MAX_LENGTH ? url : "";
     }
 }

@@ -28,7 +28,11 @@ final class LaunchRepository {
     void insert(String nonce, String ticket, LaunchMessage message) {
         try {
             sql.sql("insert into lti_launch (nonce, ticket_hash, message, expires_at) values (?, ?, ?, ?)")
-                    .params(nonce, LaunchState.hash(ticket), Json.MAPPER.writeValueAsString(message), now().plus(LaunchState.LIFETIME))
+                    .params(
+                            nonce,
+                            LaunchState.hash(ticket),
+                            PlatformJson.MAPPER.writeValueAsString(message),
+                            now().plus(LaunchState.LIFETIME))
                     .update();
         } catch (DuplicateKeyException replayed) {
             throw new LtiException("This launch has already been used.");
@@ -40,7 +44,7 @@ final class LaunchRepository {
                 .params(LaunchState.hash(ticket), now())
                 .query(String.class)
                 .optional()
-                .map(json -> Json.MAPPER.readValue(json, LaunchMessage.class))
+                .map(json -> PlatformJson.MAPPER.readValue(json, LaunchMessage.class))
                 .orElseThrow(() -> new LtiException(EXPIRED));
     }
 

@@ -30,7 +30,8 @@ public final class Launches {
     private final LaunchRepository launches;
     private final RandomGenerator random;
 
-    Launches(PlatformRepository platforms, IdTokenVerifier verifier, LaunchRepository launches, RandomGenerator random) {
+    Launches(
+            PlatformRepository platforms, IdTokenVerifier verifier, LaunchRepository launches, RandomGenerator random) {
         this.platforms = platforms;
         this.verifier = verifier;
         this.launches = launches;
@@ -56,15 +57,17 @@ public final class Launches {
         request.put("login_hint", loginHint);
         request.put("state", state.value());
         request.put("nonce", state.nonce());
-        Optional.ofNullable(parameters.get("lti_message_hint")).ifPresent(hint -> request.put("lti_message_hint", hint));
-        return new Login(state, secret, PlatformUrls.appendQuery(platform.settings().authorizationUrl(), request));
+        Optional.ofNullable(parameters.get("lti_message_hint"))
+                .ifPresent(hint -> request.put("lti_message_hint", hint));
+        return new Login(
+                state, secret, PlatformUrls.appendQuery(platform.settings().authorizationUrl(), request));
     }
 
     /// Verifies a launch and uses up its nonce.
     ///
     /// @param secret the content of the state's cookie; empty if the browser sent none
-    /// @param framed whether the page is shown in a frame, where cookies may be blocked. Deep linking goes on without
-    ///     the cookie there, because it signs nobody in and only the platform may frame its page.
+    /// @param framed whether the page is shown in a frame, where cookies may be blocked. Deep linking goes on
+    ///     without the cookie there, because it signs nobody in and only the platform may frame its page.
     public Accepted accept(LaunchState state, String secret, String idToken, boolean framed) {
         LaunchMessage message = verifier.verify(platforms.requireEnabled(state.platformId()), idToken, state.nonce());
         boolean deepLinking = message.selection().isPresent();
@@ -85,14 +88,18 @@ public final class Launches {
         }
         String secret = LaunchState.newSecret(random);
         var state = LaunchState.of(message.course().platformId(), secret);
-        launches.insert(state.nonce(), secret, new LaunchMessage(message.course(), message.user(), Optional.empty(), "", Optional.empty()));
+        launches.insert(
+                state.nonce(),
+                secret,
+                new LaunchMessage(message.course(), message.user(), Optional.empty(), "", Optional.empty()));
         return new Moved(state, secret);
     }
 
     private Platform findPlatform(String issuer, String clientId) {
         List<Platform> matching = platforms.findAll().stream()
                 .filter(platform -> platform.settings().issuer().equals(issuer))
-                .filter(platform -> clientId.isEmpty() || platform.settings().clientId().equals(clientId))
+                .filter(platform ->
+                        clientId.isEmpty() || platform.settings().clientId().equals(clientId))
                 .toList();
         if (matching.isEmpty()) {
             throw new LtiException("This learning platform is not registered in Faultline. The administrator can"

@@ -98,21 +98,27 @@ final class LineItems {
                     "The platform has named no grade column. Turn on its grade service for the tool, then open the"
                             + " assignment's activity once.");
         }
-        List<String> resourceIds = copies.idsOf(assignment.id()).stream().map(LineItems::resourceId).toList();
+        List<String> resourceIds = copies.idsOf(assignment.id()).stream()
+                .map(LineItems::resourceId)
+                .toList();
         var found = new ArrayList<JsonNode>();
-        var container = new PlatformClient.Service(mayCreate ? LtiNames.LINE_ITEM_SCOPE : LtiNames.LINE_ITEM_READ_SCOPE, CONTAINER_TYPE);
+        var container = new PlatformClient.Service(
+                mayCreate ? LtiNames.LINE_ITEM_SCOPE : LtiNames.LINE_ITEM_READ_SCOPE, CONTAINER_TYPE);
         client.getPages(platform, container, course.lineItemsUrl(), page -> {
             if (!page.isArray()) {
                 throw new PlatformException(Kind.TEMPORARY, "The platform's response is not a list of grade columns.");
             }
-            page.valueStream().filter(item -> resourceIds.contains(Json.text(item.path("resourceId")))).forEach(found::add);
+            page.valueStream()
+                    .filter(item -> resourceIds.contains(PlatformJson.text(item.path("resourceId"))))
+                    .forEach(found::add);
         });
         if (found.isEmpty() && !mayCreate) {
             throw new PlatformException(
-                    Kind.PERMANENT, "The course has no grade column for this assignment. Add the assignment to the course.");
+                    Kind.PERMANENT,
+                    "The course has no grade column for this assignment. Add the assignment to the course.");
         }
         JsonNode column = found.isEmpty() ? create(platform, course, assignment) : found.getLast();
-        String url = Json.text(column.path("id"));
+        String url = PlatformJson.text(column.path("id"));
         if (url.isEmpty() || url.length() > PlatformUrls.MAX_LENGTH) {
             throw new PlatformException(Kind.PERMANENT, "The platform's grade column has no valid URL.");
         }

@@ -59,7 +59,8 @@ final class PlatformClient {
                         Kind.PERMANENT, "The platform's list repeats a page or has more than " + MAX_PAGES + " pages.");
             }
             if (clock.instant().isAfter(deadline)) {
-                throw new PlatformException(Kind.UNAVAILABLE, "The platform took more than 2 minutes to send the list.");
+                throw new PlatformException(
+                        Kind.UNAVAILABLE, "The platform took more than 2 minutes to send the list.");
             }
             var response = send(platform, service, HttpMethod.GET, url, "");
             pages.accept(parse(response.body()));
@@ -69,12 +70,13 @@ final class PlatformClient {
 
     /// Returns the body of the response.
     String post(Platform platform, Service service, String url, Map<String, ?> content) {
-        return send(platform, service, HttpMethod.POST, url, Json.MAPPER.writeValueAsString(content)).body();
+        return send(platform, service, HttpMethod.POST, url, PlatformJson.MAPPER.writeValueAsString(content))
+                .body();
     }
 
     static JsonNode parse(String body) {
         try {
-            return Json.MAPPER.readTree(body);
+            return PlatformJson.MAPPER.readTree(body);
         } catch (JacksonException malformed) {
             throw new PlatformException(Kind.TEMPORARY, "The platform's response is not valid JSON.");
         }
@@ -87,17 +89,21 @@ final class PlatformClient {
         if (!platform.settings().origins().contains(origin)) {
             throw new PlatformException(
                     Kind.PERMANENT,
-                    "The platform named a service at " + Json.shorten(origin, 300) + ", which is not in its"
+                    "The platform named a service at " + PlatformJson.shorten(origin, 300) + ", which is not in its"
                             + " registration. If that site belongs to the platform, the administrator can add it.");
         }
     }
 
     private PlatformHttp.Response send(Platform platform, Service service, HttpMethod method, String url, String body) {
         requireOwnUrl(platform, url);
-        Function<String, PlatformHttp.Response> request = token -> http.send(method, url, headers -> {
-            headers.setBearerAuth(token);
-            headers.set(body.isEmpty() ? HttpHeaders.ACCEPT : HttpHeaders.CONTENT_TYPE, service.mediaType());
-        }, body);
+        Function<String, PlatformHttp.Response> request = token -> http.send(
+                method,
+                url,
+                headers -> {
+                    headers.setBearerAuth(token);
+                    headers.set(body.isEmpty() ? HttpHeaders.ACCEPT : HttpHeaders.CONTENT_TYPE, service.mediaType());
+                },
+                body);
         var response = request.apply(tokens.get(platform, service.scope()));
         if (response.status().value() == 401) {
             response = request.apply(tokens.renew(platform, service.scope()));
@@ -119,7 +125,8 @@ final class PlatformClient {
     private static boolean isNext(String parameters) {
         Matcher relation = RELATION.matcher(parameters);
         return relation.find()
-                && Stream.of(Objects.requireNonNullElse(relation.group(1), relation.group(2)).split("\\s+", -1))
+                && Stream.of(Objects.requireNonNullElse(relation.group(1), relation.group(2))
+                                .split("\\s+", -1))
                         .anyMatch("next"::equalsIgnoreCase);
     }
 

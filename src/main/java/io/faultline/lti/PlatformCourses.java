@@ -107,14 +107,17 @@ public class PlatformCourses {
     }
 
     private CourseLink requireLink(ClassId id) {
-        return links.findByClass(id).orElseThrow(() -> new LtiException("This class is not linked to a learning platform."));
+        return links.findByClass(id)
+                .orElseThrow(() -> new LtiException("This class is not linked to a learning platform."));
     }
 
     private PlatformStatus statusOf(CourseLink link) {
         Platform platform = platforms.find(link.course().platformId()).orElseThrow();
         reconciler.reconcile(platform, link);
         List<Member> members = roll.of(link.classId());
-        Set<PersonId> fromPlatform = Set.copyOf(classes.learnersBySubject(link.classId(), platform.settings().issuer()).values());
+        Set<PersonId> fromPlatform = Set.copyOf(
+                classes.learnersBySubject(link.classId(), platform.settings().issuer())
+                        .values());
         Map<Boolean, List<String>> enrolled = members.stream()
                 .filter(Member::isIn)
                 .collect(Collectors.partitioningBy(
@@ -132,7 +135,9 @@ public class PlatformCourses {
 
     private List<PlatformStatus.Score> scores(CourseLink link, List<Member> members) {
         Map<PersonId, String> names = members.stream()
-                .collect(Collectors.toMap(member -> member.person().id(), member -> member.person().name()));
+                .collect(Collectors.toMap(
+                        member -> member.person().id(),
+                        member -> member.person().name()));
         Map<AssignmentId, String> titles = classes.assignmentsOf(link.classId()).stream()
                 .collect(Collectors.toMap(Assignment::id, Assignment::title));
         return queue.findAll(link).stream()

@@ -39,7 +39,8 @@ final class PlatformException extends LtiException {
                 new PlatformException(Kind.NOT_FOUND, "The platform did not find the course or grade column" + code);
             case 409 ->
                 new PlatformException(Kind.TEMPORARY, "The platform has a grade with the same or a later time" + code);
-            case 408, 429, 502, 503, 504 -> new PlatformException(Kind.UNAVAILABLE, "The platform is unavailable" + code);
+            case 408, 429, 502, 503, 504 ->
+                new PlatformException(Kind.UNAVAILABLE, "The platform is unavailable" + code);
             default -> {
                 if (status >= 300 && status < 400) {
                     yield new PlatformException(

@@ -58,7 +58,8 @@ final class PlatformHttp implements DisposableBean {
         String problem = failure.contains(SSLException.class)
                 ? " has no TLS certificate that this server trusts."
                 : " could not be reached or did not answer in time.";
-        return new PlatformException(Kind.UNAVAILABLE, "The platform at " + URI.create(url).getAuthority() + problem);
+        return new PlatformException(
+                Kind.UNAVAILABLE, "The platform at " + URI.create(url).getAuthority() + problem);
     }
 
     /// Returns a builder with the limits. The client and its thread are created on first use.
@@ -90,7 +91,8 @@ final class PlatformHttp implements DisposableBean {
             if (bytes.length > MAX_RESPONSE_BYTES) {
                 throw new PlatformException(Kind.PERMANENT, "The platform's response is larger than 4 MB.");
             }
-            return new BufferedResponse(response.getStatusCode(), response.getHeaders(), new ByteArrayInputStream(bytes));
+            return new BufferedResponse(
+                    response.getStatusCode(), response.getHeaders(), new ByteArrayInputStream(bytes));
         }
     }
 

@@ -18,11 +18,16 @@ final class PlatformRepository {
     }
 
     List<Platform> findAll() {
-        return sql.sql("select * from lti_platform order by id").query(PlatformRepository::platform).list();
+        return sql.sql("select * from lti_platform order by id")
+                .query(PlatformRepository::platform)
+                .list();
     }
 
     Optional<Platform> find(long id) {
-        return sql.sql("select * from lti_platform where id = ?").param(id).query(PlatformRepository::platform).optional();
+        return sql.sql("select * from lti_platform where id = ?")
+                .param(id)
+                .query(PlatformRepository::platform)
+                .optional();
     }
 
     /// Returns a platform that may be used now.
@@ -31,7 +36,7 @@ final class PlatformRepository {
     Platform requireEnabled(long id) {
         return find(id).filter(Platform::enabled)
                 .orElseThrow(() -> new LtiException(
-                        "This learning platform has been disabled or removed in Faultline. Contact the administrator."));
+                        "This learning platform is disabled or removed in Faultline. Contact the administrator."));
     }
 
     void insert(PlatformSettings settings) {
@@ -49,17 +54,22 @@ final class PlatformRepository {
     }
 
     void setEnabled(long id, boolean enabled) {
-        sql.sql("update lti_platform set enabled = ? where id = ?").params(enabled, id).update();
+        sql.sql("update lti_platform set enabled = ? where id = ?")
+                .params(enabled, id)
+                .update();
     }
 
     int countLinkedClasses(long id) {
-        return sql.sql("select count(*) from lti_course where platform_id = ?").param(id).query(Integer.class).single();
+        return sql.sql("select count(*) from lti_course where platform_id = ?")
+                .param(id)
+                .query(Integer.class)
+                .single();
     }
 
     boolean deleteIfUnused(long id) {
-        return sql.sql("delete from lti_platform where id = ? and not exists (select 1 from lti_course where platform_id = ?)")
-                .params(id, id)
-                .update() > 0;
+        return sql.sql("""
+                delete from lti_platform
+                where id = ? and not exists (select 1 from lti_course where platform_id = ?)""").params(id, id).update() > 0;
     }
 
     private static List<String> columns(PlatformSettings settings) {

@@ -16,7 +16,10 @@ enum PlatformRole {
     /// Maps full URIs and short names. A teaching assistant also has the role Instructor, so the sub-role decides.
     static PlatformRole of(List<String> roles) {
         List<String> names = roles.stream()
-                .map(role -> COURSE_ROLE_PREFIX.matcher(role.strip()).replaceFirst("").replace('/', '#'))
+                .map(role -> COURSE_ROLE_PREFIX
+                        .matcher(role.strip())
+                        .replaceFirst("")
+                        .replace('/', '#'))
                 .toList();
         if (names.stream().anyMatch(name -> name.matches("(Instructor#)?TeachingAssistant.*|Instructor#Grader"))) {
             return ASSISTANT;

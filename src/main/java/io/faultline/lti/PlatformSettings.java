@@ -73,7 +73,9 @@ public record PlatformSettings(
         if (!isId(clientId)) {
             errors.put(Field.CLIENT_ID, "Enter the client ID that the platform assigned to Faultline.");
         }
-        if (deploymentIds.isEmpty() || !deploymentIds.stream().allMatch(PlatformSettings::isId) || isTooLong(deploymentIds)) {
+        if (deploymentIds.isEmpty()
+                || !deploymentIds.stream().allMatch(PlatformSettings::isId)
+                || isTooLong(deploymentIds)) {
             errors.put(Field.DEPLOYMENT_IDS, "Enter one or more deployment IDs, at most 4,000 characters in all.");
         }
         if (!isUrl(authorizationUrl)) {
@@ -92,7 +94,9 @@ public record PlatformSettings(
     }
 
     private static boolean isUrl(String url) {
-        return url.length() <= PlatformUrls.MAX_LENGTH && !url.contains("#") && PlatformUrls.originOf(url).isPresent();
+        return url.length() <= PlatformUrls.MAX_LENGTH
+                && !url.contains("#")
+                && PlatformUrls.originOf(url).isPresent();
     }
 
     private static boolean isId(String id) {

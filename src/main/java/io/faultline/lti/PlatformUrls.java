@@ -16,7 +16,8 @@ public final class PlatformUrls {
 
     static final int MAX_LENGTH = 1_000;
 
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|\\[::1]|127(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}");
+    private static final Pattern LOOPBACK =
+            Pattern.compile("localhost|\\[::1]|127(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}");
 
     private PlatformUrls() {}
 
@@ -43,7 +44,10 @@ public final class PlatformUrls {
 
     /// Adds a segment to the path of a URL, and keeps its query.
     static String appendPath(String url, String segment) {
-        return UriComponentsBuilder.fromUriString(url).pathSegment(segment).build().toUriString();
+        return UriComponentsBuilder.fromUriString(url)
+                .pathSegment(segment)
+                .build()
+                .toUriString();
     }
 
     /// Adds parameters to the query of a URL or path.

@@ -13,20 +13,20 @@ record PlatformUser(String subject, PlatformRole role, String name, String stude
 
     /// Reads the claims of an ID token or a member of a roster, which use the same names for name and email.
     static PlatformUser of(JsonNode person, JsonNode subject, JsonNode roles, JsonNode studentId) {
-        String id = Json.text(subject);
+        String id = PlatformJson.text(subject);
         if (id.isBlank() || id.length() > ExternalIdentity.MAX_SUBJECT_LENGTH) {
             throw new LtiException("The platform sent a user without a valid ID. Anonymous access is not supported.");
         }
-        String name = Json.text(person.path("name"));
+        String name = PlatformJson.text(person.path("name"));
         if (name.isBlank()) {
-            name = Json.text(person.path("given_name")) + " " + Json.text(person.path("family_name"));
+            name = PlatformJson.text(person.path("given_name")) + " " + PlatformJson.text(person.path("family_name"));
         }
         return new PlatformUser(
                 id,
-                PlatformRole.of(Json.texts(roles)),
-                Json.shorten(name, MAX_NAME_LENGTH),
-                Json.shorten(Json.text(studentId), MAX_STUDENT_ID_LENGTH),
-                Json.shorten(Json.text(person.path("email")), MAX_EMAIL_LENGTH));
+                PlatformRole.of(PlatformJson.texts(roles)),
+                PlatformJson.shorten(name, MAX_NAME_LENGTH),
+                PlatformJson.shorten(PlatformJson.text(studentId), MAX_STUDENT_ID_LENGTH),
+                PlatformJson.shorten(PlatformJson.text(person.path("email")), MAX_EMAIL_LENGTH));
     }
 
     Identity details() {

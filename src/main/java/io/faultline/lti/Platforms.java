@@ -42,7 +42,8 @@ public class Platforms {
             return Map.of(Field.NAME, "This platform has been removed.");
         }
         if (!before.get().settings().issuer().equals(settings.issuer()) && platforms.countLinkedClasses(id) > 0) {
-            return Map.of(Field.ISSUER, "The issuer identifies the users, so it cannot change while classes are linked.");
+            return Map.of(
+                    Field.ISSUER, "The issuer identifies the users, so it cannot change while classes are linked.");
         }
         return save(settings, () -> platforms.update(id, settings));
     }

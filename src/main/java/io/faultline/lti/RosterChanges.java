@@ -12,7 +12,8 @@ public final class RosterChanges {
     private final List<Member> leaving;
     private final int unchanged;
 
-    RosterChanges(CourseLink link, List<PlatformUser> added, List<Member> returning, List<Member> leaving, int unchanged) {
+    RosterChanges(
+            CourseLink link, List<PlatformUser> added, List<Member> returning, List<Member> leaving, int unchanged) {
         this.link = link;
         this.added = added;
         this.returning = returning;
@@ -22,7 +23,9 @@ public final class RosterChanges {
 
     /// Returns the names of the active learners who are not in the class yet.
     public List<String> addedNames() {
-        return added.stream().map(user -> user.name().isEmpty() ? "Unnamed" : user.name()).toList();
+        return added.stream()
+                .map(user -> user.name().isEmpty() ? "Unnamed" : user.name())
+                .toList();
     }
 
     /// Returns the withdrawn learners who are active in the platform.

@@ -65,7 +65,8 @@ final class RosterSync implements UndoHandler {
     /// Compares the complete roster with the class, and changes nothing.
     RosterChanges compare(Platform platform, CourseLink link) {
         // Read first, so that a learner who launches during the download is not taken for missing.
-        Map<String, PersonId> known = classes.learnersBySubject(link.classId(), platform.settings().issuer());
+        Map<String, PersonId> known =
+                classes.learnersBySubject(link.classId(), platform.settings().issuer());
         Map<String, PlatformUser> active = activeLearners(platform, link.course());
         Set<PersonId> fromPlatform = Set.copyOf(known.values());
         Set<PersonId> present = known.entrySet().stream()
@@ -80,12 +81,16 @@ final class RosterSync implements UndoHandler {
                 (member.isIn() ? leaving : returning).add(member);
             }
         }
-        List<PlatformUser> added = active.values().stream().filter(user -> !known.containsKey(user.subject())).toList();
-        return new RosterChanges(link, added, List.copyOf(returning), List.copyOf(leaving), present.size() - returning.size());
+        List<PlatformUser> added = active.values().stream()
+                .filter(user -> !known.containsKey(user.subject()))
+                .toList();
+        return new RosterChanges(
+                link, added, List.copyOf(returning), List.copyOf(leaving), present.size() - returning.size());
     }
 
     /// Applies all changes or none, and returns the ID of the action that undoes the withdrawals, if there were any.
-    Optional<Long> apply(Platform platform, CourseClass courseClass, RosterChanges changes, boolean withdraw, boolean reenroll) {
+    Optional<Long> apply(
+            Platform platform, CourseClass courseClass, RosterChanges changes, boolean withdraw, boolean reenroll) {
         return audit.change(courseClass.course(), () -> {
             if (!links.lock(changes.link().id())) {
                 throw new LtiException("The class has been unlinked from this course.");
@@ -99,7 +104,8 @@ final class RosterSync implements UndoHandler {
             int added = add(platform, courseClass, changes.added());
             links.setRosterSyncedAt(changes.link().id(), clock.instant());
             String summary = added + " added, " + returning.size() + " re-enrolled, " + leaving.size() + " withdrawn";
-            audit.append(courseClass, new Audit.Note(AuditKind.PLATFORM_ROSTER_SYNCED, AuditSubject.NONE, "", summary, ""));
+            audit.append(
+                    courseClass, new Audit.Note(AuditKind.PLATFORM_ROSTER_SYNCED, AuditSubject.NONE, "", summary, ""));
             return leaving.isEmpty() ? Optional.empty() : Optional.of(recordWithdrawal(courseClass, leaving));
         });
     }
@@ -116,15 +122,23 @@ final class RosterSync implements UndoHandler {
 
     @Override
     public Optional<String> undo(CourseClass courseClass, UndoableAction action) {
-        List<PersonId> ids = Stream.of(action.detail().split(" ", -1)).map(id -> new PersonId(Long.parseLong(id))).toList();
-        return classes.reenroll(courseClass, current(courseClass, ids, false)) ? Optional.empty() : Optional.of(NO_ROOM);
+        List<PersonId> ids = Stream.of(action.detail().split(" ", -1))
+                .map(id -> new PersonId(Long.parseLong(id)))
+                .toList();
+        return classes.reenroll(courseClass, current(courseClass, ids, false))
+                ? Optional.empty()
+                : Optional.of(NO_ROOM);
     }
 
     private int add(Platform platform, CourseClass courseClass, List<PlatformUser> users) {
-        Set<String> known = classes.learnersBySubject(courseClass.id(), platform.settings().issuer()).keySet();
-        List<PlatformUser> missing = users.stream().filter(user -> !known.contains(user.subject())).toList();
+        Set<String> known = classes.learnersBySubject(
+                        courseClass.id(), platform.settings().issuer())
+                .keySet();
+        List<PlatformUser> missing =
+                users.stream().filter(user -> !known.contains(user.subject())).toList();
         for (PlatformUser user : missing) {
-            var result = enrollment.admitLearner(courseClass, platform.identityOf(user.subject()), user.name(), user.details());
+            var result = enrollment.admitLearner(
+                    courseClass, platform.identityOf(user.subject()), user.name(), user.details());
             if (result instanceof ExternalEnrollment.Result.Refused(var reason)) {
                 throw new LtiException(reason);
             }
@@ -135,7 +149,8 @@ final class RosterSync implements UndoHandler {
     private long recordWithdrawal(CourseClass courseClass, List<Member> learners) {
         String description = "Marked " + learners.size() + (learners.size() == 1 ? " learner" : " learners")
                 + " as withdrawn, following the learning platform";
-        String ids = idsOf(learners).stream().map(id -> Long.toString(id.value())).collect(Collectors.joining(" "));
+        String ids =
+                idsOf(learners).stream().map(id -> Long.toString(id.value())).collect(Collectors.joining(" "));
         return undoLog.record(courseClass.id(), kind(), courseClass.id().value(), Optional.empty(), description, ids);
     }
 
@@ -143,7 +158,8 @@ final class RosterSync implements UndoHandler {
     private List<Member> current(CourseClass courseClass, List<PersonId> ids, boolean enrolled) {
         Set<PersonId> wanted = Set.copyOf(ids);
         return roll.of(courseClass.id()).stream()
-                .filter(member -> member.isIn() == enrolled && wanted.contains(member.person().id()))
+                .filter(member -> member.isIn() == enrolled
+                        && wanted.contains(member.person().id()))
                 .toList();
     }
 
@@ -158,13 +174,14 @@ final class RosterSync implements UndoHandler {
         }
         var learners = new LinkedHashMap<String, PlatformUser>();
         client.getPages(platform, MEMBERS, course.membersUrl(), page -> {
-            String contextId = Json.text(page.path("context").path("id"));
+            String contextId = PlatformJson.text(page.path("context").path("id"));
             if (!page.path("members").isArray() || !(contextId.isEmpty() || contextId.equals(course.contextId()))) {
                 throw new LtiException("The platform's response is not the roster of this course.");
             }
             for (JsonNode member : page.path("members")) {
-                var user = PlatformUser.of(member, member.path("user_id"), member.path("roles"), member.path("lis_person_sourcedid"));
-                String status = Json.text(member.path("status"));
+                var user = PlatformUser.of(
+                        member, member.path("user_id"), member.path("roles"), member.path("lis_person_sourcedid"));
+                String status = PlatformJson.text(member.path("status"));
                 if (user.role() == PlatformRole.LEARNER && (status.isEmpty() || status.equalsIgnoreCase("Active"))) {
                     learners.put(user.subject(), user);
                 }

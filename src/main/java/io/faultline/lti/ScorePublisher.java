@@ -31,8 +31,9 @@ final class ScorePublisher {
     private static final Logger LOG = LoggerFactory.getLogger(ScorePublisher.class);
     private static final PlatformClient.Service SCORES =
             new PlatformClient.Service(LtiNames.SCORE_SCOPE, "application/vnd.ims.lis.v1.score+json");
-    private static final DateTimeFormatter TIMESTAMP =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     /// The scores of one class in one round, after which the other classes have their turn.
     private static final int BATCH_SIZE = 100;
@@ -101,7 +102,10 @@ final class ScorePublisher {
         } catch (DataAccessResourceFailureException | CannotCreateTransactionException outage) {
             throw outage;
         } catch (RuntimeException failure) {
-            LOG.error("The grades of class {} could not be sent and will be retried", link.classId().value(), failure);
+            LOG.error(
+                    "The grades of class {} could not be sent and will be retried",
+                    link.classId().value(),
+                    failure);
             return false;
         }
     }
@@ -143,7 +147,11 @@ final class ScorePublisher {
                     .filter(assignment -> assignment.id().equals(id))
                     .forEach(assignment -> lineItems.discover(platform, link, assignment));
         } catch (PlatformException failure) {
-            failDue(link, failure, score -> failure.kind() == Kind.UNAVAILABLE || score.assignment().equals(id));
+            failDue(
+                    link,
+                    failure,
+                    score -> failure.kind() == Kind.UNAVAILABLE
+                            || score.assignment().equals(id));
         }
     }
 

@@ -41,7 +41,10 @@ final class ScoreQueue {
     }
 
     List<QueuedScore> findAll(CourseLink link) {
-        return sql.sql("select * from lti_score where link_id = ? order by id").param(link.id()).query(ScoreQueue::score).list();
+        return sql.sql("select * from lti_score where link_id = ? order by id")
+                .param(link.id())
+                .query(ScoreQueue::score)
+                .list();
     }
 
     List<QueuedScore> findDue(CourseLink link, int limit) {
@@ -152,6 +155,7 @@ final class ScoreQueue {
                 row.getInt("failures"),
                 row.getString("reason"),
                 row.getObject("next_attempt_at", OffsetDateTime.class).toInstant(),
-                Optional.ofNullable(row.getObject("last_attempt_at", OffsetDateTime.class)).map(OffsetDateTime::toInstant));
+                Optional.ofNullable(row.getObject("last_attempt_at", OffsetDateTime.class))
+                        .map(OffsetDateTime::toInstant));
     }
 }

@@ -59,7 +59,8 @@ final class ScoreReconciler {
     private Map<Key, ReleasedGrades.Grade> released(Platform platform, CourseLink link) {
         Map<PersonId, List<String>> subjects = new HashMap<>();
         classes.learnersBySubject(link.classId(), platform.settings().issuer())
-                .forEach((subject, learner) -> subjects.computeIfAbsent(learner, _ -> new ArrayList<>()).add(subject));
+                .forEach((subject, learner) -> subjects.computeIfAbsent(learner, _ -> new ArrayList<>())
+                        .add(subject));
         var released = new LinkedHashMap<Key, ReleasedGrades.Grade>();
         for (ReleasedGrades.Grade grade : grades.findByClass(link.classId())) {
             if (grade.possible() > 0) {
@@ -74,7 +75,8 @@ final class ScoreReconciler {
         for (QueuedScore score : queue.findAll(link)) {
             ReleasedGrades.Grade grade = released.remove(new Key(score.assignment(), score.subject()));
             // A grade that never left Faultline needs no clearing, which could erase one entered in the platform.
-            if (grade == null || (grade.points().isEmpty() && score.lastAttemptAt().isEmpty())) {
+            if (grade == null
+                    || (grade.points().isEmpty() && score.lastAttemptAt().isEmpty())) {
                 if (score.state() == ScoreState.PENDING || score.state() == ScoreState.FAILED) {
                     queue.withhold(score);
                 }
@@ -92,7 +94,9 @@ final class ScoreReconciler {
     private static boolean differs(QueuedScore score, ReleasedGrades.Grade grade) {
         return !score.learner().equals(grade.learner())
                 || score.possible() != grade.possible()
-                || !score.points().map(ScoreReconciler::rounded).equals(grade.points().map(ScoreReconciler::rounded));
+                || !score.points()
+                        .map(ScoreReconciler::rounded)
+                        .equals(grade.points().map(ScoreReconciler::rounded));
     }
 
     private static BigDecimal rounded(BigDecimal points) {

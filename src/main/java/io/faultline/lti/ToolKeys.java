@@ -28,7 +28,10 @@ public final class ToolKeys {
 
     /// Returns the public key set as JSON; it is empty while no platform is registered.
     public String publicKeySet() {
-        return (platforms.findAll().isEmpty() ? new JWKSet() : new JWKSet(signingKey().toPublicJWK())).toString();
+        return (platforms.findAll().isEmpty()
+                        ? new JWKSet()
+                        : new JWKSet(signingKey().toPublicJWK()))
+                .toString();
     }
 
     /// Must not be called in a transaction, which losing the race for the first key would end on PostgreSQL.
@@ -41,7 +44,9 @@ public final class ToolKeys {
     }
 
     private Optional<String> load() {
-        return sql.sql("select jwk from lti_key where id = 1").query(String.class).optional();
+        return sql.sql("select jwk from lti_key where id = 1")
+                .query(String.class)
+                .optional();
     }
 
     private String generate() {

@@ -44,14 +44,22 @@ class LaunchAdmissionTest {
         String ticket = lti.ticket("2", PLAIN_LAUNCH);
 
         assertThatThrownBy(() -> lti.launch("3")).hasMessageContaining("not linked");
-        assertThatThrownBy(() -> linking.admitCreator(lti.ticket("3", PLAIN_LAUNCH))).hasMessageContaining("Only an instructor");
+        assertThatThrownBy(() -> linking.admitCreator(lti.ticket("3", PLAIN_LAUNCH)))
+                .hasMessageContaining("Only an instructor");
         assertThat(room.get(LaunchAdmission.class).enter(ticket)).isEmpty();
         assertThat(linking.choices(ticket, Optional.empty()).linkable()).isEmpty();
-        assertThatThrownBy(() -> linking.linkClass(ticket, Optional.of(colleague), lti.courseClass.id())).hasMessageContaining("that you own");
+        assertThatThrownBy(() -> linking.linkClass(ticket, Optional.of(colleague), lti.courseClass.id()))
+                .hasMessageContaining("that you own");
 
         linking.linkClass(ticket, Optional.of(lti.owner), lti.courseClass.id());
-        assertThat(room.get(LaunchAdmission.class).enter(ticket).orElseThrow().admission().person()).isEqualTo(lti.owner);
-        assertThatThrownBy(() -> room.get(LaunchAdmission.class).enter(ticket)).hasMessageContaining("already been used");
+        assertThat(room.get(LaunchAdmission.class)
+                        .enter(ticket)
+                        .orElseThrow()
+                        .admission()
+                        .person())
+                .isEqualTo(lti.owner);
+        assertThatThrownBy(() -> room.get(LaunchAdmission.class).enter(ticket))
+                .hasMessageContaining("already been used");
     }
 
     @Test
@@ -76,12 +84,14 @@ class LaunchAdmissionTest {
 
         lti.platform.addUser("5", "Tom", TestLtiPlatform.ASSISTANT);
         assertThat(staff.findRole(id, lti.launch("5").id())).contains(StaffRole.ASSISTANT);
-        assertThatThrownBy(() -> room.get(DeepLinking.class).picker(lti.ticket("5", SELECT_CONTENT))).hasMessageContaining("Only an instructor");
+        assertThatThrownBy(() -> room.get(DeepLinking.class).picker(lti.ticket("5", SELECT_CONTENT)))
+                .hasMessageContaining("Only an instructor");
 
         staff.remove(id, tom.id());
         lti.platform.addUser("5", "Tom", TestLtiPlatform.INSTRUCTOR);
         assertThat(lti.launch("5", PLAIN_LAUNCH).notice()).contains(LaunchAdmission.REMOVED_FROM_STAFF);
-        assertThatThrownBy(() -> room.get(DeepLinking.class).picker(lti.ticket("5", SELECT_CONTENT))).hasMessage(LaunchAdmission.REMOVED_FROM_STAFF);
+        assertThatThrownBy(() -> room.get(DeepLinking.class).picker(lti.ticket("5", SELECT_CONTENT)))
+                .hasMessage(LaunchAdmission.REMOVED_FROM_STAFF);
         assertThat(staff.findRole(id, tom.id())).isEmpty();
 
         lti.platform.addUser("6", "Parent", "Mentor");
@@ -96,11 +106,15 @@ class LaunchAdmissionTest {
         assertThat(lti.launch("3", assignment.title()).assignment()).contains(assignment.id());
         assertThat(room.attempts.of(assignment.id())).isEmpty();
 
-        CourseClass next = ((ClassResult.Created) room.courses.createClass(lti.courseClass.course(), "Next term")).created();
-        AssignmentId copy = ((AssignmentResult.Done) room.assignments.create(next.id(), room.plan())).assignment().id();
+        CourseClass next =
+                ((ClassResult.Created) room.courses.createClass(lti.courseClass.course(), "Next term")).created();
+        AssignmentId copy = ((AssignmentResult.Done) room.assignments.create(next.id(), room.plan()))
+                .assignment()
+                .id();
         lti.platform.copyCourse();
         lti.link(next);
-        assertThat(lti.launch("3", assignment.title()).notice()).hasValueSatisfying(notice -> assertThat(notice).contains("another class"));
+        assertThat(lti.launch("3", assignment.title()).notice())
+                .hasValueSatisfying(notice -> assertThat(notice).contains("another class"));
         assertThatThrownBy(() -> lti.addActivity(assignment)).hasMessageContaining("another class");
 
         room.get(AssignmentCopies.class).copyAssignments(Map.of(assignment.id(), copy));
@@ -111,7 +125,8 @@ class LaunchAdmissionTest {
     void unlinkingStopsLaunchesUntilItIsUndone() {
         Person ada = lti.linked().launch("3");
         Platforms platforms = room.get(Platforms.class);
-        assertThat(platforms.remove(platforms.list().getFirst().platform().id())).isFalse();
+        assertThat(platforms.remove(platforms.list().getFirst().platform().id()))
+                .isFalse();
 
         long action = lti.courses.unlink(lti.courseClass.id());
         assertThatThrownBy(() -> lti.launch("3")).hasMessageContaining("not linked");
@@ -129,7 +144,8 @@ class LaunchAdmissionTest {
         staff.setRole(id, other.id(), StaffRole.ASSISTANT);
         assertThat(lti.courses.status(id)).isPresent();
         assertThatThrownBy(() -> lti.courses.previewRoster(id)).isInstanceOf(ClassPermissionException.class);
-        assertThatThrownBy(() -> lti.courses.applyRoster(id, changes, true, true)).isInstanceOf(ClassPermissionException.class);
+        assertThatThrownBy(() -> lti.courses.applyRoster(id, changes, true, true))
+                .isInstanceOf(ClassPermissionException.class);
         assertThatThrownBy(() -> lti.courses.retryNow(id)).isInstanceOf(ClassPermissionException.class);
         staff.setRole(id, other.id(), StaffRole.INSTRUCTOR);
         assertThatThrownBy(() -> lti.courses.unlink(id)).isInstanceOf(ClassPermissionException.class);

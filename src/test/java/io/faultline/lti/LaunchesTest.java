@@ -37,11 +37,17 @@ class LaunchesTest {
     @Test
     void invalidClaimsAreRefusedWithTheirReason() {
         Instant now = lti.room.accounts.clock.instant();
-        assertRefused("expired", claims -> claims.issueTime(Date.from(now.minusSeconds(200))).expirationTime(Date.from(now.minusSeconds(140))));
+        assertRefused(
+                "expired",
+                claims -> claims.issueTime(Date.from(now.minusSeconds(200)))
+                        .expirationTime(Date.from(now.minusSeconds(140))));
         assertRefused("expired", claims -> claims.expirationTime(null));
         assertRefused("expired", claims -> claims.issueTime(null));
         assertRefused("expired", claims -> claims.issueTime(Date.from(now.minusSeconds(3_600))));
-        assertRefused("not valid yet", claims -> claims.issueTime(Date.from(now.plusSeconds(300))).expirationTime(Date.from(now.plusSeconds(360))));
+        assertRefused(
+                "not valid yet",
+                claims -> claims.issueTime(Date.from(now.plusSeconds(300)))
+                        .expirationTime(Date.from(now.plusSeconds(360))));
         assertRefused("another issuer", claims -> claims.issuer("https://other.example"));
         assertRefused("another tool", claims -> claims.audience("other"));
         assertRefused("another tool", claims -> claims.audience(List.of(CLIENT_ID, "other")));
@@ -59,12 +65,21 @@ class LaunchesTest {
     @Test
     void onlyTheSignatureOfThePlatformIsAccepted() throws JOSEException {
         Launches.Login login = lti.login("3", PLAIN_LAUNCH);
-        JWTClaimsSet claims = lti.claims("3", PLAIN_LAUNCH, login).audience(List.of(CLIENT_ID, "other")).claim("azp", CLIENT_ID).build();
+        JWTClaimsSet claims = lti.claims("3", PLAIN_LAUNCH, login)
+                .audience(List.of(CLIENT_ID, "other"))
+                .claim("azp", CLIENT_ID)
+                .build();
         var symmetric = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), claims);
         symmetric.sign(new MACSigner(new byte[32]));
 
-        for (String token : List.of(sign(claims, TestLtiPlatform.newKey()), new PlainJWT(claims).serialize(), symmetric.serialize(), "a.b.c")) {
-            assertThatThrownBy(() -> accept(login, token)).isInstanceOf(LtiException.class).hasMessageContaining("signature");
+        for (String token : List.of(
+                sign(claims, TestLtiPlatform.newKey()),
+                new PlainJWT(claims).serialize(),
+                symmetric.serialize(),
+                "a.b.c")) {
+            assertThatThrownBy(() -> accept(login, token))
+                    .isInstanceOf(LtiException.class)
+                    .hasMessageContaining("signature");
         }
         assertThat(accept(login, sign(claims)).deepLinking()).isFalse();
     }
@@ -73,7 +88,8 @@ class LaunchesTest {
     void aTokenWorksOnceEvenAfterItsNonceHasBeenDeleted() {
         Launches.Login login = lti.login("3", PLAIN_LAUNCH);
         Date nextYear = Date.from(lti.room.accounts.clock.instant().plus(Duration.ofDays(365)));
-        String token = sign(lti.claims("3", PLAIN_LAUNCH, login).expirationTime(nextYear).build());
+        String token = sign(
+                lti.claims("3", PLAIN_LAUNCH, login).expirationTime(nextYear).build());
         accept(login, token);
 
         assertThatThrownBy(() -> accept(login, token)).hasMessage("This launch has already been used.");
@@ -89,15 +105,20 @@ class LaunchesTest {
         String selection = sign(lti.claims("2", SELECT_CONTENT, login).build());
         String otherSecret = lti.login("2", PLAIN_LAUNCH).secret();
 
-        assertThatThrownBy(() -> lti.launches.accept(login.state(), "", activity, true)).hasMessageContaining("cookie");
-        assertThatThrownBy(() -> lti.launches.accept(login.state(), otherSecret, activity, false)).hasMessageContaining("cookie");
-        assertThatThrownBy(() -> lti.launches.accept(login.state(), "", selection, false)).hasMessageContaining("cookie");
-        assertThat(lti.launches.accept(login.state(), "", selection, true).deepLinking()).isTrue();
+        assertThatThrownBy(() -> lti.launches.accept(login.state(), "", activity, true))
+                .hasMessageContaining("cookie");
+        assertThatThrownBy(() -> lti.launches.accept(login.state(), otherSecret, activity, false))
+                .hasMessageContaining("cookie");
+        assertThatThrownBy(() -> lti.launches.accept(login.state(), "", selection, false))
+                .hasMessageContaining("cookie");
+        assertThat(lti.launches.accept(login.state(), "", selection, true).deepLinking())
+                .isTrue();
     }
 
     @Test
     void unknownDisabledAndUnreachablePlatformsAreNamedAsSuch() {
-        assertThatThrownBy(() -> lti.launches.login(Map.of("iss", "https://other.example", "login_hint", "3"), LtiFixture.LAUNCH_URL))
+        assertThatThrownBy(() -> lti.launches.login(
+                        Map.of("iss", "https://other.example", "login_hint", "3"), LtiFixture.LAUNCH_URL))
                 .hasMessageContaining("not registered");
         lti.platform.setDown(true);
         assertRefused("could not load the platform's public keys", claims -> claims);
@@ -109,7 +130,9 @@ class LaunchesTest {
     private void assertRefused(String reason, UnaryOperator<JWTClaimsSet.Builder> change) {
         Launches.Login login = lti.login("3", PLAIN_LAUNCH);
         String token = sign(change.apply(lti.claims("3", PLAIN_LAUNCH, login)).build());
-        assertThatThrownBy(() -> accept(login, token)).isInstanceOf(LtiException.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> accept(login, token))
+                .isInstanceOf(LtiException.class)
+                .hasMessageContaining(reason);
     }
 
     private Launches.Accepted accept(Launches.Login login, String token) {

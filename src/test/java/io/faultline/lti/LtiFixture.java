@@ -25,13 +25,19 @@ final class LtiFixture implements AutoCloseable {
     final CourseRoom room = new CourseRoom().started();
     final CourseClass courseClass = room.theClass();
     final Person owner = room.accounts.firstInstructor();
-    final TestLtiPlatform platform = new TestLtiPlatform(TOOL, room.accounts.clock, room.get(ToolKeys.class)::publicKeySet);
+    final TestLtiPlatform platform =
+            new TestLtiPlatform(TOOL, room.accounts.clock, room.get(ToolKeys.class)::publicKeySet);
     final TestLtiServices services = platform.services();
     final Launches launches = room.get(Launches.class);
     final PlatformCourses courses = room.get(PlatformCourses.class);
 
     LtiFixture() {
-        room.accounts.database.sql().sql("insert into lti_key (id, jwk) values (1, ?)").param(TOOL_KEY).update();
+        room.accounts
+                .database
+                .sql()
+                .sql("insert into lti_key (id, jwk) values (1, ?)")
+                .param(TOOL_KEY)
+                .update();
         assertThat(room.get(Platforms.class).register(platform.settings())).isEmpty();
         platform.addUser("2", "Ines Roth", TestLtiPlatform.INSTRUCTOR);
         platform.addUser("3", "Ada", TestLtiPlatform.LEARNER);
@@ -45,7 +51,8 @@ final class LtiFixture implements AutoCloseable {
     }
 
     void link(CourseClass target) {
-        room.get(CourseLinking.class).linkClass(ticket("2", TestLtiPlatform.PLAIN_LAUNCH), Optional.of(owner), target.id());
+        room.get(CourseLinking.class)
+                .linkClass(ticket("2", TestLtiPlatform.PLAIN_LAUNCH), Optional.of(owner), target.id());
     }
 
     Launches.Login login(String user, String activity) {
@@ -73,7 +80,9 @@ final class LtiFixture implements AutoCloseable {
     /// Adds an assignment to the course by deep linking, and returns the content items.
     List<Map<String, Object>> addActivity(Assignment assignment) {
         String ticket = ticket("2", TestLtiPlatform.SELECT_CONTENT);
-        return platform.acceptContent(room.get(DeepLinking.class).reply(ticket, List.of(assignment.id()), LAUNCH_URL).token());
+        return platform.acceptContent(room.get(DeepLinking.class)
+                .reply(ticket, List.of(assignment.id()), LAUNCH_URL)
+                .token());
     }
 
     @Override

@@ -26,14 +26,19 @@ public final class LtiRows {
         room.get(ToolKeys.class).signingKey();
         var course = new PlatformCourse(platformId, "1", "7", "Course", url, url, List.of(LtiNames.SCORE_SCOPE));
         var user = new PlatformUser("3", PlatformRole.LEARNER, "Ada", "", "");
-        room.get(LaunchRepository.class).insert("nonce", "ticket", new LaunchMessage(course, user, Optional.empty(), "", Optional.empty()));
+        room.get(LaunchRepository.class)
+                .insert("nonce", "ticket", new LaunchMessage(course, user, Optional.empty(), "", Optional.empty()));
         CourseLinkRepository links = room.get(CourseLinkRepository.class);
         CourseLink link = links.insert(assignment.classId(), course);
         links.setStaffRole(assignment.classId(), room.accounts.firstInstructor.id(), PlatformRole.INSTRUCTOR);
         room.get(LineItems.class).remember(link, assignment.id(), url + "/lineitem");
-        PersonId learner = room.roll.of(assignment.classId()).getFirst().person().id();
-        room.get(ScoreQueue.class).insert(link, "3", new ReleasedGrades.Grade(assignment.id(), learner, Optional.of(BigDecimal.ONE), 10));
-        room.accounts.database.sql()
+        PersonId learner =
+                room.roll.of(assignment.classId()).getFirst().person().id();
+        room.get(ScoreQueue.class)
+                .insert(link, "3", new ReleasedGrades.Grade(assignment.id(), learner, Optional.of(BigDecimal.ONE), 10));
+        room.accounts
+                .database
+                .sql()
                 .sql("insert into lti_assignment_copy (copy_id, source_id) values (?, 1000000)")
                 .param(assignment.id().value())
                 .update();

@@ -24,8 +24,14 @@ public final class LtiTestActions {
     /// Creates an open assignment with the title `Homework`.
     public static Assignment assignHomework(Assignments assignments, ClassId classId) {
         var plan = new AssignmentPlan(
-                CourseRoom.LAB, "Homework", Mode.ASSISTED, Dates.from(Instant.now()), new AttemptRule(1, List.of(1.0)),
-                new LateRule.NotAccepted(), SeedKind.PER_LEARNER, BigDecimal.ONE);
+                CourseRoom.LAB,
+                "Homework",
+                Mode.ASSISTED,
+                Dates.from(Instant.now()),
+                new AttemptRule(1, List.of(1.0)),
+                new LateRule.NotAccepted(),
+                SeedKind.PER_LEARNER,
+                BigDecimal.ONE);
         return ((AssignmentResult.Done) assignments.create(classId, plan)).assignment();
     }
 

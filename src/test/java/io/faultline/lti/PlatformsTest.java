@@ -26,9 +26,13 @@ class PlatformsTest {
         assertThat(platforms.register(settings("http://moodle.example/token"))).containsOnlyKeys(Field.TOKEN_URL);
         assertThat(platforms.register(settings(URL))).isEmpty();
         assertThat(platforms.register(settings(URL))).containsOnlyKeys(Field.CLIENT_ID);
-        assertThat(keys.publicKeySet()).contains("\"RS256\"").doesNotContain("\"d\"").isEqualTo(keys.publicKeySet());
+        assertThat(keys.publicKeySet())
+                .contains("\"RS256\"")
+                .doesNotContain("\"d\"")
+                .isEqualTo(keys.publicKeySet());
 
-        assertThat(platforms.remove(platforms.list().getFirst().platform().id())).isTrue();
+        assertThat(platforms.remove(platforms.list().getFirst().platform().id()))
+                .isTrue();
         room.learners("Ada");
         LtiRows.fill(room, room.assign(room.plan()));
         assertThat(platforms.list().getFirst().linkedClasses()).isEqualTo(1);
@@ -58,12 +62,14 @@ class PlatformsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "<a>; rel=\"first\", <b?x=1,2>; rel=\"next\" | b?x=1,2",
-        "<a>;REL=next,<b>;rel=last | a",
-        "<a>; rel=\"last next\" | a",
-        "<a>; rel=\"differences\" |"
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "<a>; rel=\"first\", <b?x=1,2>; rel=\"next\" | b?x=1,2",
+                "<a>;REL=next,<b>;rel=last | a",
+                "<a>; rel=\"last next\" | a",
+                "<a>; rel=\"differences\" |"
+            })
     void theNextLinkIsFoundAmongOthers(String header, @Nullable String next) {
         var headers = new HttpHeaders();
         headers.add(HttpHeaders.LINK, header);

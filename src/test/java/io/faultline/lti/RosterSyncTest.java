@@ -42,7 +42,9 @@ class RosterSyncTest {
         RosterChanges changes = lti.courses.previewRoster(id);
         assertThat(lti.services.requests()).containsExactly("/token", "/members", "/members", "/members");
         assertThat(changes.addedNames()).containsExactly("Cy", "Di");
-        assertThat(changes.leaving()).extracting(member -> member.person().name()).containsExactly("Ada", "Bo");
+        assertThat(changes.leaving())
+                .extracting(member -> member.person().name())
+                .containsExactly("Ada", "Bo");
         assertThat(enrolled()).containsExactlyInAnyOrder("Local", "Ada", "Bo");
 
         long action = lti.courses.applyRoster(id, changes, true, false).orElseThrow();
@@ -65,7 +67,8 @@ class RosterSyncTest {
         lti.platform.addUser("5", "Cy", LEARNER);
         lti.room.courses.close(id);
         RosterChanges changes = lti.courses.previewRoster(id);
-        assertThatThrownBy(() -> lti.courses.applyRoster(id, changes, true, true)).hasMessageContaining("closed");
+        assertThatThrownBy(() -> lti.courses.applyRoster(id, changes, true, true))
+                .hasMessageContaining("closed");
         assertThat(enrolled()).containsExactlyInAnyOrder("Ada", "Bo");
     }
 
@@ -75,9 +78,13 @@ class RosterSyncTest {
         assertSecondPageFails("HTTP 500", exchange -> respond(exchange, 500, JSON, ""));
         assertSecondPageFails("not valid JSON", exchange -> respond(exchange, 200, JSON, "<html>"));
         assertSecondPageFails("not the roster", exchange -> respond(exchange, 200, JSON, "{}"));
-        assertSecondPageFails("not the roster", exchange -> respond(exchange, 200, JSON, "{\"context\":{\"id\":\"8\"},\"members\":[]}"));
+        assertSecondPageFails(
+                "not the roster",
+                exchange -> respond(exchange, 200, JSON, "{\"context\":{\"id\":\"8\"},\"members\":[]}"));
         assertSecondPageFails("valid ID", exchange -> respond(exchange, 200, JSON, "{\"members\":[{}]}"));
-        assertSecondPageFails("larger than", exchange -> respond(exchange, 200, JSON, " ".repeat(PlatformHttp.MAX_RESPONSE_BYTES + 1)));
+        assertSecondPageFails(
+                "larger than",
+                exchange -> respond(exchange, 200, JSON, " ".repeat(PlatformHttp.MAX_RESPONSE_BYTES + 1)));
         assertSecondPageFails("repeats a page", exchange -> linkTo(exchange, "?from=2"));
         assertSecondPageFails("more than 200 pages", exchange -> linkTo(exchange, exchange.getRequestURI() + "0"));
         lti.platform.setDown(true);
@@ -98,8 +105,11 @@ class RosterSyncTest {
     }
 
     private void assertSecondPageFails(String reason, TestLtiServices.Interceptor secondPage) {
-        lti.services.intercept(exchange -> exchange.getRequestURI().getQuery() != null && secondPage.intercept(exchange));
-        assertThatThrownBy(() -> lti.courses.previewRoster(id)).isInstanceOf(LtiException.class).hasMessageContaining(reason);
+        lti.services.intercept(
+                exchange -> exchange.getRequestURI().getQuery() != null && secondPage.intercept(exchange));
+        assertThatThrownBy(() -> lti.courses.previewRoster(id))
+                .isInstanceOf(LtiException.class)
+                .hasMessageContaining(reason);
     }
 
     private static boolean linkTo(HttpExchange exchange, String next) throws IOException {
@@ -108,6 +118,9 @@ class RosterSyncTest {
     }
 
     private List<String> enrolled() {
-        return lti.room.roll.of(id).stream().filter(Member::isIn).map(member -> member.person().name()).toList();
+        return lti.room.roll.of(id).stream()
+                .filter(Member::isIn)
+                .map(member -> member.person().name())
+                .toList();
     }
 }

@@ -54,7 +54,8 @@ class ScorePublisherTest {
         publish();
         publish();
         assertThat(lti.services.requests()).containsExactly("/token", "/lineitems/1/lineitem/scores");
-        assertThat(lti.services.scores().getFirst().maximum()).isEqualTo(assignment.lab().possible());
+        assertThat(lti.services.scores().getFirst().maximum())
+                .isEqualTo(assignment.lab().possible());
 
         // The clock stands still, so all of this happens within one second.
         award(ada, "9");
@@ -119,7 +120,10 @@ class ScorePublisherTest {
         lti.services.removeUser("4");
         publish();
         assertThat(status().scores())
-                .extracting(PlatformStatus.Score::learner, PlatformStatus.Score::state, score -> score.reason().replaceAll(".*HTTP (\\d+).*", "$1"))
+                .extracting(
+                        PlatformStatus.Score::learner,
+                        PlatformStatus.Score::state,
+                        score -> score.reason().replaceAll(".*HTTP (\\d+).*", "$1"))
                 .containsExactly(tuple("Bo", ScoreState.FAILED, "400"), tuple("Ada", ScoreState.PENDING, "409"));
 
         lti.platform.addUser("4", "Bo", TestLtiPlatform.LEARNER);
@@ -136,7 +140,12 @@ class ScorePublisherTest {
         releaseBoth();
         status();
         ScoreQueue queue = room.get(ScoreQueue.class);
-        QueuedScore first = queue.findDue(room.get(CourseLinkRepository.class).findByClass(classId).orElseThrow(), 1).getFirst();
+        QueuedScore first = queue.findDue(
+                        room.get(CourseLinkRepository.class)
+                                .findByClass(classId)
+                                .orElseThrow(),
+                        1)
+                .getFirst();
         assertThat(queue.claim(first, room.accounts.clock.instant())).isPresent();
         assertThat(queue.claim(first, room.accounts.clock.instant())).isEmpty();
         award(bo, "5");
@@ -170,17 +179,23 @@ class ScorePublisherTest {
     @Test
     void aColumnThatIsNeverFoundOrOnAnotherSiteFails() {
         releaseBoth();
-        lti.services.intercept(exchange -> exchange.getRequestURI().getPath().endsWith("/scores") && respond(exchange, 404, "text/plain", ""));
+        lti.services.intercept(exchange ->
+                exchange.getRequestURI().getPath().endsWith("/scores") && respond(exchange, 404, "text/plain", ""));
         publish();
-        assertThat(status().scores()).extracting(PlatformStatus.Score::state).containsExactly(ScoreState.FAILED, ScoreState.FAILED);
+        assertThat(status().scores())
+                .extracting(PlatformStatus.Score::state)
+                .containsExactly(ScoreState.FAILED, ScoreState.FAILED);
 
         try (var other = new TestLtiPlatform(LtiFixture.TOOL)) {
-            CourseLink link = room.get(CourseLinkRepository.class).findByClass(classId).orElseThrow();
+            CourseLink link =
+                    room.get(CourseLinkRepository.class).findByClass(classId).orElseThrow();
             room.get(LineItems.class).remember(link, assignment.id(), other.url() + "/lineitems/1/lineitem");
             publish();
             assertThat(other.services().requests()).isEmpty();
         }
-        assertThat(status().scores()).hasSize(2).allMatch(score -> score.reason().contains("not in its registration"));
+        assertThat(status().scores())
+                .hasSize(2)
+                .allMatch(score -> score.reason().contains("not in its registration"));
     }
 
     @Test
@@ -196,7 +211,9 @@ class ScorePublisherTest {
         var identity = new ExternalIdentity(lti.platform.url(), "3");
         room.audit.change(lti.courseClass.course(), () -> {
             room.get(ExternalAccounts.class).unlink(identity, ada.id());
-            room.audit.append(lti.courseClass, new Audit.Note(AuditKind.LEARNERS_MERGED, AuditSubject.of(local.id()), "", "", ""));
+            room.audit.append(
+                    lti.courseClass,
+                    new Audit.Note(AuditKind.LEARNERS_MERGED, AuditSubject.of(local.id()), "", "", ""));
             return room.get(ExternalAccounts.class).link(identity, local.id());
         });
         publish();
@@ -210,8 +227,14 @@ class ScorePublisherTest {
     }
 
     private void award(Person learner, String points) {
-        long version = room.awardTable.of(assignment.id(), learner.id()).map(GradeOverride::version).orElse(0L);
-        assertThat(room.awards.give(assignment.id(), learner.id(), OverrideGiven.total(new BigDecimal(points), "Oral exam", version)))
+        long version = room.awardTable
+                .of(assignment.id(), learner.id())
+                .map(GradeOverride::version)
+                .orElse(0L);
+        assertThat(room.awards.give(
+                        assignment.id(),
+                        learner.id(),
+                        OverrideGiven.total(new BigDecimal(points), "Oral exam", version)))
                 .isInstanceOf(MarkResult.Done.class);
     }
 
@@ -232,7 +255,10 @@ class ScorePublisherTest {
 
     private List<String> received() {
         return lti.services.scores().stream()
-                .map(score -> score.userId() + ": " + score.points().map(points -> points.stripTrailingZeros().toPlainString()).orElse("cleared"))
+                .map(score -> score.userId() + ": "
+                        + score.points()
+                                .map(points -> points.stripTrailingZeros().toPlainString())
+                                .orElse("cleared"))
                 .toList();
     }
 }

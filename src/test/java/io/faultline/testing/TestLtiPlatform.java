@@ -107,7 +107,14 @@ public final class TestLtiPlatform implements AutoCloseable {
     /// Returns what the administrator must register.
     public PlatformSettings settings() {
         return new PlatformSettings(
-                "Test platform", url(), CLIENT_ID, List.of(DEPLOYMENT_ID), url() + "/auth", url() + "/token", url() + "/certs", List.of());
+                "Test platform",
+                url(),
+                CLIENT_ID,
+                List.of(DEPLOYMENT_ID),
+                url() + "/auth",
+                url() + "/token",
+                url() + "/certs",
+                List.of());
     }
 
     /// Returns the course page as a user sees it.
@@ -157,7 +164,8 @@ public final class TestLtiPlatform implements AutoCloseable {
     public synchronized JWTClaimsSet.Builder claims(String userId, String title, String nonce) {
         TestLtiServices.User user = services.user(userId);
         Activity activity = activities.getOrDefault(title, new Activity(title, Map.of(), ""));
-        String role = "http://purl.imsglobal.org/vocab/lis/v2/membership" + (user.role().contains("#") ? "/" : "#") + user.role();
+        String role = "http://purl.imsglobal.org/vocab/lis/v2/membership"
+                + (user.role().contains("#") ? "/" : "#") + user.role();
         var claims = new JWTClaimsSet.Builder()
                 .issuer(url())
                 .audience(CLIENT_ID)
@@ -174,13 +182,20 @@ public final class TestLtiPlatform implements AutoCloseable {
         services.claims(activity.lineItemUrl()).forEach(claims::claim);
         if (title.equals(SELECT_CONTENT)) {
             return claims.claim(CLAIM + "message_type", "LtiDeepLinkingRequest")
-                    .claim(DEEP_LINKING_CLAIM + "deep_linking_settings", Map.of(
-                            "deep_link_return_url", url() + "/content?user=" + userId,
-                            "accept_types", List.of("ltiResourceLink"),
-                            "accept_multiple", true,
-                            "data", "opaque"));
+                    .claim(
+                            DEEP_LINKING_CLAIM + "deep_linking_settings",
+                            Map.of(
+                                    "deep_link_return_url",
+                                    url() + "/content?user=" + userId,
+                                    "accept_types",
+                                    List.of("ltiResourceLink"),
+                                    "accept_multiple",
+                                    true,
+                                    "data",
+                                    "opaque"));
         }
-        return claims.claim(CLAIM + "message_type", "LtiResourceLinkRequest").claim(CLAIM + "resource_link", Map.of("id", title));
+        return claims.claim(CLAIM + "message_type", "LtiResourceLinkRequest")
+                .claim(CLAIM + "resource_link", Map.of("id", title));
     }
 
     public static String sign(JWTClaimsSet claims) {
@@ -189,7 +204,8 @@ public final class TestLtiPlatform implements AutoCloseable {
 
     /// Signs with any key, under the ID of the platform's own.
     public static String sign(JWTClaimsSet claims, RSAKey key) {
-        var token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(KEY.getKeyID()).build(), claims);
+        var token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(KEY.getKeyID()).build(), claims);
         try {
             token.sign(new RSASSASigner(key));
         } catch (JOSEException failure) {
@@ -215,11 +231,13 @@ public final class TestLtiPlatform implements AutoCloseable {
                 .containsEntry(CLAIM + "version", "1.3.0")
                 .containsEntry(CLAIM + "deployment_id", DEPLOYMENT_ID)
                 .containsEntry(DEEP_LINKING_CLAIM + "data", "opaque");
-        var items = (List<Map<String, Object>>) Objects.requireNonNull(claims.get(DEEP_LINKING_CLAIM + "content_items"));
+        var items =
+                (List<Map<String, Object>>) Objects.requireNonNull(claims.get(DEEP_LINKING_CLAIM + "content_items"));
         for (Map<String, Object> item : items) {
             String title = String.valueOf(item.get("title"));
             String lineItem = item.get("lineItem") instanceof Map<?, ?> column ? services.addColumn(column) : "";
-            activities.put(title, new Activity(title, (Map<String, Object>) item.getOrDefault("custom", Map.of()), lineItem));
+            activities.put(
+                    title, new Activity(title, (Map<String, Object>) item.getOrDefault("custom", Map.of()), lineItem));
         }
         return items;
     }
@@ -254,10 +272,15 @@ public final class TestLtiPlatform implements AutoCloseable {
                 case "/launch" -> show(exchange, autoPost(toolUrl + "/lti/login", loginParameters(user, activity)));
                 case "/auth" -> show(exchange, authorize(query));
                 case "/content" -> {
-                    int added = acceptContent(parameters(body).getOrDefault("JWT", "")).size();
+                    int added = acceptContent(parameters(body).getOrDefault("JWT", ""))
+                            .size();
                     Document page = page("Content added");
                     page.body().appendElement("p").text("Activities added: " + added);
-                    page.body().appendElement("a").attr("href", courseUrl(user)).attr("target", "_top").text("Back to course");
+                    page.body()
+                            .appendElement("a")
+                            .attr("href", courseUrl(user))
+                            .attr("target", "_top")
+                            .text("Back to course");
                     show(exchange, page);
                 }
                 default -> services.handle(exchange, query, body, contextId);
@@ -285,13 +308,24 @@ public final class TestLtiPlatform implements AutoCloseable {
     private Document coursePage(String user, String framedActivity) {
         Document page = page(COURSE_TITLE);
         Element list = page.body().appendElement("ul");
-        for (String title : Stream.concat(Stream.of(PLAIN_LAUNCH), activities.keySet().stream()).toList()) {
-            list.appendElement("li").appendElement("a").attr("href", link("/launch", user, title)).text(title);
-            list.appendElement("li").appendElement("a").attr("href", link("/course", user, title)).text(title + " (in a frame)");
+        for (String title : Stream.concat(Stream.of(PLAIN_LAUNCH), activities.keySet().stream())
+                .toList()) {
+            list.appendElement("li")
+                    .appendElement("a")
+                    .attr("href", link("/launch", user, title))
+                    .text(title);
+            list.appendElement("li")
+                    .appendElement("a")
+                    .attr("href", link("/course", user, title))
+                    .text(title + " (in a frame)");
         }
-        list.appendElement("li").appendElement("a").attr("href", link("/course", user, SELECT_CONTENT)).text(SELECT_CONTENT);
+        list.appendElement("li")
+                .appendElement("a")
+                .attr("href", link("/course", user, SELECT_CONTENT))
+                .text(SELECT_CONTENT);
         if (!framedActivity.isEmpty()) {
-            page.body().appendElement("iframe")
+            page.body()
+                    .appendElement("iframe")
                     .attr("title", "Tool")
                     .attr("width", "100%")
                     .attr("height", "500")
@@ -307,7 +341,10 @@ public final class TestLtiPlatform implements AutoCloseable {
     private static Document autoPost(String action, Map<String, String> fields) {
         Document page = page("Redirecting");
         Element form = page.body().appendElement("form").attr("method", "post").attr("action", action);
-        fields.forEach((name, value) -> form.appendElement("input").attr("type", "hidden").attr("name", name).attr("value", value));
+        fields.forEach((name, value) -> form.appendElement("input")
+                .attr("type", "hidden")
+                .attr("name", name)
+                .attr("value", value));
         page.body().append("<script>document.forms[0].submit()</script>");
         return page;
     }

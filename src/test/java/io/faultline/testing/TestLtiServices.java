@@ -151,7 +151,9 @@ public final class TestLtiServices {
 
     synchronized String addColumn(Map<?, ?> lineItem) {
         String id = url + "/lineitems/" + ++lastId + "/lineitem?type_id=1";
-        columns.put(lastId, new Column(id, String.valueOf(lineItem.get("label")), String.valueOf(lineItem.get("resourceId"))));
+        columns.put(
+                lastId,
+                new Column(id, String.valueOf(lineItem.get("label")), String.valueOf(lineItem.get("resourceId"))));
         return id;
     }
 
@@ -162,7 +164,11 @@ public final class TestLtiServices {
         if (!lineItemUrl.isEmpty()) {
             grades.put("lineitem", lineItemUrl);
         }
-        return Map.of(AGS + "claim/endpoint", grades, NRPS + "claim/namesroleservice", Map.of("context_memberships_url", url + "/members"));
+        return Map.of(
+                AGS + "claim/endpoint",
+                grades,
+                NRPS + "claim/namesroleservice",
+                Map.of("context_memberships_url", url + "/members"));
     }
 
     /// Checks the signature, issuer and audience of a token from the tool.
@@ -182,7 +188,8 @@ public final class TestLtiServices {
         }
     }
 
-    synchronized void handle(HttpExchange exchange, Map<String, String> query, String body, String contextId) throws IOException {
+    synchronized void handle(HttpExchange exchange, Map<String, String> query, String body, String contextId)
+            throws IOException {
         String path = exchange.getRequestURI().getPath();
         requests.add(path);
         if (interceptor.intercept(exchange)) {
@@ -194,11 +201,26 @@ public final class TestLtiServices {
         } else if (path.equals("/members") && hasScope(exchange, NRPS + "scope/contextmembership.readonly")) {
             listMembers(exchange, Integer.parseInt(query.getOrDefault("from", "0")), contextId);
         } else if (path.equals("/lineitems") && hasScope(exchange, AGS + "scope/lineitem")) {
-            Object result = body.isEmpty() ? columns.values() : Map.of("id", addColumn(JsonMapper.shared().readValue(body, Map.class)));
-            respond(exchange, body.isEmpty() ? 200 : 201, JSON, JsonMapper.shared().writeValueAsString(result));
+            Object result = body.isEmpty()
+                    ? columns.values()
+                    : Map.of("id", addColumn(JsonMapper.shared().readValue(body, Map.class)));
+            respond(
+                    exchange,
+                    body.isEmpty() ? 200 : 201,
+                    JSON,
+                    JsonMapper.shared().writeValueAsString(result));
         } else if (scoresPath.matches() && query.containsKey("type_id") && hasScope(exchange, AGS + "scope/score")) {
-            boolean typed = "application/vnd.ims.lis.v1.score+json".equals(exchange.getRequestHeaders().getFirst("Content-Type"));
-            respond(exchange, typed ? store(Integer.parseInt(scoresPath.group(1)), JsonMapper.shared().readTree(body)) : 400, JSON, "");
+            boolean typed = "application/vnd.ims.lis.v1.score+json"
+                    .equals(exchange.getRequestHeaders().getFirst("Content-Type"));
+            respond(
+                    exchange,
+                    typed
+                            ? store(
+                                    Integer.parseInt(scoresPath.group(1)),
+                                    JsonMapper.shared().readTree(body))
+                            : 400,
+                    JSON,
+                    "");
         } else {
             respond(exchange, 401, JSON, "");
         }
@@ -208,11 +230,17 @@ public final class TestLtiServices {
         assertThat(form)
                 .containsEntry("grant_type", "client_credentials")
                 .containsEntry("client_assertion_type", "urn:ietf:params:oauth:client-assertion-type:jwt-bearer");
-        assertThat(verify(form.getOrDefault("client_assertion", ""), url + "/token").getSubject()).isEqualTo(TestLtiPlatform.CLIENT_ID);
+        assertThat(verify(form.getOrDefault("client_assertion", ""), url + "/token")
+                        .getSubject())
+                .isEqualTo(TestLtiPlatform.CLIENT_ID);
         String token = "token-" + ++lastId;
         tokenScopes.put("Bearer " + token, form.getOrDefault("scope", ""));
         // The wrong media type is Moodle's.
-        respond(exchange, 200, "text/html; charset=utf-8", "{\"access_token\":\"" + token + "\",\"token_type\":\"Bearer\",\"expires_in\":3600}");
+        respond(
+                exchange,
+                200,
+                "text/html; charset=utf-8",
+                "{\"access_token\":\"" + token + "\",\"token_type\":\"Bearer\",\"expires_in\":3600}");
     }
 
     private boolean hasScope(HttpExchange exchange, String scope) {
@@ -223,12 +251,25 @@ public final class TestLtiServices {
         List<Map<String, Object>> members = users.values().stream()
                 .skip(from)
                 .limit(pageSize)
-                .map(user -> Map.<String, Object>of("user_id", user.id(), "name", user.name(), "roles", List.of(user.role()), "status", user.status()))
+                .map(user -> Map.<String, Object>of(
+                        "user_id",
+                        user.id(),
+                        "name",
+                        user.name(),
+                        "roles",
+                        List.of(user.role()),
+                        "status",
+                        user.status()))
                 .toList();
         if (from + pageSize < users.size()) {
-            exchange.getResponseHeaders().add("Link", "<" + url + "/members?from=" + (from + pageSize) + ">; rel=\"next\"");
+            exchange.getResponseHeaders()
+                    .add("Link", "<" + url + "/members?from=" + (from + pageSize) + ">; rel=\"next\"");
         }
-        respond(exchange, 200, JSON, JsonMapper.shared().writeValueAsString(Map.of("context", Map.of("id", contextId), "members", members)));
+        respond(
+                exchange,
+                200,
+                JSON,
+                JsonMapper.shared().writeValueAsString(Map.of("context", Map.of("id", contextId), "members", members)));
     }
 
     private int store(int columnId, JsonNode score) {
@@ -240,15 +281,19 @@ public final class TestLtiServices {
         if (!users.containsKey(userId) || !score.has("activityProgress")) {
             return 400;
         }
-        Instant timestamp = OffsetDateTime.parse(score.path("timestamp").asString()).toInstant();
-        if (gradeTimes.getOrDefault(columnId + "/" + userId, Instant.EPOCH).getEpochSecond() >= timestamp.getEpochSecond()) {
+        Instant timestamp =
+                OffsetDateTime.parse(score.path("timestamp").asString()).toInstant();
+        if (gradeTimes.getOrDefault(columnId + "/" + userId, Instant.EPOCH).getEpochSecond()
+                >= timestamp.getEpochSecond()) {
             return 409;
         }
         gradeTimes.put(columnId + "/" + userId, timestamp);
-        Optional<BigDecimal> points = score.has("scoreGiven") && score.path("gradingProgress").asString().equals("FullyGraded")
+        Optional<BigDecimal> points = score.has("scoreGiven")
+                        && score.path("gradingProgress").asString().equals("FullyGraded")
                 ? Optional.of(score.path("scoreGiven").decimalValue())
                 : Optional.empty();
-        scores.add(new Score(userId, column.label(), points, score.path("scoreMaximum").asInt(), timestamp));
+        scores.add(new Score(
+                userId, column.label(), points, score.path("scoreMaximum").asInt(), timestamp));
         return 200;
     }
 }

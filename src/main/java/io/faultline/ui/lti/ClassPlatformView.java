@@ -64,9 +64,10 @@ class ClassPlatformView extends Div implements BeforeEnterObserver {
     private void showUnlinked() {
         String text = "This class is not linked to a learning platform. Once the administrator has registered the"
                 + " platform, open Faultline from your course there and choose this class.";
-        add(current.require().isAdministrator()
-                ? new Nothing(text, new Anchor("/" + PlatformsView.ROUTE, "Learning platforms"))
-                : new Nothing(text));
+        add(
+                current.require().isAdministrator()
+                        ? new Nothing(text, new Anchor("/" + PlatformsView.ROUTE, "Learning platforms"))
+                        : new Nothing(text));
     }
 
     private void show(CourseClass courseClass, PlatformStatus status) {
@@ -74,25 +75,33 @@ class ClassPlatformView extends Div implements BeforeEnterObserver {
         var link = new Section(
                 new H3("Learning platform"),
                 new Paragraph("Linked to the course “" + status.courseTitle() + "” in " + status.platformName()
-                        + ". To add assignments to the course, add a Faultline activity there and select its content."));
+                        + ". To add assignments, add a Faultline activity there and select its content."));
         if (!status.enabled()) {
             var disabled = new Told();
-            disabled.note("The administrator has disabled this platform.", "Nobody can sign in from it, and grades stay pending.");
+            disabled.note(
+                    "The administrator has disabled this platform.",
+                    "Nobody can sign in from it, and grades stay pending.");
             link.add(disabled);
         }
         if (desk.allows(courseClass, ClassPermission.ADMINISTER)) {
             link.add(new Deed("Unlink…", () -> confirmUnlink(courseClass, status)).small());
         }
-        add(link, roster(courseClass, status, manages), new ScoreList(courses, courseClass.id(), status, manages, clock));
+        add(
+                link,
+                roster(courseClass, status, manages),
+                new ScoreList(courses, courseClass.id(), status, manages, clock));
     }
 
     private Section roster(CourseClass courseClass, PlatformStatus status, boolean manages) {
         String synchronizedAt = status.rosterSyncedAt()
                 .map(time -> "Last synchronized " + LocalTimes.ofBrowser().words(time, clock.instant()) + ".")
                 .orElse("Learners join when they first open an activity, or when you synchronize the roster.");
-        var section = new Section(new H3("Roster"), new Paragraph(Count.learners(status.learners()) + " from the platform. " + synchronizedAt));
+        var section = new Section(
+                new H3("Roster"),
+                new Paragraph(Count.learners(status.learners()) + " from the platform. " + synchronizedAt));
         if (!status.localLearners().isEmpty()) {
-            section.add(new Paragraph("No grades are sent for " + Count.learners(status.localLearners().size())
+            section.add(new Paragraph("No grades are sent for "
+                    + Count.learners(status.localLearners().size())
                     + " without a platform account: " + RosterDialog.names(status.localLearners())
                     + ". If someone is on the roster twice, merge the two rows."));
         }
@@ -115,15 +124,17 @@ class ClassPlatformView extends Div implements BeforeEnterObserver {
     private void confirmUnlink(CourseClass courseClass, PlatformStatus status) {
         long unsent = status.count(ScoreState.PENDING) + status.count(ScoreState.FAILED);
         String text = Count.learners(status.learners()) + " can no longer sign in from the course, and "
-                + Count.of(unsent, "unsent grade is", "unsent grades are") + " not sent. Their work and the grades in the"
+                + Count.of(unsent, "unsent grade is", "unsent grades are")
+                + " not sent. Their work and the grades in the"
                 + " platform are kept. " + UndoNotice.HINT;
         new Question("Unlink “" + status.courseTitle() + "”?", text, "Cancel", "Unlink", () -> {
-            try {
-                UndoNotice.show(undo, courses.unlink(courseClass.id()), "The course has been unlinked.");
-            } catch (LtiException refused) {
-                Said.done(refused.getMessage());
-            }
-            Desk.again();
-        }).open();
+                    try {
+                        UndoNotice.show(undo, courses.unlink(courseClass.id()), "The course has been unlinked.");
+                    } catch (LtiException refused) {
+                        Said.done(refused.getMessage());
+                    }
+                    Desk.again();
+                })
+                .open();
     }
 }

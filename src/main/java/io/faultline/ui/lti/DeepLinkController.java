@@ -36,7 +36,9 @@ class DeepLinkController {
         String ticket = LtiRequests.parameter(request, TICKET);
         String action = LtiRequests.parameter(request, ACTION);
         List<AssignmentId> selected = action.equals("add")
-                ? LtiRequests.ids(request, ASSIGNMENT).stream().map(AssignmentId::new).toList()
+                ? LtiRequests.ids(request, ASSIGNMENT).stream()
+                        .map(AssignmentId::new)
+                        .toList()
                 : List.of();
         if (selected.isEmpty() && !action.equals("cancel")) {
             pickerPage(deepLinking.picker(ticket), ticket, action.equals("add")).send(response);
@@ -44,7 +46,8 @@ class DeepLinkController {
         }
         DeepLinking.Reply reply = deepLinking.reply(ticket, selected, LtiRequests.url(request, LtiRequests.LAUNCH));
         var page = new PlainPage("Returning to the course").sharedWith(reply.origins());
-        PlainPage.button(page.form(reply.returnUrl(), "JWT", reply.token()), "Continue").addClass("primary");
+        PlainPage.button(page.form(reply.returnUrl(), "JWT", reply.token()), "Continue")
+                .addClass("primary");
         page.submitAutomatically();
         page.send(response);
     }
@@ -65,7 +68,8 @@ class DeepLinkController {
     }
 
     private static PlainPage pickerPage(DeepLinking.Picker picker, String ticket, boolean nothingSelected) {
-        var page = new PlainPage(picker.multiple() ? "Select assignments" : "Select an assignment").sharedWith(picker.origins());
+        var page = new PlainPage(picker.multiple() ? "Select assignments" : "Select an assignment")
+                .sharedWith(picker.origins());
         if (picker.assignments().isEmpty()) {
             page.paragraph(picker.courseClass()
                     .map(linked -> "The class “" + linked.name() + "” has no assignments yet. Create one in Faultline,"
@@ -79,11 +83,18 @@ class DeepLinkController {
         Element form = page.form(LtiRequests.PICKER, TICKET, ticket);
         if (!picker.assignments().isEmpty()) {
             Element options = form.appendElement("fieldset");
-            options.appendElement("legend").text("Assignments of " + picker.courseClass().orElseThrow().name());
+            options.appendElement("legend")
+                    .text("Assignments of " + picker.courseClass().orElseThrow().name());
             for (Assignment assignment : picker.assignments()) {
-                PlainPage.option(options, picker.multiple() ? "checkbox" : "radio", ASSIGNMENT, assignment.id().value(), assignment.title())
+                PlainPage.option(
+                                options,
+                                picker.multiple() ? "checkbox" : "radio",
+                                ASSIGNMENT,
+                                assignment.id().value(),
+                                assignment.title())
                         .appendElement("small")
-                        .text(assignment.mode().shown() + ", " + Count.of(assignment.lab().possible(), "point", "points"));
+                        .text(assignment.mode().shown() + ", "
+                                + Count.of(assignment.lab().possible(), "point", "points"));
             }
         }
         Element buttons = form.appendElement("div").addClass("act");

@@ -58,15 +58,19 @@ class EntryController {
         signIn(entry.admission(), request, response);
         boolean staff = entry.admission().person().isInstructor();
         if (entry.notice().isPresent()) {
-            var page = new PlainPage("This activity is not available").paragraph(entry.notice().get());
+            var page = new PlainPage("This activity is not available")
+                    .paragraph(entry.notice().get());
             page.link(staff ? "Go to your classes" : "Go to your assignments", staff ? "/" + Desk.TEACH : "/");
             page.send(response);
         } else if (staff) {
-            LtiRequests.redirect(response, entry.assignment()
-                    .map(id -> Desk.path(entry.courseClass(), "assignments", id))
-                    .orElse(Desk.path(entry.courseClass(), ClassPlatformView.PAGE)));
+            LtiRequests.redirect(
+                    response,
+                    entry.assignment()
+                            .map(id -> Desk.path(entry.courseClass(), "assignments", id))
+                            .orElse(Desk.path(entry.courseClass(), ClassPlatformView.PAGE)));
         } else {
-            LtiRequests.redirect(response, entry.assignment().map(MyAssignmentView::path).orElse("/"));
+            LtiRequests.redirect(
+                    response, entry.assignment().map(MyAssignmentView::path).orElse("/"));
         }
     }
 
@@ -81,7 +85,9 @@ class EntryController {
     void linkClass(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String ticket = ticket(request);
         link(request, response, () -> {
-            long id = LtiRequests.ids(request, "class").stream().findFirst().orElseThrow(() -> new LtiException("Select a class."));
+            long id = LtiRequests.ids(request, "class").stream()
+                    .findFirst()
+                    .orElseThrow(() -> new LtiException("Select a class."));
             linking.linkClass(ticket, instructor(request), new ClassId(id));
         });
     }
@@ -93,7 +99,8 @@ class EntryController {
             door.forgetComputer(request, response);
             endSession(request);
         }
-        LtiRequests.redirect(response, AFTER_SIGN_IN + LtiRequests.state(request).value());
+        LtiRequests.redirect(
+                response, AFTER_SIGN_IN + LtiRequests.state(request).value());
     }
 
     @GetMapping(AFTER_SIGN_IN + "{state}")
@@ -127,7 +134,8 @@ class EntryController {
     private static String ticket(HttpServletRequest request) {
         String secret = LtiRequests.secret(request, LtiRequests.state(request));
         if (secret.isEmpty()) {
-            throw new LtiException("This launch has expired, has already been used, or was started in another browser.");
+            throw new LtiException(
+                    "This launch has expired, has already been used, or was started in another browser.");
         }
         return secret;
     }
@@ -141,16 +149,21 @@ class EntryController {
         Optional<Person> signedIn = instructor(request);
         CourseLinking.Choices choices = linking.choices(ticket(request), signedIn);
         var page = new PlainPage("Link this course to a class")
-                .paragraph("You opened Faultline from the course “" + choices.courseTitle() + "” in " + choices.platformName()
+                .paragraph("You opened Faultline from the course “" + choices.courseTitle() + "” in "
+                        + choices.platformName()
                         + (choices.userName().isEmpty() ? "" : " as " + choices.userName())
-                        + ". Its learners and instructors will join the class that you choose, and the released grades of"
+                        + ". Its learners and instructors will join the class that you choose,"
+                        + " and the released grades of"
                         + " the class will be sent to the course.");
         if (!error.isEmpty()) {
             page.error(error);
         }
         Element create = page.heading("New class").form(LtiRequests.CREATE_CLASS, "state", state);
         String name = Objects.requireNonNullElse(request.getParameter("name"), choices.courseTitle());
-        create.appendElement("label").addClass("lti-field").text("Class name").appendElement("input")
+        create.appendElement("label")
+                .addClass("lti-field")
+                .text("Class name")
+                .appendElement("input")
                 .attr("name", "name")
                 .attr("required", true)
                 .attr("maxlength", Integer.toString(MAX_CLASS_NAME_LENGTH))
@@ -160,22 +173,28 @@ class EntryController {
         return page;
     }
 
-    private static void addExistingClasses(PlainPage page, CourseLinking.Choices choices, Optional<Person> signedIn, String state) {
+    private static void addExistingClasses(
+            PlainPage page, CourseLinking.Choices choices, Optional<Person> signedIn, String state) {
         page.paragraph(signedIn.map(person -> "You are signed in to Faultline as " + person.name() + ".")
                 .orElse("To link a class of another Faultline account, sign in as its owner."));
         if (!choices.linkable().isEmpty()) {
             Element form = page.form(LtiRequests.LINK_CLASS, "state", state);
             Element options = form.appendElement("fieldset");
             options.appendElement("legend").text("Classes that you own");
-            choices.linkable().forEach(owned -> PlainPage.option(options, "radio", "class", owned.id().value(), owned.name()));
+            choices.linkable()
+                    .forEach(owned -> PlainPage.option(
+                            options, "radio", "class", owned.id().value(), owned.name()));
             if (!choices.hasAccount()) {
-                form.appendElement("p").text("After linking, your account in " + choices.platformName()
-                        + " signs you in to this Faultline account without a password.");
+                form.appendElement("p")
+                        .text("After linking, your account in " + choices.platformName()
+                                + " signs you in to this Faultline account without a password.");
             }
             PlainPage.button(form, "Link class");
         } else if (signedIn.isPresent()) {
             page.paragraph("This account owns no class that can be linked.");
         }
-        PlainPage.button(page.form(LtiRequests.SIGN_IN, "state", state), signedIn.isPresent() ? "Use another account" : "Sign in to Faultline");
+        PlainPage.button(
+                page.form(LtiRequests.SIGN_IN, "state", state),
+                signedIn.isPresent() ? "Use another account" : "Sign in to Faultline");
     }
 }

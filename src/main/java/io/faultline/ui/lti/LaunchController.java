@@ -44,12 +44,16 @@ class LaunchController {
         response.getOutputStream().write(keys.publicKeySet().getBytes(StandardCharsets.UTF_8));
     }
 
-    /// A login in a frame moves to a new window before it goes to the platform, so all its cookies are first-party
-    /// ones. It cannot move later, because Moodle answers each login only once. Only deep linking stays in the frame.
-    @RequestMapping(path = LtiRequests.LOGIN, method = {GET, POST})
+    /// A login in a frame moves to a new window before it goes to the platform, so all its cookies are
+    /// first-party ones. It cannot move later, because Moodle answers each login only once. Only deep linking
+    /// stays in the frame.
+    @RequestMapping(
+            path = LtiRequests.LOGIN,
+            method = {GET, POST})
     void login(HttpServletRequest request, HttpServletResponse response) throws IOException {
         var parameters = new LinkedHashMap<String, String>();
-        LOGIN_PARAMETERS.forEach(name -> Optional.ofNullable(request.getParameter(name)).ifPresent(value -> parameters.put(name, value)));
+        LOGIN_PARAMETERS.forEach(name ->
+                Optional.ofNullable(request.getParameter(name)).ifPresent(value -> parameters.put(name, value)));
         Launches.Login login = launches.login(parameters, LtiRequests.url(request, LtiRequests.LAUNCH));
         boolean selecting = LtiRequests.parameter(request, "target_link_uri").endsWith(LtiRequests.SELECT);
         if (selecting || LtiRequests.isTopLevel(request) || request.getParameter(NEW_WINDOW) != null) {
@@ -65,18 +69,23 @@ class LaunchController {
         page.paragraph("To open it a second time, reload this page first.").send(response);
     }
 
-    @RequestMapping(path = {LtiRequests.LAUNCH, LtiRequests.SELECT}, method = {GET, POST})
+    @RequestMapping(
+            path = {LtiRequests.LAUNCH, LtiRequests.SELECT},
+            method = {GET, POST})
     void launch(HttpServletRequest request, HttpServletResponse response) throws IOException {
         LaunchState state = LtiRequests.state(request);
         String error = LtiRequests.parameter(request, "error");
         if (!error.isEmpty()) {
-            throw new LtiException("The platform refused the sign-in" + (error.matches("\\w{1,40}") ? " (" + error + ")." : "."));
+            throw new LtiException(
+                    "The platform refused the sign-in" + (error.matches("\\w{1,40}") ? " (" + error + ")." : "."));
         }
         String secret = LtiRequests.secret(request, state);
-        var accepted = launches.accept(state, secret, LtiRequests.parameter(request, "id_token"), LtiRequests.isFramed(request));
+        var accepted = launches.accept(
+                state, secret, LtiRequests.parameter(request, "id_token"), LtiRequests.isFramed(request));
         if (accepted.deepLinking()) {
             LtiRequests.clearSecret(response, state);
-            DeepLinkController.pickerPage(deepLinking.picker(accepted.ticket()), accepted.ticket()).send(response);
+            DeepLinkController.pickerPage(deepLinking.picker(accepted.ticket()), accepted.ticket())
+                    .send(response);
         } else {
             // Unlike this cross-site POST, the redirected GET has the session cookie, so an open session can be kept.
             LtiRequests.continueLaunch(response, state);

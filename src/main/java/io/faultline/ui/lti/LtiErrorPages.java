@@ -23,17 +23,26 @@ class LtiErrorPages {
 
     @ExceptionHandler(AccessDeniedException.class)
     void denied(HttpServletResponse response) throws IOException {
-        show(response, HttpServletResponse.SC_FORBIDDEN, "Sign in to Faultline and change your one-time password first.");
+        show(
+                response,
+                HttpServletResponse.SC_FORBIDDEN,
+                "Sign in to Faultline and change your one-time password first.");
     }
 
     @ExceptionHandler
     void failed(RuntimeException failure, HttpServletResponse response) throws IOException {
         if (DatabaseUnavailableException.caused(failure)) {
-            show(response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, "The server cannot save or load data at the moment.");
+            show(
+                    response,
+                    HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+                    "The server cannot save or load data at the moment.");
             return;
         }
         LOG.error("Unhandled error in an LTI request", failure);
-        show(response, HttpServletResponse.SC_INTERNAL_SERVER_ERROR, "An internal error occurred. Details are in the server log.");
+        show(
+                response,
+                HttpServletResponse.SC_INTERNAL_SERVER_ERROR,
+                "An internal error occurred. Details are in the server log.");
     }
 
     private static void show(HttpServletResponse response, int status, String reason) throws IOException {

@@ -58,19 +58,31 @@ final class PlainPage {
     }
 
     PlainPage error(String text) {
-        main.appendElement("div").addClass("told").addClass("error").attr("role", "alert").appendElement("p").text(text);
+        main.appendElement("div")
+                .addClass("told")
+                .addClass("error")
+                .attr("role", "alert")
+                .appendElement("p")
+                .text(text);
         return this;
     }
 
     /// Adds a link that looks like the page's main button.
     Element link(String text, String href) {
-        return main.appendElement("p").appendElement("a").attr("class", "btn primary").attr("href", href).text(text);
+        return main.appendElement("p")
+                .appendElement("a")
+                .attr("class", "btn primary")
+                .attr("href", href)
+                .text(text);
     }
 
     /// Adds a form that posts one hidden field besides those that the caller adds.
     Element form(String action, String hiddenName, String hiddenValue) {
         Element form = main.appendElement("form").attr("method", "post").attr("action", action);
-        form.appendElement("input").attr("type", "hidden").attr("name", hiddenName).attr("value", hiddenValue);
+        form.appendElement("input")
+                .attr("type", "hidden")
+                .attr("name", hiddenName)
+                .attr("value", hiddenValue);
         return form;
     }
 
@@ -90,7 +102,10 @@ final class PlainPage {
     void submitAutomatically() {
         String nonce = UUID.randomUUID().toString();
         scripts = "'nonce-" + nonce + "'";
-        document.body().appendElement("script").attr("nonce", nonce).appendChild(new DataNode("document.forms[0].submit()"));
+        document.body()
+                .appendElement("script")
+                .attr("nonce", nonce)
+                .appendChild(new DataNode("document.forms[0].submit()"));
     }
 
     void send(HttpServletResponse response) throws IOException {

@@ -20,7 +20,8 @@ final class PlatformDialog extends Dialog {
     private final Div form = new Div();
 
     /// @param save returns the errors; none on success
-    PlatformDialog(Optional<PlatformSettings> existing, Function<PlatformSettings, Map<Field, String>> save, Runnable saved) {
+    PlatformDialog(
+            Optional<PlatformSettings> existing, Function<PlatformSettings, Map<Field, String>> save, Runnable saved) {
         setHeaderTitle(existing.isPresent() ? "Edit platform" : "Register platform");
         setCloseOnOutsideClick(false);
         form.addClassName("platform-form");
@@ -28,11 +29,23 @@ final class PlatformDialog extends Dialog {
         addField(Field.NAME, "Name", settings.name(), "Shown to instructors.");
         addField(Field.ISSUER, "Issuer", settings.issuer(), "In Moodle: Platform ID");
         addField(Field.CLIENT_ID, "Client ID", settings.clientId(), "");
-        addField(Field.DEPLOYMENT_IDS, "Deployment IDs", String.join(", ", settings.deploymentIds()), "Separate several with commas.");
+        addField(
+                Field.DEPLOYMENT_IDS,
+                "Deployment IDs",
+                String.join(", ", settings.deploymentIds()),
+                "Separate several with commas.");
         addField(Field.KEY_SET_URL, "Key set URL", settings.keySetUrl(), "In Moodle: Public keyset URL");
         addField(Field.TOKEN_URL, "Token URL", settings.tokenUrl(), "In Moodle: Access token URL");
-        addField(Field.AUTHORIZATION_URL, "Authorization URL", settings.authorizationUrl(), "In Moodle: Authentication request URL");
-        addField(Field.OTHER_ORIGINS, "Other sites (optional)", String.join(", ", settings.otherOrigins()), "Needed if rosters or grades are on another host than the URLs above.");
+        addField(
+                Field.AUTHORIZATION_URL,
+                "Authorization URL",
+                settings.authorizationUrl(),
+                "In Moodle: Authentication request URL");
+        addField(
+                Field.OTHER_ORIGINS,
+                "Other sites (optional)",
+                String.join(", ", settings.otherOrigins()),
+                "Needed if rosters or grades are on another host than the URLs above.");
         add(form);
         var cancel = new NativeButton("Cancel", _ -> close());
         cancel.addClassName("btn");

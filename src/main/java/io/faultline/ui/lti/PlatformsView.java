@@ -58,7 +58,9 @@ public class PlatformsView extends Div implements BeforeEnterObserver {
         removeAll();
         add(new H1("Learning platforms"));
         if (current.require().isAdministrator()) {
-            var register = new Deed("Register platform…", () -> new PlatformDialog(Optional.empty(), platforms::register, this::refresh).open());
+            var register = new Deed(
+                    "Register platform…",
+                    () -> new PlatformDialog(Optional.empty(), platforms::register, this::refresh).open());
             add(
                     new Paragraph("Connect Moodle or another LTI 1.3 platform. A registered platform can sign in its"
                             + " users, and its instructors can create classes here."),
@@ -118,7 +120,14 @@ public class PlatformsView extends Div implements BeforeEnterObserver {
                 + (platform.enabled() ? "" : " · Disabled: no launches, and no grades are sent"));
         details.addClassName("dim");
         var actions = new Div(
-                button("Edit…", platform, () -> new PlatformDialog(Optional.of(settings), changed -> platforms.update(platform.id(), changed), this::refresh).open()),
+                button(
+                        "Edit…",
+                        platform,
+                        () -> new PlatformDialog(
+                                        Optional.of(settings),
+                                        changed -> platforms.update(platform.id(), changed),
+                                        this::refresh)
+                                .open()),
                 button(platform.enabled() ? "Disable" : "Enable", platform, () -> {
                     platforms.setEnabled(platform.id(), !platform.enabled());
                     refresh();
@@ -132,10 +141,19 @@ public class PlatformsView extends Div implements BeforeEnterObserver {
 
     private void confirmRemoval(Platform platform) {
         Runnable remove = () -> {
-            Said.done(platforms.remove(platform.id()) ? "The platform has been removed." : "A class has been linked to the platform, so it was kept.");
+            Said.done(
+                    platforms.remove(platform.id())
+                            ? "The platform has been removed."
+                            : "A class has been linked to the platform, so it was kept.");
             refresh();
         };
-        new Question("Remove “" + platform.name() + "”?", "No class is linked to it. You can register it again.", "Cancel", "Remove", remove).open();
+        new Question(
+                        "Remove “" + platform.name() + "”?",
+                        "No class is linked to it. You can register it again.",
+                        "Cancel",
+                        "Remove",
+                        remove)
+                .open();
     }
 
     private static NativeButton button(String text, Platform platform, Runnable action) {

@@ -30,19 +30,21 @@ final class RosterDialog extends Dialog {
 
     RosterDialog(PlatformCourses courses, Undo undo, ClassId classId, RosterChanges changes) {
         setHeaderTitle("Synchronize roster");
-        var content = new Div(new Paragraph(changes.addedNames().size() + " new, " + changes.unchanged() + " unchanged, "
-                + changes.leaving().size() + " inactive or missing in the platform."));
+        var content = new Div(new Paragraph(changes.addedNames().size() + " new, " + changes.unchanged()
+                + " unchanged, " + changes.leaving().size() + " inactive or missing in the platform."));
         content.addClassName("platform-form");
         if (!changes.addedNames().isEmpty()) {
             content.add(new Paragraph("New: " + names(changes.addedNames())));
         }
         if (!changes.returning().isEmpty()) {
-            reenroll.setLabel("Re-enroll " + Count.of(changes.returning().size(), "withdrawn learner", "withdrawn learners"));
+            reenroll.setLabel(
+                    "Re-enroll " + Count.of(changes.returning().size(), "withdrawn learner", "withdrawn learners"));
             content.add(reenroll, new Paragraph("Active in the platform: " + namesOf(changes.returning())));
         }
         if (!changes.leaving().isEmpty()) {
             withdraw.setLabel("Mark " + Count.learners(changes.leaving().size()) + " as withdrawn");
-            content.add(withdraw, new Paragraph(namesOf(changes.leaving()) + ". Their work is kept. " + UndoNotice.HINT));
+            content.add(
+                    withdraw, new Paragraph(namesOf(changes.leaving()) + ". Their work is kept. " + UndoNotice.HINT));
         }
         content.add(error);
         add(content);
@@ -53,7 +55,9 @@ final class RosterDialog extends Dialog {
                 Optional<Long> action = courses.applyRoster(classId, changes, withdraw.getValue(), reenroll.getValue());
                 close();
                 String done = "The roster has been synchronized.";
-                action.ifPresentOrElse(id -> UndoNotice.show(undo, id, done + " Undo restores the withdrawn learners."), () -> Said.done(done));
+                action.ifPresentOrElse(
+                        id -> UndoNotice.show(undo, id, done + " Undo restores the withdrawn learners."),
+                        () -> Said.done(done));
                 Desk.again();
             } catch (LtiException refused) {
                 error.refuse("Nothing was changed.", refused.getMessage());

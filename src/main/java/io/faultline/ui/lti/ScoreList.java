@@ -41,7 +41,9 @@ final class ScoreList extends Section {
         this.classId = classId;
         this.status = status;
         this.clock = clock;
-        counts.with(ScoreState.PENDING, "pending", false).with(ScoreState.SENT, "sent", false).with(ScoreState.FAILED, "failed", true);
+        counts.with(ScoreState.PENDING, "pending", false)
+                .with(ScoreState.SENT, "sent", false)
+                .with(ScoreState.FAILED, "failed", true);
         var actions = new Div(new Deed("Refresh", this::reload));
         actions.addClassName("act");
         if (mayRetry) {
@@ -66,9 +68,10 @@ final class ScoreList extends Section {
     private void retry() {
         try {
             int grades = courses.retryNow(classId);
-            Said.done(grades == 0
-                    ? "No grades are pending or failed."
-                    : "Sending " + Count.of(grades, "grade", "grades") + ". Select Refresh to see the result.");
+            Said.done(
+                    grades == 0
+                            ? "No grades are pending or failed."
+                            : "Sending " + Count.of(grades, "grade", "grades") + ". Select Refresh to see the result.");
         } catch (LtiException refused) {
             Said.done(refused.getMessage());
         }
@@ -76,25 +79,34 @@ final class ScoreList extends Section {
     }
 
     private void reload() {
-        courses.status(classId).ifPresentOrElse(current -> {
-            status = current;
-            render();
-        }, Desk::again);
+        courses.status(classId)
+                .ifPresentOrElse(
+                        current -> {
+                            status = current;
+                            render();
+                        },
+                        Desk::again);
     }
 
     private void render() {
         for (ScoreState state : ScoreState.values()) {
             counts.show(state, status.count(state));
         }
-        List<PlatformStatus.Score> scores = status.scores().stream().filter(score -> shown == null || score.state() == shown).toList();
+        List<PlatformStatus.Score> scores = status.scores().stream()
+                .filter(score -> shown == null || score.state() == shown)
+                .toList();
         rows.removeAll();
         if (scores.isEmpty()) {
-            rows.add(new Paragraph(shown == null ? "There are no released grades to send." : "No grades have this status."));
+            rows.add(new Paragraph(
+                    shown == null ? "There are no released grades to send." : "No grades have this status."));
             return;
         }
         var frame = new Div(table(scores.subList(0, Math.min(scores.size(), MAX_ROWS))));
         frame.addClassName("table-frame");
-        frame.getElement().setAttribute("role", "region").setAttribute("aria-label", "Grades for the platform").setAttribute("tabindex", "0");
+        frame.getElement()
+                .setAttribute("role", "region")
+                .setAttribute("aria-label", "Grades for the platform")
+                .setAttribute("tabindex", "0");
         rows.add(frame);
         if (scores.size() > MAX_ROWS) {
             rows.add(new Paragraph("The first " + MAX_ROWS + " of " + scores.size() + " grades are shown."));
@@ -112,7 +124,10 @@ final class ScoreList extends Section {
             NativeTableRow row = table.getBody().addRow();
             row.add(header(score.learner(), "row"));
             row.addDataCell().setText(score.assignment());
-            row.addDataCell().setText(score.points().map(points -> Count.points(points) + " of " + score.possible()).orElse("Cleared"));
+            row.addDataCell()
+                    .setText(score.points()
+                            .map(points -> Count.points(points) + " of " + score.possible())
+                            .orElse("Cleared"));
             NativeTableCell state = row.addDataCell();
             state.setText(label(score.state()));
             state.setClassName("bad", score.state() == ScoreState.FAILED);
@@ -139,7 +154,8 @@ final class ScoreList extends Section {
     private String details(PlatformStatus.Score score) {
         String time = LocalTimes.ofBrowser().words(score.time(), clock.instant());
         return switch (score.state()) {
-            case PENDING -> score.reason().isEmpty() ? "Waiting to be sent." : score.reason() + " Next attempt: " + time + ".";
+            case PENDING ->
+                score.reason().isEmpty() ? "Waiting to be sent." : score.reason() + " Next attempt: " + time + ".";
             case SENT -> time;
             case FAILED, WITHHELD -> score.reason();
         };

@@ -90,14 +90,18 @@ class LtiRoutesTest {
         HttpResponse<String> setUp = press(picker, "Open Faultline in a new window", Map.of());
         assertThat(page(setUp).text()).contains("as Ines <b>Roth</b>");
         assertThat(policy(setUp)).endsWith("frame-ancestors 'self'");
-        assertThat(page(press(setUp, "Create class", Map.of("name", " "))).text()).contains("must have 1 to 60 characters");
+        assertThat(page(press(setUp, "Create class", Map.of("name", " "))).text())
+                .contains("must have 1 to 60 characters");
         assertThat(location(press(setUp, "Create class", Map.of()))).matches("/teach/\\d+/platform");
         Assignment assignment = assign();
 
         framed = true;
         picker = press(picker, "Refresh", Map.of());
         assertThat(page(press(picker, "Add to course", Map.of())).text()).contains("Select an assignment first.");
-        HttpResponse<String> reply = press(picker, "Add to course", Map.of("assignment", "" + assignment.id().value()));
+        HttpResponse<String> reply = press(
+                picker,
+                "Add to course",
+                Map.of("assignment", "" + assignment.id().value()));
         assertThat(policy(reply)).contains("form-action 'self' " + platform.url());
         assertThat(page(press(reply, "Continue", Map.of())).text()).contains("Activities added: 1");
         assertThat(press(picker, "Cancel", Map.of()).statusCode()).isEqualTo(400);
@@ -105,7 +109,8 @@ class LtiRoutesTest {
         String instructorSession = cookies.get("JSESSIONID");
         Element button = page(launch("3", "Homework")).expectFirst("a[target=_blank]");
         framed = false;
-        assertThat(location(follow(get(tool + button.attr("href"))))).isEqualTo("/assignment/" + assignment.id().value());
+        assertThat(location(follow(get(tool + button.attr("href")))))
+                .isEqualTo("/assignment/" + assignment.id().value());
         String session = cookies.get("JSESSIONID");
         assertThat(session).isNotEqualTo(instructorSession);
         launch("3", "Homework");
@@ -114,8 +119,12 @@ class LtiRoutesTest {
 
     @Test
     void aLaunchContinuesOnlyInItsOwnBrowser() throws Exception {
-        HttpResponse<String> login = post(tool + "/lti/login", platform.loginParameters("2", PLAIN_LAUNCH), platform.url());
-        assertThat(login.headers().allValues("Set-Cookie")).singleElement().asString().contains("SameSite=None", "Secure", "HttpOnly", "Max-Age=1800");
+        HttpResponse<String> login =
+                post(tool + "/lti/login", platform.loginParameters("2", PLAIN_LAUNCH), platform.url());
+        assertThat(login.headers().allValues("Set-Cookie"))
+                .singleElement()
+                .asString()
+                .contains("SameSite=None", "Secure", "HttpOnly", "Max-Age=1800");
         HttpResponse<String> setUp = follow(login);
         String back = location(press(setUp, "Sign in to Faultline", Map.of()));
         assertThat(location(get(tool + back))).endsWith("/sign-in");
@@ -126,7 +135,9 @@ class LtiRoutesTest {
         assertThat(page(refused).text()).contains("started in another browser").doesNotContain("Exception");
 
         Element ticket = page(launch("2", SELECT_CONTENT)).expectFirst("input[name=ticket]");
-        assertThat(post(tool + "/lti/set-up", Map.of("ticket", ticket.val()), platform.url()).statusCode()).isEqualTo(400);
+        assertThat(post(tool + "/lti/set-up", Map.of("ticket", ticket.val()), platform.url())
+                        .statusCode())
+                .isEqualTo(400);
         for (String path : List.of("/lti/login", "/lti/launch", "/lti/select", "/lti/continue?state=x")) {
             assertThat(page(get(tool + path)).text()).contains("works only when a learning platform opens it");
         }
@@ -134,14 +145,18 @@ class LtiRoutesTest {
 
     private Assignment assign() {
         var identity = new ExternalIdentity(platform.url(), "2");
-        actAs(beans.getBean(ExternalAccounts.class).find(identity, NameScope.STAFF).orElseThrow().person());
+        actAs(beans.getBean(ExternalAccounts.class)
+                .find(identity, NameScope.STAFF)
+                .orElseThrow()
+                .person());
         ClassId classId = beans.getBean(Courses.class).classes().getFirst().id();
         return LtiTestActions.assignHomework(beans.getBean(Assignments.class), classId);
     }
 
     private static void actAs(Person instructor) {
         SecurityContextHolder.getContext()
-                .setAuthentication(new UsernamePasswordAuthenticationToken(instructor, "", List.of(new SimpleGrantedAuthority("ROLE_INSTRUCTOR"))));
+                .setAuthentication(new UsernamePasswordAuthenticationToken(
+                        instructor, "", List.of(new SimpleGrantedAuthority("ROLE_INSTRUCTOR"))));
     }
 
     private HttpResponse<String> launch(String user, String activity) throws Exception {
@@ -153,10 +168,13 @@ class LtiRoutesTest {
         if (location(response).startsWith("/lti/") || location(response).startsWith(platform.url())) {
             return follow(get(response.uri().resolve(location(response)).toString()));
         }
-        return response.uri().getPath().equals("/auth") ? submit(response, page(response).expectFirst("form"), Map.of()) : response;
+        return response.uri().getPath().equals("/auth")
+                ? submit(response, page(response).expectFirst("form"), Map.of())
+                : response;
     }
 
-    private HttpResponse<String> press(HttpResponse<String> page, String text, Map<String, String> entered) throws Exception {
+    private HttpResponse<String> press(HttpResponse<String> page, String text, Map<String, String> entered)
+            throws Exception {
         Element button = page(page).expectFirst("button:containsOwn(" + text + ")");
         var fields = new HashMap<>(entered);
         if (button.hasAttr("name")) {
@@ -165,10 +183,14 @@ class LtiRoutesTest {
         return submit(page, Objects.requireNonNull(button.closest("form")), fields);
     }
 
-    private HttpResponse<String> submit(HttpResponse<String> page, Element form, Map<String, String> entered) throws Exception {
+    private HttpResponse<String> submit(HttpResponse<String> page, Element form, Map<String, String> entered)
+            throws Exception {
         var fields = new HashMap<>(entered);
         form.select("input:not([type=checkbox])").forEach(input -> fields.putIfAbsent(input.attr("name"), input.val()));
-        return follow(post(page.uri().resolve(form.attr("action")).toString(), fields, "http://" + page.uri().getAuthority()));
+        return follow(post(
+                page.uri().resolve(form.attr("action")).toString(),
+                fields,
+                "http://" + page.uri().getAuthority()));
     }
 
     private HttpResponse<String> get(String url) throws Exception {
@@ -179,7 +201,8 @@ class LtiRoutesTest {
         var request = HttpRequest.newBuilder(URI.create(url))
                 .header("Origin", origin)
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(HttpRequest.BodyPublishers.ofString(PlatformUrls.appendQuery("", fields).substring(1)));
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        PlatformUrls.appendQuery("", fields).substring(1)));
         return send(request, !origin.equals(tool));
     }
 
@@ -189,7 +212,8 @@ class LtiRoutesTest {
                 .filter(cookie -> !framed && (!crossSitePost || cookie.getKey().startsWith("faultline-lti-")))
                 .map(cookie -> cookie.getKey() + "=" + cookie.getValue())
                 .collect(Collectors.joining("; "));
-        HttpResponse<String> response = client.send(request.header("Cookie", sent).build(), HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> response =
+                client.send(request.header("Cookie", sent).build(), HttpResponse.BodyHandlers.ofString());
         for (String header : framed ? List.<String>of() : response.headers().allValues("Set-Cookie")) {
             HttpCookie cookie = HttpCookie.parse(header).getFirst();
             cookies.compute(cookie.getName(), (_, _) -> cookie.getValue().isEmpty() ? null : cookie.getValue());

@@ -63,7 +63,8 @@ class PlatformViewsTest extends SpringBrowserlessTest {
     @BeforeEach
     void signIn() {
         SecurityContextHolder.getContext()
-                .setAuthentication(new UsernamePasswordAuthenticationToken(administrator(), "", List.of(new SimpleGrantedAuthority("ROLE_INSTRUCTOR"))));
+                .setAuthentication(new UsernamePasswordAuthenticationToken(
+                        administrator(), "", List.of(new SimpleGrantedAuthority("ROLE_INSTRUCTOR"))));
     }
 
     @AfterEach
@@ -73,12 +74,15 @@ class PlatformViewsTest extends SpringBrowserlessTest {
 
     @Test
     void aPlatformIsRegisteredAndItsRosterSynchronized() {
-        try (var platform = new TestLtiPlatform("https://faultline.example", InstantSource.system(), beans.getBean(ToolKeys.class)::publicKeySet)) {
+        try (var platform = new TestLtiPlatform(
+                "https://faultline.example", InstantSource.system(), beans.getBean(ToolKeys.class)::publicKeySet)) {
             platform.addUser("2", "Ines", TestLtiPlatform.INSTRUCTOR);
             platform.addUser("3", "Ada", TestLtiPlatform.LEARNER);
             register(platform.settings());
             Courses courses = beans.getBean(Courses.class);
-            CourseClass created = ((ClassResult.Created) courses.createClass(courses.courses().getFirst().id(), "Platform")).created();
+            CourseClass created = ((ClassResult.Created)
+                            courses.createClass(courses.courses().getFirst().id(), "Platform"))
+                    .created();
             link(platform, created);
             UI.getCurrent().navigate(Desk.path(created, ClassPlatformView.PAGE).substring(1));
 
@@ -89,12 +93,16 @@ class PlatformViewsTest extends SpringBrowserlessTest {
             click("Synchronize roster…");
             assertThat(paragraphs()).contains("1 new, 0 unchanged, 0 inactive or missing in the platform.");
             click("Apply");
-            assertThat(paragraphs()).anyMatch(text -> text.startsWith("1 learner from the platform. Last synchronized"));
+            assertThat(paragraphs())
+                    .anyMatch(text -> text.startsWith("1 learner from the platform. Last synchronized"));
 
             releaseGrade(created);
-            assertThat(platform.services().score("3", "Homework")).hasValueSatisfying(points -> assertThat(points).isEqualByComparingTo("1"));
+            assertThat(platform.services().score("3", "Homework"))
+                    .hasValueSatisfying(points -> assertThat(points).isEqualByComparingTo("1"));
             click("Refresh");
-            assertThat(find(NativeTableCell.class).all()).extracting(NativeTableCell::getText).contains("Homework", "Sent");
+            assertThat(find(NativeTableCell.class).all())
+                    .extracting(NativeTableCell::getText)
+                    .contains("Homework", "Sent");
 
             click("Unlink…");
             click("Unlink");
@@ -121,19 +129,29 @@ class PlatformViewsTest extends SpringBrowserlessTest {
     private void link(TestLtiPlatform platform, CourseClass target) {
         Launches launches = beans.getBean(Launches.class);
         Launches.Login login = launches.login(platform.loginParameters("2", TestLtiPlatform.PLAIN_LAUNCH), "");
-        String nonce = TestLtiPlatform.parameters(URI.create(login.authorizationUrl()).getRawQuery()).getOrDefault("nonce", "");
-        JWTClaimsSet claims = platform.claims("2", TestLtiPlatform.PLAIN_LAUNCH, nonce).build();
-        String ticket = launches.accept(login.state(), login.secret(), TestLtiPlatform.sign(claims), false).ticket();
+        String nonce = TestLtiPlatform.parameters(
+                        URI.create(login.authorizationUrl()).getRawQuery())
+                .getOrDefault("nonce", "");
+        JWTClaimsSet claims =
+                platform.claims("2", TestLtiPlatform.PLAIN_LAUNCH, nonce).build();
+        String ticket = launches.accept(login.state(), login.secret(), TestLtiPlatform.sign(claims), false)
+                .ticket();
         beans.getBean(CourseLinking.class).linkClass(ticket, Optional.of(administrator()), target.id());
     }
 
     /// Sends it as the background job does, with method security in force and nobody signed in.
     private void releaseGrade(CourseClass courseClass) {
-        AssignmentId id = LtiTestActions.assignHomework(beans.getBean(Assignments.class), courseClass.id()).id();
-        PersonId learner = beans.getBean(Courses.class).roster(courseClass.id()).getFirst().person().id();
+        AssignmentId id = LtiTestActions.assignHomework(beans.getBean(Assignments.class), courseClass.id())
+                .id();
+        PersonId learner = beans.getBean(Courses.class)
+                .roster(courseClass.id())
+                .getFirst()
+                .person()
+                .id();
         beans.getBean(Awards.class).give(id, learner, OverrideGiven.total(BigDecimal.ONE, "Oral exam", 0));
         beans.getBean(Gradebook.class).release(id);
-        CompletableFuture.runAsync(() -> LtiTestActions.sendGrades(beans), Thread::startVirtualThread).join();
+        CompletableFuture.runAsync(() -> LtiTestActions.sendGrades(beans), Thread::startVirtualThread)
+                .join();
     }
 
     private Person administrator() {
@@ -146,7 +164,9 @@ class PlatformViewsTest extends SpringBrowserlessTest {
     }
 
     private TextField field(String label) {
-        return find(TextField.class).withCondition(field -> label.equals(field.getLabel())).single();
+        return find(TextField.class)
+                .withCondition(field -> label.equals(field.getLabel()))
+                .single();
     }
 
     private List<String> paragraphs() {

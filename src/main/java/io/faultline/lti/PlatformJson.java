@@ -5,11 +5,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads the JSON values of a platform, which may be missing or of any type.
-final class Json {
+final class PlatformJson {
 
     static final JsonMapper MAPPER = JsonMapper.shared();
 
-    private Json() {}
+    private PlatformJson() {}
 
     /// Returns a string or number as text, and the empty string for anything else.
     static String text(JsonNode node) {
@@ -17,7 +17,7 @@ final class Json {
     }
 
     static List<String> texts(JsonNode array) {
-        return array.valueStream().map(Json::text).toList();
+        return array.valueStream().map(PlatformJson::text).toList();
     }
 
     /// Returns text for display, on one line and with at most the given number of UTF-16 characters.
