@@ -16,6 +16,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.faultline.lti.PlatformSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -90,7 +91,7 @@ public final class TestLtiPlatform implements AutoCloseable {
         this.toolUrl = toolUrl;
         this.clock = clock;
         try {
-            server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+            server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
