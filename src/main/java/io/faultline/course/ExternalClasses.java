@@ -79,7 +79,8 @@ public final class ExternalClasses {
         var learners = new LinkedHashMap<String, PersonId>();
         sql.sql("""
                 select i.subject, i.person_id from enrolment e join external_identity i on i.person_id = e.person_id
-                where e.class_id = ? and i.issuer = ? order by i.person_id, i.subject""").params(id.value(), issuer).query(row -> {
+                where e.class_id = ? and i.issuer = ?
+                order by i.person_id, i.subject""").params(id.value(), issuer).query(row -> {
             learners.put(row.getString("subject"), new PersonId(row.getLong("person_id")));
         });
         return learners;
@@ -97,7 +98,6 @@ public final class ExternalClasses {
     public void withdraw(CourseClass from, List<Member> learners) {
         learners.forEach(
                 learner -> enrollments.leave(from.id(), learner.person().id(), clock.instant()));
-        learners.forEach(learner -> accounts.signOut(learner.person().id()));
         audit.append(from, notes(AuditKind.LEARNER_LEFT, learners));
     }
 

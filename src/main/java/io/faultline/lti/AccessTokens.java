@@ -98,7 +98,7 @@ final class AccessTokens {
                         "The platform is unavailable (HTTP "
                                 + failed.getStatusCode().value() + ").");
             }
-            throw noToken(Json.shorten(refused.getError().getErrorCode(), 100));
+            throw noToken(PlatformJson.shorten(refused.getError().getErrorCode(), 100));
         } catch (HttpMessageConversionException unreadable) {
             throw noToken("unreadable response");
         }

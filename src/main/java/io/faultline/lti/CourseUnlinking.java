@@ -51,7 +51,7 @@ final class CourseUnlinking implements UndoHandler {
             if (!links.lock(link.id())) {
                 throw new LtiException("The class has already been unlinked.");
             }
-            String detail = Json.MAPPER.writeValueAsString(new Removed(link.course(), lineItems.findAll(link)));
+            String detail = PlatformJson.MAPPER.writeValueAsString(new Removed(link.course(), lineItems.findAll(link)));
             links.delete(link.id());
             String title = link.course().title();
             audit.append(courseClass, new Audit.Note(AuditKind.PLATFORM_UNLINKED, AuditSubject.NONE, title, "", ""));
@@ -77,7 +77,7 @@ final class CourseUnlinking implements UndoHandler {
 
     @Override
     public Optional<String> undo(CourseClass courseClass, UndoableAction action) {
-        Removed removed = Json.MAPPER.readValue(action.detail(), Removed.class);
+        Removed removed = PlatformJson.MAPPER.readValue(action.detail(), Removed.class);
         if (platforms.find(removed.course().platformId()).isEmpty()) {
             return Optional.of("The learning platform has been removed.");
         }

@@ -75,7 +75,7 @@ final class IdTokenVerifier {
         try {
             return LaunchMessage.of(
                     platform.id(),
-                    Json.MAPPER.valueToTree(decoder.decode(idToken).getClaims()));
+                    PlatformJson.MAPPER.valueToTree(decoder.decode(idToken).getClaims()));
         } catch (JwtValidationException invalid) {
             throw new LtiException(
                     String.valueOf(invalid.getErrors().iterator().next().getDescription()));

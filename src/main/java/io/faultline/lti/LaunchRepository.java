@@ -31,7 +31,7 @@ final class LaunchRepository {
                     .params(
                             nonce,
                             LaunchState.hash(ticket),
-                            Json.MAPPER.writeValueAsString(message),
+                            PlatformJson.MAPPER.writeValueAsString(message),
                             now().plus(LaunchState.LIFETIME))
                     .update();
         } catch (DuplicateKeyException replayed) {
@@ -44,7 +44,7 @@ final class LaunchRepository {
                 .params(LaunchState.hash(ticket), now())
                 .query(String.class)
                 .optional()
-                .map(json -> Json.MAPPER.readValue(json, LaunchMessage.class))
+                .map(json -> PlatformJson.MAPPER.readValue(json, LaunchMessage.class))
                 .orElseThrow(() -> new LtiException(EXPIRED));
     }
 

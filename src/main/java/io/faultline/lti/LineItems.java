@@ -109,7 +109,7 @@ final class LineItems {
                 throw new PlatformException(Kind.TEMPORARY, "The platform's response is not a list of grade columns.");
             }
             page.valueStream()
-                    .filter(item -> resourceIds.contains(Json.text(item.path("resourceId"))))
+                    .filter(item -> resourceIds.contains(PlatformJson.text(item.path("resourceId"))))
                     .forEach(found::add);
         });
         if (found.isEmpty() && !mayCreate) {
@@ -118,7 +118,7 @@ final class LineItems {
                     "The course has no grade column for this assignment. Add the assignment to the course.");
         }
         JsonNode column = found.isEmpty() ? create(platform, course, assignment) : found.getLast();
-        String url = Json.text(column.path("id"));
+        String url = PlatformJson.text(column.path("id"));
         if (url.isEmpty() || url.length() > PlatformUrls.MAX_LENGTH) {
             throw new PlatformException(Kind.PERMANENT, "The platform's grade column has no valid URL.");
         }

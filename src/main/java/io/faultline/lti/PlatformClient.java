@@ -70,13 +70,13 @@ final class PlatformClient {
 
     /// Returns the body of the response.
     String post(Platform platform, Service service, String url, Map<String, ?> content) {
-        return send(platform, service, HttpMethod.POST, url, Json.MAPPER.writeValueAsString(content))
+        return send(platform, service, HttpMethod.POST, url, PlatformJson.MAPPER.writeValueAsString(content))
                 .body();
     }
 
     static JsonNode parse(String body) {
         try {
-            return Json.MAPPER.readTree(body);
+            return PlatformJson.MAPPER.readTree(body);
         } catch (JacksonException malformed) {
             throw new PlatformException(Kind.TEMPORARY, "The platform's response is not valid JSON.");
         }
@@ -89,7 +89,7 @@ final class PlatformClient {
         if (!platform.settings().origins().contains(origin)) {
             throw new PlatformException(
                     Kind.PERMANENT,
-                    "The platform named a service at " + Json.shorten(origin, 300) + ", which is not in its"
+                    "The platform named a service at " + PlatformJson.shorten(origin, 300) + ", which is not in its"
                             + " registration. If that site belongs to the platform, the administrator can add it.");
         }
     }

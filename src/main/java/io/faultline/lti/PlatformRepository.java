@@ -35,9 +35,8 @@ final class PlatformRepository {
     /// @throws LtiException if it has been removed or disabled
     Platform requireEnabled(long id) {
         return find(id).filter(Platform::enabled)
-                .orElseThrow(
-                        () -> new LtiException(
-                                "This learning platform has been disabled or removed in Faultline. Contact the administrator."));
+                .orElseThrow(() -> new LtiException(
+                        "This learning platform is disabled or removed in Faultline. Contact the administrator."));
     }
 
     void insert(PlatformSettings settings) {
@@ -68,11 +67,9 @@ final class PlatformRepository {
     }
 
     boolean deleteIfUnused(long id) {
-        return sql.sql(
-                                "delete from lti_platform where id = ? and not exists (select 1 from lti_course where platform_id = ?)")
-                        .params(id, id)
-                        .update()
-                > 0;
+        return sql.sql("""
+                delete from lti_platform
+                where id = ? and not exists (select 1 from lti_course where platform_id = ?)""").params(id, id).update() > 0;
     }
 
     private static List<String> columns(PlatformSettings settings) {

@@ -89,8 +89,7 @@ final class RosterSync implements UndoHandler {
                 link, added, List.copyOf(returning), List.copyOf(leaving), present.size() - returning.size());
     }
 
-    /// Applies all changes or none, and returns the ID of the action that undoes the withdrawals, if there were
-    /// any.
+    /// Applies all changes or none, and returns the ID of the action that undoes the withdrawals, if there were any.
     Optional<Long> apply(
             Platform platform, CourseClass courseClass, RosterChanges changes, boolean withdraw, boolean reenroll) {
         return audit.change(courseClass.course(), () -> {
@@ -176,14 +175,14 @@ final class RosterSync implements UndoHandler {
         }
         var learners = new LinkedHashMap<String, PlatformUser>();
         client.getPages(platform, MEMBERS, course.membersUrl(), page -> {
-            String contextId = Json.text(page.path("context").path("id"));
+            String contextId = PlatformJson.text(page.path("context").path("id"));
             if (!page.path("members").isArray() || !(contextId.isEmpty() || contextId.equals(course.contextId()))) {
                 throw new LtiException("The platform's response is not the roster of this course.");
             }
             for (JsonNode member : page.path("members")) {
                 var user = PlatformUser.of(
                         member, member.path("user_id"), member.path("roles"), member.path("lis_person_sourcedid"));
-                String status = Json.text(member.path("status"));
+                String status = PlatformJson.text(member.path("status"));
                 if (user.role() == PlatformRole.LEARNER && (status.isEmpty() || status.equalsIgnoreCase("Active"))) {
                     learners.put(user.subject(), user);
                 }

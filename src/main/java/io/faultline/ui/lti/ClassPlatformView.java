@@ -74,9 +74,8 @@ class ClassPlatformView extends Div implements BeforeEnterObserver {
         boolean manages = status.enabled() && desk.allows(courseClass, ClassPermission.MANAGE);
         var link = new Section(
                 new H3("Learning platform"),
-                new Paragraph(
-                        "Linked to the course “" + status.courseTitle() + "” in " + status.platformName()
-                                + ". To add assignments to the course, add a Faultline activity there and select its content."));
+                new Paragraph("Linked to the course “" + status.courseTitle() + "” in " + status.platformName()
+                        + ". To add assignments, add a Faultline activity there and select its content."));
         if (!status.enabled()) {
             var disabled = new Told();
             disabled.note(

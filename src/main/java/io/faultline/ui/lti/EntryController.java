@@ -153,7 +153,8 @@ class EntryController {
                 .paragraph("You opened Faultline from the course “" + choices.courseTitle() + "” in "
                         + choices.platformName()
                         + (choices.userName().isEmpty() ? "" : " as " + choices.userName())
-                        + ". Its learners and instructors will join the class that you choose, and the released grades of"
+                        + ". Its learners and instructors will join the class that you choose,"
+                        + " and the released grades of"
                         + " the class will be sent to the course.");
         if (!error.isEmpty()) {
             page.error(error);

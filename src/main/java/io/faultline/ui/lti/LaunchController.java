@@ -44,9 +44,9 @@ class LaunchController {
         response.getOutputStream().write(keys.publicKeySet().getBytes(StandardCharsets.UTF_8));
     }
 
-    /// A login in a frame moves to a new window before it goes to the platform, so all its cookies are first-party
-    /// ones. It cannot move later, because Moodle answers each login only once. Only deep linking stays in the
-    /// frame.
+    /// A login in a frame moves to a new window before it goes to the platform, so all its cookies are
+    /// first-party ones. It cannot move later, because Moodle answers each login only once. Only deep linking
+    /// stays in the frame.
     @RequestMapping(
             path = LtiRequests.LOGIN,
             method = {GET, POST})
