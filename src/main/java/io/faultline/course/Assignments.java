@@ -6,7 +6,6 @@ import static io.faultline.course.classes.ClassPermission.VIEW;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.ForSignedIn;
-import io.faultline.account.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.access.ClassCopier;
@@ -40,7 +39,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
@@ -62,7 +60,6 @@ public class Assignments {
     private final AssignmentTables tables;
     private final CourseTables courses;
     private final Teaching teaching;
-    private final Extensions extensions;
     private final AssignmentRemoval removal;
     private final List<ClassCopier> copiers;
     private final Labs labs;
@@ -75,7 +72,6 @@ public class Assignments {
             AssignmentTables tables,
             CourseTables courses,
             Teaching teaching,
-            Extensions extensions,
             AssignmentRemoval removal,
             List<ClassCopier> copiers,
             Labs labs,
@@ -86,7 +82,6 @@ public class Assignments {
         this.tables = tables;
         this.courses = courses;
         this.teaching = teaching;
-        this.extensions = extensions;
         this.removal = removal;
         this.copiers = copiers;
         this.labs = labs;
@@ -288,22 +283,6 @@ public class Assignments {
                             ""));
             return id;
         });
-    }
-
-    /// Allows one learner more than the others, in place of what they were allowed before.
-    @ForInstructors
-    public AssignmentResult allow(AssignmentId id, Allowance allowance) {
-        return extensions
-                .grant(id, List.of(allowance))
-                .<AssignmentResult>map(AssignmentResult.Refused::new)
-                .orElseGet(() -> new AssignmentResult.Done(find(id)));
-    }
-
-    /// From now on what holds for everybody holds for this learner as well.
-    @ForInstructors
-    public AssignmentResult withdraw(AssignmentId id, PersonId learner) {
-        extensions.remove(id, Set.of(learner));
-        return new AssignmentResult.Done(find(id));
     }
 
     /// Of one class, in the order of their making.

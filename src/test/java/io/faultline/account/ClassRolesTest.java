@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.faultline.course.CourseRoom;
+import io.faultline.course.RosterMerges;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.ClassCopyPlan;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.ClassPermissionException;
 import io.faultline.course.classes.StaffRole;
+import io.faultline.course.membership.MergePreview;
+import io.faultline.course.membership.MergeRequest;
 import io.faultline.course.regrades.RegradeId;
 import io.faultline.course.roster.RosterPreview;
 import io.faultline.course.store.ClassSettingsTable;
@@ -53,7 +56,7 @@ class ClassRolesTest {
             "ADMINISTER", "O-- O--");
 
     private static final List<Class<?>> ID_TYPES =
-            List.of(ClassId.class, AssignmentId.class, AttemptId.class, RegradeId.class, RosterPreview.class);
+            List.of(ClassId.class, AssignmentId.class, AttemptId.class, RegradeId.class, RosterPreview.class, MergeRequest.class, MergePreview.class);
 
     private final CourseRoom room = new CourseRoom().started();
     private final Map<StaffRole, Person> staff = new EnumMap<>(StaffRole.class);
@@ -73,6 +76,9 @@ class ClassRolesTest {
                 RegradeId.class, room.regrades.of(assignment.id()).getFirst().id());
         arguments.put(RosterPreview.class, room.rosters.preview(classId, "Ada"));
         arguments.put(ClassCopyPlan.class, new ClassCopyPlan("Next", 7, ZoneOffset.UTC, false));
+        var merge = new MergeRequest(classId, learner.id(), room.learners("Ada L").getFirst().id(), false);
+        arguments.put(MergeRequest.class, merge);
+        arguments.put(MergePreview.class, room.get(RosterMerges.class).preview(merge).orElseThrow());
         arguments.put(String.class, "");
         arguments.put(Optional.class, Optional.empty());
         arguments.put(List.class, List.of());

@@ -82,12 +82,27 @@ public final class AuthoringRoom {
                 "solutions/wrong-c.yaml", "mustFail: [drained]\nscript: [Get-VM]\n"));
     }
 
-    public static byte[] smallLabZip() {
-        return LabZip.write(smallLab());
+    /// Returns the small lab with 90 points for the drain and 10 for a written answer.
+    public static byte[] zipWithQuestion(String question) {
+        var files = smallLab();
+        files.compute("lab.yaml", (_, text) -> text.replace("points: 100", "points: 90").replace("guards:", """
+                  - id: why
+                    step: drain
+                    points: 10
+                    answer: { kind: text, min: 10, ask: "%s" }
+                    rubric:
+                      - { id: roles, points: 6, text: Says that the roles move away }
+                      - { id: downtime, points: 4, text: Says that there is no downtime }
+                    fail: "Nothing was written."
+                guards:""".formatted(question)));
+        files.merge("text/drain.md", "2. ::task[Explain why.]{checks=why}\n", String::concat);
+        files.merge("solutions/golden.yaml", "- answer: { why: The roles move away first. }\n", String::concat);
+        files.replaceAll((_, text) -> text.replace("mustFail: [drained]", "mustFail: [drained, why]"));
+        return LabZip.write(files);
     }
 
     String upload() {
-        return drafts.upload(smallLabZip()).id();
+        return drafts.upload(LabZip.write(smallLab())).id();
     }
 
     /// Publishes a new small lab to the first class, also for practice.

@@ -94,7 +94,7 @@ class AssignmentChangesTest {
     void aCopyHasTheLabTermsAndWeightButNoReleaseCanvasIdOrExceptions() {
         assignments.changeWeights(assignment.classId(), Map.of(id, BigDecimal.TEN));
         assignments.linkCanvas(id, "4711");
-        assignments.allow(id, extra(enroll(1).getFirst(), 60));
+        room.get(Extensions.class).grant(id, List.of(extra(enroll(1).getFirst(), 60)));
         room.gradebook.release(id);
         Dates dates = Dates.from(room.accounts.clock.instant().plus(Duration.ofDays(7)));
 

@@ -43,7 +43,7 @@ class AssignmentRemovalTest {
         submit(2);
         room.marking.mark(graded, new MarkGiven("explained", BigDecimal.TEN, List.of(), "Good.", 0));
         var allowance = new Allowance(zoe.person().id(), 60, Optional.empty(), "Ill.");
-        room.assignments.allow(exam.id(), allowance);
+        room.get(Extensions.class).grant(exam.id(), List.of(allowance));
         room.gradebook.release(exam.id());
         Assignment before = room.assignments.find(exam.id());
         List<GradeRow> rows = room.gradebook.rows(exam.id());

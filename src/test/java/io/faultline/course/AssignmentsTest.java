@@ -115,7 +115,7 @@ class AssignmentsTest {
         var people = room.learners("Zoë", "Adam");
         var made = room.assign(room.plan());
         var more = new Allowance(people.getFirst().id(), 90, Optional.of(0), "She was ill.");
-        assertThat(assignments.allow(made.id(), more)).isInstanceOf(AssignmentResult.Done.class);
+        assertThat(room.get(Extensions.class).grant(made.id(), List.of(more))).isEmpty();
         assertThat(assignments.allowances(made.id())).containsExactly(more);
         assertThat(made.datesFor(Optional.of(more)))
                 .isEqualTo(new Dates(
@@ -124,12 +124,12 @@ class AssignmentsTest {
                         made.dates().closesAt().map(close -> close.plus(Duration.ofMinutes(90)))));
         assertThat(made.attemptsFor(Optional.of(more)).allows(99)).isTrue();
 
-        assignments.withdraw(made.id(), people.getFirst().id());
+        room.get(Extensions.class).remove(made.id(), Set.of(people.getFirst().id()));
         assertThat(assignments.allowances(made.id())).isEmpty();
         assertThat(room.audited(AuditKind.ALLOWANCE_TAKEN_BACK))
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.was()).isEqualTo("90 more minutes, any number of attempts"));
-        assignments.withdraw(made.id(), people.getFirst().id());
+        room.get(Extensions.class).remove(made.id(), Set.of(people.getFirst().id()));
         assertThat(room.audited(AuditKind.ALLOWANCE_TAKEN_BACK)).hasSize(1);
     }
 
@@ -137,13 +137,13 @@ class AssignmentsTest {
     void anAllowanceNeedsAReasonAndSomebodyOfTheClass() {
         var zoe = room.learners("Zoë").getFirst().id();
         var made = room.assign(room.plan());
-        assertThat(assignments.allow(made.id(), new Allowance(zoe, 5, Optional.empty(), " ")))
-                .isEqualTo(new AssignmentResult.Refused("Enter a reason."));
-        assertThat(assignments.allow(made.id(), new Allowance(zoe, -5, Optional.empty(), "Why not")))
-                .isInstanceOf(AssignmentResult.Refused.class);
+        assertThat(room.get(Extensions.class).grant(made.id(), List.of(new Allowance(zoe, 5, Optional.empty(), " "))))
+                .contains("Enter a reason.");
+        assertThat(room.get(Extensions.class).grant(made.id(), List.of(new Allowance(zoe, -5, Optional.empty(), "Why not"))))
+                .isPresent();
         var stranger = new Allowance(room.accounts.instructor("Ines").id(), 5, Optional.empty(), "Why not");
         room.atTheDesk();
-        assertThatThrownBy(() -> assignments.allow(made.id(), stranger)).isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> room.get(Extensions.class).grant(made.id(), List.of(stranger))).isInstanceOf(AccessDeniedException.class);
     }
 
     @Test
@@ -152,7 +152,7 @@ class AssignmentsTest {
                 (JoinResult.Joined) room.joining.join(room.theClass().code().printed(), "Zoë", "10.0.0.1");
         var zoe = joined.admission().person().id();
         var made = room.assign(room.plan());
-        assignments.allow(made.id(), new Allowance(zoe, 60, Optional.of(5), "She was ill."));
+        room.get(Extensions.class).grant(made.id(), List.of(new Allowance(zoe, 60, Optional.of(5), "She was ill.")));
         room.accounts.actAs(joined.admission());
         assertThat(assignments.mine()).singleElement().satisfies(mine -> {
             assertThat(mine.className()).isEqualTo("First class");
@@ -175,8 +175,8 @@ class AssignmentsTest {
         assertThatThrownBy(() -> assignments.create(id, plan)).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.changeDates(made, plan.dates())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.linkCanvas(made, "7")).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> assignments.allow(made, more)).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> assignments.withdraw(made, zoe)).isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> room.get(Extensions.class).grant(made, List.of(more))).isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> room.get(Extensions.class).remove(made, Set.of(zoe))).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.of(id)).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.find(made)).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.allowances(made)).isInstanceOf(AccessDeniedException.class);

@@ -116,7 +116,7 @@ class MethodRulesTest {
     }
 
     @Configuration
-    @ComponentScan({"io.faultline.account", "io.faultline.course", "io.faultline.workbench"})
+    @ComponentScan({"io.faultline.account", "io.faultline.authoring", "io.faultline.course", "io.faultline.workbench"})
     static class Rooms {
 
         @Bean

@@ -113,7 +113,7 @@ public final class SchoolDay {
         room.bench.rest();
         handedIn.add(attempt);
         room.atTheDesk();
-        room.assignments.allow(assignment.id(), new Allowance(pupil.id(), 10, Optional.empty(), name("Was ill")));
+        room.get(Extensions.class).grant(assignment.id(), List.of(new Allowance(pupil.id(), 10, Optional.empty(), name("Was ill"))));
     }
 
     private void exam() {

@@ -31,7 +31,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// imported list.
 class TermIT extends Journey {
 
-    private static final double SLOW_MILLIS = 120_000;
+    private static final double SLOW_MILLIS = 60_000;
     private static final IsVisibleOptions SLOW = new IsVisibleOptions().setTimeout(SLOW_MILLIS);
     private static final String EXAM = "Final exam";
     private static final String PASSWORD = "two nodes and a witness";
@@ -141,39 +141,24 @@ class TermIT extends Journey {
         link(colleague, "Own labs").click();
         colleague
                 .waitForFileChooser(() -> colleague.getByText("Upload zip…").click())
-                .setFiles(new FilePayload("drain.zip", "application/zip", AuthoringRoom.smallLabZip()));
+                .setFiles(new FilePayload("drain.zip", "application/zip", AuthoringRoom.zipWithQuestion(QUESTION)));
+        link(colleague, "Drain a node in Köln").click();
         Locator text = field(colleague, "Text of lab.yaml");
         assertThat(text).hasValue(Pattern.compile("Drain a node"));
-        String withQuestion = text.inputValue().replace("points: 100", "points: 90").replace("guards:", """
-                  - id: why
-                    step: drain
-                    points: 10
-                    answer: { kind: text, min: 10, ask: "%s" }
-                    rubric:
-                      - { id: roles, points: 6, text: Says that the roles move away }
-                      - { id: downtime, points: 4, text: Says that there is no downtime }
-                    fail: "Nothing was written."
-                guards:""".formatted(QUESTION));
-        text.fill(withQuestion);
-        edit("text/drain.md", "2. ::task[Explain why.]{checks=why}\n");
-        edit("solutions/golden.yaml", "- answer: { why: The roles move away first. }\n");
+        String yaml = text.inputValue();
+        text.fill(yaml.replace("minutes: 3", "minuts: 3"));
+        assertThat(colleague.getByText(Pattern.compile("Did you mean .?minutes")).first()).isVisible(SLOW);
+        text.fill(yaml.replace("Köln", "Lyon"));
+        assertThat(colleague.getByText(Pattern.compile("^0 errors")).first()).isVisible(SLOW);
         button(colleague, "Publish").click();
         assertThat(colleague.getByText("Revision 1 is published.")).isVisible(SLOW);
         check(colleague, "term-lab-editor");
     }
 
-    private void edit(String file, String addition) {
-        assertThat(colleague.getByText("Saved", new Page.GetByTextOptions().setExact(true))).isVisible();
-        colleague.getByText(file).first().click();
-        Locator text = field(colleague, "Text of " + file);
-        assertThat(text).not().isEmpty();
-        text.fill(text.inputValue() + addition);
-    }
-
     private void createExam() {
         go(colleague, "/teach/1/assignments/new");
         colleague.locator(".assignment-form vaadin-select").first().click();
-        colleague.getByRole(AriaRole.OPTION, named("Drain a node in Köln")).click();
+        colleague.getByRole(AriaRole.OPTION, named("Drain a node in Lyon")).click();
         colleague.getByRole(AriaRole.RADIO, named("^Exam")).check();
         field(colleague, "Title").fill(EXAM);
         colleague.getByLabel("Time limit").fill("30");

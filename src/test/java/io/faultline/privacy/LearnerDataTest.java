@@ -9,6 +9,7 @@ import io.faultline.account.ExternalIdentity;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.course.CourseRoom;
+import io.faultline.course.Extensions;
 import io.faultline.course.RosterMerges;
 import io.faultline.course.Undo;
 import io.faultline.course.access.ExternalEnrollment;
@@ -140,7 +141,7 @@ class LearnerDataTest {
         room.atTheDesk();
         room.marking.override(attempt, total("Helped by Bo Tanaka"));
         room.awards.give(assignment.id(), id, OverrideGiven.total(BigDecimal.valueOf(17), "private-qz appeal", 0));
-        room.assignments.allow(assignment.id(), new Allowance(id, 10, Optional.empty(), "private-qz illness"));
+        room.get(Extensions.class).grant(assignment.id(), List.of(new Allowance(id, 10, Optional.empty(), "private-qz illness")));
         room.courses.rename(classId, id, "Zephyrine Quillfeather");
         fixture.importRoster(fixture.courseClass, header + "Zephyrine Quillfeather,7730412,qz-new@example.org");
         return id;

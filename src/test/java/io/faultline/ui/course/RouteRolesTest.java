@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.browserless.SpringBrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
+import com.vaadin.flow.component.HasElement;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.RouteConfiguration;
@@ -14,6 +15,7 @@ import io.faultline.account.FirstInstructor;
 import io.faultline.account.GuestAccounts;
 import io.faultline.account.Person;
 import io.faultline.account.Role;
+import io.faultline.authoring.LabDrafts;
 import io.faultline.course.Assignments;
 import io.faultline.course.Courses;
 import io.faultline.course.Joining;
@@ -73,7 +75,7 @@ class RouteRolesTest extends SpringBrowserlessTest {
             Map.of("sign-in", "way=password", "advisor/record", "case=no-san");
 
     /// The headings of the pages that refuse a visitor themselves.
-    private static final Pattern REFUSAL = Pattern.compile("Attempt not found|You do not have access to this workshop");
+    private static final Pattern REFUSAL = Pattern.compile("Attempt not found|You do not have access to this workshop|Only the administrator of|Only instructors can write labs");
 
     @Autowired
     private ApplicationContext beans;
@@ -112,12 +114,12 @@ class RouteRolesTest extends SpringBrowserlessTest {
         UI ui = UI.getCurrent();
         ui.navigate(route.getTemplate().equals("glossary") ? "ledger" : "glossary");
         ui.navigate(path, QueryParameters.fromString(QUERIES.getOrDefault(path, "")));
-        Object shown = ui.getInternals().getActiveRouterTargetsChain().getFirst();
+        HasElement shown = ui.getInternals().getActiveRouterTargetsChain().getFirst();
         assertThat(shown.getClass().getSimpleName())
                 .as("%s for %s", path, visitor)
                 .isNotEqualTo("FaultView");
         return route.getNavigationTarget().isInstance(shown)
-                && !REFUSAL.matcher(ui.getElement().getTextRecursively()).find();
+                && !REFUSAL.matcher(shown.getElement().getTextRecursively()).find();
     }
 
     /// Creates a class with its staff, an exam that a learner has submitted, and a workshop of that learner.
@@ -150,6 +152,7 @@ class RouteRolesTest extends SpringBrowserlessTest {
         var assignment = ((AssignmentResult.Done) assignments.create(courseClass.id(), plan)).assignment();
         var invitation = (InvitationResult.Created)
                 beans.getBean(StaffInvitations.class).invite(courseClass.id(), StaffRole.ASSISTANT, "Cy");
+        parameters.put("lab", beans.getBean(LabDrafts.class).copy("one-host-too-many", "Routes"));
         Person learner = join(courseClass, "Ada");
         Person classmate = join(courseClass, "Bo");
         actAs(Optional.of(learner));
