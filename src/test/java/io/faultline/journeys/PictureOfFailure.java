@@ -17,7 +17,13 @@ final class PictureOfFailure implements AfterTestExecutionCallback {
         var name = test.getRequiredTestClass().getSimpleName() + "-"
                 + test.getRequiredTestMethod().getName();
         try {
-            journey.page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/journeys", name + ".png")));
+            int number = 0;
+            for (var visitor : journey.page.context().browser().contexts()) {
+                for (Page page : visitor.pages()) {
+                    String file = name + (page == journey.page ? "" : "-visitor-" + ++number) + ".png";
+                    page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/journeys", file)));
+                }
+            }
         } catch (PlaywrightException closed) {
             test.publishReportEntry("no picture", closed.getMessage());
         }

@@ -197,6 +197,7 @@ class TermIT extends Journey {
         assertThat(ana.locator(".time-left")).containsText(Pattern.compile("Time left: 2\\d:\\d\\d"));
         Locator card = ana.getByRole(AriaRole.GROUP, named(QUESTION)).first();
         card.locator("textarea").fill("So that its roles move away.");
+        picture("term-exam", ana);
         card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Save")).click();
         Hands.withMouse(ana).handIn();
     }
@@ -272,8 +273,12 @@ class TermIT extends Journey {
         assertThat(page.getByText(Pattern.compile("^Opens .*; due "))).isVisible();
         check(page, "term-copy");
         button(page, "Copy class").click();
-        page.waitForURL("**/teach/2/assignments");
-        go(colleague, "/teach/2/exam/2");
+        page.waitForURL("**/teach/*/assignments");
+        assertThat(page.getByText("0 submitted, 0 started, 0 enrolled")).isVisible();
+        picture("term-next");
+        colleague.navigate(page.url());
+        link(colleague, EXAM).click();
+        link(colleague, "Exam settings and supervision").click();
         assertThat(colleague.getByLabel("Time limit")).hasValue("30");
 
         go(page, "/teach/1/settings");

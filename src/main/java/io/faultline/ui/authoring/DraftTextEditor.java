@@ -29,7 +29,7 @@ final class DraftTextEditor extends Div {
         this.path = file.path();
         this.version = file.version();
         this.saver = saver;
-        addClassName("lab-text");
+        addClassName("draft-editor");
         getElement()
                 .executeJs(
                         MODULE + ".then(module => module.attach(this, $0, $1, $2, $3))",

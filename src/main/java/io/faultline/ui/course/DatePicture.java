@@ -27,7 +27,10 @@ public final class DatePicture extends Div {
         removeAll();
         getElement().setAttribute("aria-label", line.words());
         line.parts().forEach(part -> add(part(part)));
-        line.marks().forEach(mark -> add(mark(mark)));
+        // Dates with a year are too wide to stand side by side, so their times go on a second line.
+        boolean withYears = line.marks().stream().anyMatch(mark -> mark.when().matches(".*\\d{4},.*"));
+        setClassName("with-years", withYears);
+        line.marks().forEach(mark -> add(mark(mark, withYears)));
         add(now(line));
     }
 
@@ -39,10 +42,10 @@ public final class DatePicture extends Div {
         return drawn;
     }
 
-    private static Div mark(DateLine.Mark mark) {
+    private static Div mark(DateLine.Mark mark, boolean twoLines) {
         var word = new Span(mark.word());
         word.addClassName("word");
-        var when = new Span(mark.when());
+        var when = new Span(twoLines ? mark.when().replace(", ", "\n") : mark.when());
         when.addClassNames("num", "when");
         var drawn = new Div(word, when);
         drawn.addClassName("mark");
