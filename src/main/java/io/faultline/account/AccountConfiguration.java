@@ -60,8 +60,8 @@ class AccountConfiguration {
     }
 
     @Bean
-    Visits visits() {
-        return new Visits(Thread::startVirtualThread);
+    Visits visits(JdbcClient sql, InstantSource clock) {
+        return new Visits(Thread::startVirtualThread, new StoredSignIns(sql, clock));
     }
 
     @Bean
@@ -91,6 +91,7 @@ class AccountConfiguration {
                 strategy(contexts),
                 new HttpSessionSecurityContextRepository(),
                 visits,
+                people,
                 new Remembrance(computers, people, random, clock));
     }
 

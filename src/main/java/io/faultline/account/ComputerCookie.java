@@ -15,6 +15,8 @@ enum ComputerCookie {
     /// What a remembered computer shows: see [Remembrance].
     TOKEN("faultline-computer"),
 
+    /// The token of [StoredSignIns]. It ends when the browser is closed.
+    SIGN_IN("faultline-sign-in"),
     /// The [Role] of whoever signed in last: it decides which way in is shown first.
     ROLE("faultline-way");
 
@@ -35,7 +37,12 @@ enum ComputerCookie {
     }
 
     void write(String value, HttpServletRequest request, HttpServletResponse response) {
-        send(value, this == TOKEN ? Remembrance.MAXIMUM_AGE : KEPT, request, response);
+        var kept = switch (this) {
+            case TOKEN -> Remembrance.MAXIMUM_AGE;
+            case SIGN_IN -> Duration.ofSeconds(-1);
+            case ROLE -> KEPT;
+        };
+        send(value, kept, request, response);
     }
 
     void clear(HttpServletRequest request, HttpServletResponse response) {

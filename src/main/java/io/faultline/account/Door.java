@@ -3,6 +3,7 @@ package io.faultline.account;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
@@ -22,16 +23,19 @@ public final class Door {
     private final SecurityContextHolderStrategy contexts;
     private final SecurityContextRepository sessions;
     private final Visits visits;
+    private final People people;
     private final Remembrance remembrance;
 
     Door(
             SecurityContextHolderStrategy contexts,
             SecurityContextRepository sessions,
             Visits visits,
+            People people,
             Remembrance remembrance) {
         this.contexts = contexts;
         this.sessions = sessions;
         this.visits = visits;
+        this.people = people;
         this.remembrance = remembrance;
     }
 
@@ -42,7 +46,8 @@ public final class Door {
             request.changeSessionId();
         }
         var person = admission.person();
-        var visit = visits.begin(person.id());
+        var visit = visits.begin(person.id(), Duration.ofSeconds(request.getSession().getMaxInactiveInterval()));
+        ComputerCookie.SIGN_IN.write(visit.token(), request, response);
         request.getSession().setAttribute(VISIT, visit);
         var context = contexts.createEmptyContext();
         var authentication = authentication(admission);
@@ -79,8 +84,24 @@ public final class Door {
         return new RememberedVisitors(this, contexts);
     }
 
-    /// Lets in whoever sits at a remembered computer.
+    /// Removes the cookies that would sign this browser in again.
+    public void signOut(HttpServletRequest request, HttpServletResponse response) {
+        forgetComputer(request, response);
+        ComputerCookie.SIGN_IN.clear(request, response);
+    }
+
+    /// Lets in whoever was signed in when the server stopped, or sits at a remembered computer.
     void open(HttpServletRequest request, HttpServletResponse response) {
+        ComputerCookie.SIGN_IN
+                .read(request)
+                .flatMap(visits::resume)
+                .flatMap(people::find)
+                .ifPresentOrElse(
+                        account -> enter(Admission.of(account), request, response),
+                        () -> openRemembered(request, response));
+    }
+
+    private void openRemembered(HttpServletRequest request, HttpServletResponse response) {
         ComputerCookie.TOKEN
                 .read(request)
                 .ifPresent(held -> remembrance

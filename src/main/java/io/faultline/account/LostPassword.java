@@ -1,6 +1,7 @@
 package io.faultline.account;
 
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -30,7 +31,7 @@ public final class LostPassword {
         var hashes = PasswordEncoderFactories.createDelegatingPasswordEncoder();
         return new LostPassword(
                 people,
-                new Secrets(people, new Computers(sql), new Visits(Runnable::run), hashes),
+                new Secrets(people, new Computers(sql), new Visits(Runnable::run, new StoredSignIns(sql, InstantSource.system())), hashes),
                 new Guesses(System::nanoTime),
                 new SecureRandom());
     }

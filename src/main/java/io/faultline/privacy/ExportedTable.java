@@ -19,6 +19,7 @@ record ExportedTable(String table, String column, String owner, String section, 
     static final List<ExportedTable> ALL = List.of(
             new ExportedTable("enrolment", "person_id", PERSON, "enrollment", "class_id"),
             new ExportedTable("external_identity", "person_id", PERSON, "external_identities", "issuer, subject"),
+            new ExportedTable("sign_in", "person_id", PERSON, "sign_ins", "expires_at"),
             new ExportedTable("remembered_computer", "person_id", PERSON, "remembered_computers", "used_at"),
             new ExportedTable("assignment_allowance", "learner_id", PERSON, "exceptions", "assignment_id"),
             new ExportedTable("grade_award", "learner_id", PERSON, "final_grade_overrides", "assignment_id"),

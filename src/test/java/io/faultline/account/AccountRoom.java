@@ -1,6 +1,7 @@
 package io.faultline.account;
 
 import io.faultline.testing.Wiring;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -21,7 +22,7 @@ public final class AccountRoom {
             new DelegatingPasswordEncoder("bcrypt", Map.of("bcrypt", new BCryptPasswordEncoder(4)));
     final People people;
     final Computers computers;
-    final Visits visits = new Visits(Runnable::run);
+    final Visits visits;
     final Secrets secrets;
     final Remembrance remembrance;
     public final Accounts accounts;
@@ -36,6 +37,7 @@ public final class AccountRoom {
         this.database = database;
         people = new People(database.sql());
         computers = new Computers(database.sql());
+        visits = new Visits(Runnable::run, new StoredSignIns(database.sql(), clock));
         secrets = new Secrets(people, computers, visits, hashes);
         remembrance = new Remembrance(computers, people, random, clock);
         accounts = new Accounts(people, secrets, computers, guesses, current, random, clock);
@@ -64,6 +66,7 @@ public final class AccountRoom {
     /// The learner's computer need not ask again.
     public void remember(Person person) {
         remembrance.begin(person.id());
+        visits.begin(person.id(), Duration.ofHours(1));
     }
 
     /// An instructor who has chosen a password, signed in on this thread.

@@ -191,8 +191,7 @@ class TermIT extends Journey {
         String attempt = ana.url();
         restartAfterTwoHours();
 
-        launch(ana, "3", EXAM);
-        ana.navigate(attempt);
+        ana.navigate(attempt); // Everybody is still signed in.
         assertThat(ana.locator("command-line [role=log]")).containsText("Suspend-ClusterNode HV01");
         assertThat(ana.locator(".time-left")).containsText(Pattern.compile("Time left: 2\\d:\\d\\d"));
         Locator card = ana.getByRole(AriaRole.GROUP, named(QUESTION)).first();
@@ -226,12 +225,6 @@ class TermIT extends Journey {
         }
         server = FaultlineServer.started(FaultlineServer.command(
                 FaultlineServer.jvm("run"), List.of("run", "--port", port, "--data", data.toString())));
-        Desk.signInAgain(page, server);
-        go(colleague, "/teach");
-        field(colleague, "Name").fill("Ines Roth");
-        field(colleague, "Password").fill(PASSWORD);
-        colleague.keyboard().press("Enter");
-        colleague.waitForURL("**/teach");
     }
 
     private void markAndRelease() {

@@ -29,6 +29,7 @@ record PersonReference(String table, String column, List<String> key, String lab
     static final Map<String, String> NOT_MOVED = Map.ofEntries(
             Map.entry("assigned_attempt.learner_id", "follows its attempt, and is renumbered by MergeTables"),
             Map.entry("enrolment.person_id", "stays as the hidden row of the merged account"),
+            Map.entry("sign_in.person_id", "is deleted when the merged account is signed out"),
             Map.entry("remembered_computer.person_id", "is deleted when the merged account is signed out"),
             Map.entry("undoable_action.learner_id", "concerns the account as it was"),
             Map.entry("authored_lab.owner_id", "staff only"),

@@ -50,7 +50,7 @@ public class SecurityConfiguration {
                         vaadin -> vaadin.loginView("/" + SIGN_IN, "/").anyRequest(AuthorizedUrl::authenticated))
                 .addFilterBefore(door.rememberedVisitors(), AnonymousAuthenticationFilter.class)
                 .logout(out -> {
-                    out.addLogoutHandler((request, response, _) -> door.forgetComputer(request, response));
+                    out.addLogoutHandler((request, response, _) -> door.signOut(request, response));
                     signedOut.ifPresent(out::addLogoutHandler);
                 })
                 // [SecurityHeaders] writes them, on every answer.
