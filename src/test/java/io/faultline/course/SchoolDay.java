@@ -2,6 +2,7 @@ package io.faultline.course;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Database;
+import io.faultline.account.ExternalIdentity;
 import io.faultline.account.Person;
 import io.faultline.authoring.AuthoringRoom;
 import io.faultline.course.access.ExternalEnrollment;
@@ -132,14 +133,15 @@ public final class SchoolDay {
     private void staff() {
         ClassId id = room.theClass().id();
         room.get(StaffInvitations.class).invite(id, StaffRole.INSTRUCTOR, name("Colleague"));
-        Person assistant = room.accounts.instructor(name("Assistant"));
+        var identity = new ExternalIdentity("https://provider.example", name("subject"));
+        Person assistant = room.get(ExternalEnrollment.class).admitInstructor(identity, name("Assistant"), false).person();
         room.get(ExternalEnrollment.class).addStaff(room.theClass(), assistant, StaffRole.ASSISTANT);
         room.atTheDesk();
         room.get(ClassStaff.class).remove(id, assistant.id());
     }
 
     private void retry() {
-        new GuestTables(room.accounts.database.sql()).saveSetting(random.nextBoolean());
+        room.accounts.database.transactions().executeWithoutResult(_ -> room.get(GuestTables.class).saveSetting(random.nextBoolean()));
         AttemptId sandbox = room.bench.workbench.open(new Task.FreeBench("two-nodes-san"));
         var started = room.bench.workbench.retry(sandbox, new RetryPoint.Start());
         room.bench.commit();

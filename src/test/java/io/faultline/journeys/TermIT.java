@@ -195,6 +195,8 @@ class TermIT extends Journey {
         assertThat(ana.locator("command-line [role=log]")).containsText("Suspend-ClusterNode HV01");
         assertThat(ana.locator(".time-left")).containsText(Pattern.compile("Time left: 2\\d:\\d\\d"));
         Locator card = ana.getByRole(AriaRole.GROUP, named(QUESTION)).first();
+        assertThat(ana.getByText("Some questions are not answered yet.")).isVisible();
+        assertThat(ana.locator(".task").last()).hasAttribute("data-state", "open");
         card.locator("textarea").fill("So that its roles move away.");
         picture("term-exam", ana);
         card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Save")).click();
@@ -288,8 +290,10 @@ class TermIT extends Journey {
         button(page, "Delete learner").click();
         assertThat(page.getByText("Deletion scheduled").first()).isVisible();
         go(page, "/teach/removed");
+        Locator pending = page.getByRole(AriaRole.LINK, named("Ana Zeller"));
+        assertThat(pending).isVisible();
         check(page, "term-removed");
-        page.getByRole(AriaRole.LINK, named("Ana Zeller")).click();
+        pending.click();
         button(page, "Delete permanently now…").click();
         button(page, "Delete permanently").click();
         page.waitForURL("**/roster");

@@ -48,7 +48,7 @@ public final class LabText extends Div implements Pane {
     private final Attempt attempt;
     private final Article article = new Article();
     private final NativeButton next = new NativeButton();
-    private final Span end = new Span("All steps are complete. You can submit the lab.");
+    private final Span end = new Span();
     private final StepTabs tabs;
     private final HouseRules rules;
     private final List<String> typed = new ArrayList<>();
@@ -134,6 +134,10 @@ public final class LabText extends Div implements Pane {
         if (now != null) {
             now.show(sheet, typed, telling);
             next.setClassName("primary", now.isDone(sheet) && !sheet.handedIn());
+            end.setText(
+                    sheet.answers().stream().allMatch(answer -> answer.isGiven() || answer.isLocked())
+                            ? "All steps are complete. You can submit the lab."
+                            : "Some questions are not answered yet. Answer them before you submit the lab.");
             end.setVisible(!next.isVisible()
                     && !sheet.handedIn()
                     && of.steps().stream().map(Step::id).allMatch(sheet.done()::contains));

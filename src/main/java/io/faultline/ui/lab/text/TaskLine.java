@@ -171,13 +171,16 @@ final class TaskLine extends ListItem {
         }
     }
 
-    /// Where nothing is told yet, a task is done when its step is.
+    /// Where nothing is told yet, a task is done when its step is and no question of it waits for an answer.
     private CheckState state(Sheet sheet, List<Verdict> verdicts, Telling telling) {
         if (telling.ticks()) {
             return CheckState.of(verdicts);
         }
         boolean done = checks().stream().allMatch(check -> sheet.done().contains(check.step()));
-        return done ? CheckState.DONE : CheckState.OPEN;
+        boolean answered = task.checks().stream()
+                .flatMap(check -> sheet.answer(check).stream())
+                .allMatch(answer -> answer.isGiven() || answer.isLocked());
+        return done && answered ? CheckState.DONE : CheckState.OPEN;
     }
 
     private String when(Sheet sheet, List<Verdict> verdicts) {
