@@ -47,6 +47,7 @@ final class IdTokenVerifier {
     private static final Duration MAX_TOKEN_AGE = Duration.ofMinutes(10);
 
     private static final int MAX_TOKEN_LENGTH = 64_000;
+    private static final String REGISTRATION_MISMATCH = "registration_mismatch";
 
     /// By URL. Nimbus caches each key set for five minutes, and loads it again for an unknown key ID.
     private final Map<String, JWKSource<SecurityContext>> keySets = new ConcurrentHashMap<>();
@@ -77,8 +78,11 @@ final class IdTokenVerifier {
                     platform.id(),
                     PlatformJson.MAPPER.valueToTree(decoder.decode(idToken).getClaims()));
         } catch (JwtValidationException invalid) {
-            throw new LtiException(
-                    String.valueOf(invalid.getErrors().iterator().next().getDescription()));
+            OAuth2Error first = invalid.getErrors().iterator().next();
+            String reason = String.valueOf(first.getDescription());
+            throw first.getErrorCode().equals(REGISTRATION_MISMATCH)
+                    ? ReceivedRegistration.refuse(reason)
+                    : new LtiException(reason);
         } catch (JwtException unverified) {
             if (unverified.getCause() instanceof KeySourceException cause
                     && !(cause instanceof RateLimitReachedException)) {
@@ -105,10 +109,10 @@ final class IdTokenVerifier {
         timestamps.setClock(clock.withZone(ZoneOffset.UTC));
         timestamps.setAllowEmptyExpiryClaim(false);
         return new DelegatingOAuth2TokenValidator<>(List.of(
-                rule(
+                registrationRule(
                         jwt -> platform.issuer().equals(jwt.getClaimAsString("iss")),
                         "The launch is from another issuer."),
-                rule(
+                registrationRule(
                         jwt -> isAddressedTo(jwt, platform.clientId()),
                         "The launch is addressed to another tool (client ID)."),
                 rule(
@@ -118,7 +122,7 @@ final class IdTokenVerifier {
                 rule(
                         jwt -> nonce.equals(jwt.getClaimAsString("nonce")),
                         "The launch belongs to another sign-in (nonce)."),
-                rule(
+                registrationRule(
                         jwt -> platform.deploymentIds().stream()
                                 .anyMatch(id -> id.equals(jwt.getClaimAsString(LtiNames.DEPLOYMENT_ID))),
                         "The deployment ID of the launch is not registered in Faultline. Contact the administrator."),
@@ -145,6 +149,20 @@ final class IdTokenVerifier {
         return jwt -> holds.test(jwt)
                 ? OAuth2TokenValidatorResult.success()
                 : OAuth2TokenValidatorResult.failure(new OAuth2Error(OAuth2ErrorCodes.INVALID_TOKEN, message, null));
+    }
+
+    private static OAuth2TokenValidator<Jwt> registrationRule(Predicate<Jwt> holds, String message) {
+        return jwt -> {
+            if (holds.test(jwt)) {
+                return OAuth2TokenValidatorResult.success();
+            }
+            var received = new ReceivedRegistration(
+                    jwt.getClaimAsString("iss"),
+                    String.join(",", Objects.requireNonNullElse(jwt.getAudience(), List.of())),
+                    jwt.getClaimAsString(LtiNames.DEPLOYMENT_ID));
+            return OAuth2TokenValidatorResult.failure(
+                    new OAuth2Error(REGISTRATION_MISMATCH, received.explain(message), null));
+        };
     }
 
     private JWKSource<SecurityContext> keySet(String url) {

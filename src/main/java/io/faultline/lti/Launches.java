@@ -44,7 +44,7 @@ public final class Launches {
         if (loginHint.isEmpty()) {
             throw new LtiException("This address works only when a learning platform opens it.");
         }
-        Platform platform = findPlatform(parameters.getOrDefault("iss", ""), parameters.getOrDefault("client_id", ""));
+        Platform platform = findPlatform(parameters);
         String secret = LaunchState.newSecret(random);
         var state = LaunchState.of(platform.id(), secret);
         var request = new LinkedHashMap<String, String>();
@@ -95,18 +95,22 @@ public final class Launches {
         return new Moved(state, secret);
     }
 
-    private Platform findPlatform(String issuer, String clientId) {
+    private Platform findPlatform(Map<String, String> parameters) {
+        String issuer = parameters.getOrDefault("iss", "");
+        String clientId = parameters.getOrDefault("client_id", "");
+        var received = new ReceivedRegistration(issuer, clientId, parameters.get("lti_deployment_id"));
         List<Platform> matching = platforms.findAll().stream()
                 .filter(platform -> platform.settings().issuer().equals(issuer))
                 .filter(platform ->
                         clientId.isEmpty() || platform.settings().clientId().equals(clientId))
                 .toList();
         if (matching.isEmpty()) {
-            throw new LtiException("This learning platform is not registered in Faultline. The administrator can"
-                    + " register its issuer and client ID under Teach > Learning platforms.");
+            throw ReceivedRegistration.refuse(received.explain("This learning platform is not registered in Faultline."
+                    + " The administrator can register its issuer and client ID under Teach > Learning platforms."));
         }
         if (matching.size() > 1) {
-            throw new LtiException("The platform sent no client ID, and its issuer is registered more than once.");
+            throw ReceivedRegistration.refuse(
+                    received.explain("The platform sent no client ID, and its issuer is registered more than once."));
         }
         return platforms.requireEnabled(matching.getFirst().id());
     }

@@ -30,6 +30,9 @@ final class LtiNames {
     static final String LINE_ITEM_SCOPE = AGS + "scope/lineitem";
     static final String LINE_ITEM_READ_SCOPE = AGS + "scope/lineitem.readonly";
 
+    /// The system role of an account that stands for nobody, such as the Test Student of Canvas.
+    static final String TEST_USER_ROLE = "http://purl.imsglobal.org/vocab/lti/system/person#TestUser";
+
     /// The custom parameter of an activity that has the ID of its assignment.
     static final String ASSIGNMENT_PARAMETER = "faultline_assignment";
 

@@ -10,8 +10,10 @@ record PlatformUser(String subject, PlatformRole role, String name, String stude
     private static final int MAX_NAME_LENGTH = 200;
     private static final int MAX_STUDENT_ID_LENGTH = 100;
     private static final int MAX_EMAIL_LENGTH = 254;
+    private static final int MAX_LABEL_LENGTH = 70;
 
     /// Reads the claims of an ID token or a member of a roster, which use the same names for name and email.
+    /// A person without a name is labeled with their student ID, or else with the platform's user ID.
     static PlatformUser of(JsonNode person, JsonNode subject, JsonNode roles, JsonNode studentId) {
         String id = PlatformJson.text(subject);
         if (id.isBlank() || id.length() > ExternalIdentity.MAX_SUBJECT_LENGTH) {
@@ -20,6 +22,10 @@ record PlatformUser(String subject, PlatformRole role, String name, String stude
         String name = PlatformJson.text(person.path("name"));
         if (name.isBlank()) {
             name = PlatformJson.text(person.path("given_name")) + " " + PlatformJson.text(person.path("family_name"));
+        }
+        if (name.isBlank()) {
+            String number = PlatformJson.text(studentId);
+            name = "Unnamed (" + PlatformJson.shorten(number.isBlank() ? "user " + id : number, MAX_LABEL_LENGTH) + ")";
         }
         return new PlatformUser(
                 id,

@@ -23,9 +23,7 @@ public final class RosterChanges {
 
     /// Returns the names of the active learners who are not in the class yet.
     public List<String> addedNames() {
-        return added.stream()
-                .map(user -> user.name().isEmpty() ? "Unnamed" : user.name())
-                .toList();
+        return added.stream().map(PlatformUser::name).toList();
     }
 
     /// Returns the withdrawn learners who are active in the platform.

@@ -15,6 +15,8 @@ import io.faultline.course.classes.Member;
 import io.faultline.course.classes.UndoableAction;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +68,12 @@ final class RosterSync implements UndoHandler {
     /// Compares the complete roster with the class, and changes nothing.
     RosterChanges compare(Platform platform, CourseLink link) {
         // Read first, so that a learner who launches during the download is not taken for missing.
-        Map<String, PersonId> known =
-                classes.learnersBySubject(link.classId(), platform.settings().issuer());
-        Map<String, PlatformUser> active = activeLearners(platform, link.course());
+        Map<String, PersonId> known = new HashMap<>(
+                classes.learnersBySubject(link.classId(), platform.settings().issuer()));
+        Roster roster = readRoster(platform, link.course());
+        // A test user who has launched stays enrolled, so that the platform's student view keeps working.
+        known.keySet().removeAll(roster.testUsers());
+        Map<String, PlatformUser> active = roster.activeLearners();
         Set<PersonId> fromPlatform = Set.copyOf(known.values());
         Set<PersonId> present = known.entrySet().stream()
                 .filter(learner -> active.containsKey(learner.getKey()))
@@ -168,12 +173,16 @@ final class RosterSync implements UndoHandler {
         return members.stream().map(member -> member.person().id()).toList();
     }
 
-    private Map<String, PlatformUser> activeLearners(Platform platform, PlatformCourse course) {
+    /// The active learners by subject, and the subjects of the test users, who are not among them.
+    private record Roster(Map<String, PlatformUser> activeLearners, Set<String> testUsers) {}
+
+    private Roster readRoster(Platform platform, PlatformCourse course) {
         if (course.membersUrl().isEmpty()) {
             throw new LtiException("The platform does not offer its roster. Turn on Names and Role Provisioning for the"
                     + " tool, then open Faultline from the course once.");
         }
         var learners = new LinkedHashMap<String, PlatformUser>();
+        var testUsers = new HashSet<String>();
         client.getPages(platform, MEMBERS, course.membersUrl(), page -> {
             String contextId = PlatformJson.text(page.path("context").path("id"));
             if (!page.path("members").isArray() || !(contextId.isEmpty() || contextId.equals(course.contextId()))) {
@@ -183,14 +192,17 @@ final class RosterSync implements UndoHandler {
                 var user = PlatformUser.of(
                         member, member.path("user_id"), member.path("roles"), member.path("lis_person_sourcedid"));
                 String status = PlatformJson.text(member.path("status"));
-                if (user.role() == PlatformRole.LEARNER && (status.isEmpty() || status.equalsIgnoreCase("Active"))) {
+                boolean active = status.isEmpty() || status.equalsIgnoreCase("Active");
+                if (PlatformJson.texts(member.path("roles")).contains(LtiNames.TEST_USER_ROLE)) {
+                    testUsers.add(user.subject());
+                } else if (user.role() == PlatformRole.LEARNER && active) {
                     learners.put(user.subject(), user);
                 }
             }
-            if (learners.size() > MAX_MEMBERS) {
+            if (learners.size() + testUsers.size() > MAX_MEMBERS) {
                 throw new LtiException(NO_ROOM);
             }
         });
-        return learners;
+        return new Roster(learners, testUsers);
     }
 }

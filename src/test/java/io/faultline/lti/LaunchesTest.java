@@ -24,6 +24,9 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class LaunchesTest {
 
@@ -53,7 +56,9 @@ class LaunchesTest {
         assertRefused("another tool", claims -> claims.audience(List.of(CLIENT_ID, "other")));
         assertRefused("another tool", claims -> claims.claim("azp", "other"));
         assertRefused("nonce", claims -> claims.claim("nonce", "other"));
-        assertRefused("deployment ID", claims -> claims.claim(CLAIM + "deployment_id", "2"));
+        assertRefused(
+                "client ID \"" + CLIENT_ID + "\", deployment ID \"7:8865aa\"",
+                claims -> claims.claim(CLAIM + "deployment_id", "7:8865aa"));
         assertRefused("deployment ID", claims -> claims.claim(CLAIM + "deployment_id", null));
         assertRefused("version 1.3.0", claims -> claims.claim(CLAIM + "version", "1.1"));
         assertRefused("not supported", claims -> claims.claim(CLAIM + "message_type", "LtiSubmissionReviewRequest"));
@@ -125,6 +130,17 @@ class LaunchesTest {
         Platforms platforms = lti.room.get(Platforms.class);
         platforms.setEnabled(platforms.list().getFirst().platform().id(), false);
         assertThatThrownBy(() -> lti.login("3", PLAIN_LAUNCH)).hasMessageContaining("disabled");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aRegistrationMismatchShowsAndLogsTheCleanedValues(CapturedOutput log) {
+        var login = Map.of("iss", "https://lms.example/", "client_id", "a\nb" + "c".repeat(500), "login_hint", "u-93");
+        String received = "issuer \"https://lms.example/\", client ID \"a?b" + "c".repeat(117) + "...\"";
+        assertThatThrownBy(() -> lti.launches.login(login, LtiFixture.LAUNCH_URL))
+                .hasMessageContaining(received + ", deployment ID (none)");
+        assertRefused("deployment ID \"7:8865aa\"", claims -> claims.claim(CLAIM + "deployment_id", "7:8865aa"));
+        assertThat(log.getAll()).contains(received, "7:8865aa").doesNotContain("u-93");
     }
 
     private void assertRefused(String reason, UnaryOperator<JWTClaimsSet.Builder> change) {

@@ -73,6 +73,23 @@ class RosterSyncTest {
     }
 
     @Test
+    void aTestUserIsNeitherAddedNorWithdrawnAndUnnamedMembersDiffer() {
+        lti.launch("3");
+        String roster = """
+                {"members": [
+                  {"user_id": "3", "name": "Ada", "roles": ["Learner", "TEST"]},
+                  {"user_id": "5", "name": "Test Student", "roles": ["Learner", "TEST"]},
+                  {"user_id": "6", "roles": ["Learner"]},
+                  {"user_id": "7", "roles": ["Learner"], "lis_person_sourcedid": "S-1042"}]}
+                """.replace("TEST", "http://purl.imsglobal.org/vocab/lti/system/person#TestUser");
+        lti.services.intercept(exchange ->
+                exchange.getRequestURI().getPath().equals("/members") && respond(exchange, 200, JSON, roster));
+
+        lti.courses.applyRoster(id, lti.courses.previewRoster(id), true, true);
+        assertThat(enrolled()).containsExactlyInAnyOrder("Ada", "Unnamed (user 6)", "Unnamed (S-1042)");
+    }
+
+    @Test
     void aBadSecondPageFailsTheWholeRoster() {
         lti.launch("4");
         assertSecondPageFails("HTTP 500", exchange -> respond(exchange, 500, JSON, ""));

@@ -25,7 +25,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @Controller
 class LaunchController {
 
-    private static final List<String> LOGIN_PARAMETERS = List.of("iss", "client_id", "login_hint", "lti_message_hint");
+    private static final List<String> LOGIN_PARAMETERS =
+            List.of("iss", "client_id", "lti_deployment_id", "login_hint", "lti_message_hint");
     private static final String NEW_WINDOW = "new_window";
 
     private final Launches launches;
