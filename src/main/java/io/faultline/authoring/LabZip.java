@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -28,6 +29,7 @@ import java.util.zip.ZipOutputStream;
 final class LabZip {
     private static final int MAX_ENTRIES = 1_000;
     private static final int MAX_EXPANDED_BYTES = 4 << 20;
+    private static final Pattern MISNAMED_DEFINITION = Pattern.compile("(?i)(^|/)lab\\.(ya?ml|txt)(\\.\\w+)?$");
 
     private LabZip() {}
 
@@ -143,13 +145,22 @@ final class LabZip {
                 .map(name -> name.substring(0, name.length() - DraftLimits.DEFINITION.length()))
                 .toList();
         if (roots.isEmpty()) {
-            throw new AuthoringException("The zip file contains no lab.yaml. Compress the folder of the lab.");
+            throw new AuthoringException("The zip file contains no lab.yaml. " + adviseOnDefinition(names));
         }
         if (roots.size() > 1) {
             throw new AuthoringException(
                     "The zip file contains " + roots.size() + " files named lab.yaml. Upload one lab at a time.");
         }
         return roots.getFirst();
+    }
+
+    private static String adviseOnDefinition(Set<String> names) {
+        return names.stream()
+                .filter(name -> MISNAMED_DEFINITION.matcher(name).find())
+                .findFirst()
+                .map(name -> "Rename “" + StorableText.clean(name, 120) + "” to lab.yaml, in lowercase. To see the"
+                        + " whole name in File Explorer, turn on “File name extensions”.")
+                .orElse("Compress the folder of the lab.");
     }
 
     /// Counts the bytes themselves, because the size in an entry's header can be false.

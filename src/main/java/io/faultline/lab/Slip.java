@@ -7,10 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// An operator of which one half is missing, as in other languages: `=`, `&` and `|` stand alone for nothing here.
+/// Also a typographic quotation mark from a word processor.
 final class Slip {
+    private static final String TYPOGRAPHIC = "“”„‘’‚«»";
+
     /// Texts in quotes are passed over.
-    private static final Pattern HALF =
-            Pattern.compile("'[^']*'|\"[^\"]*\"|(?<![=!<>])=(?!=)|(?<!&)&(?!&)|(?<!\\|)\\|(?!\\|)");
+    private static final Pattern HALF = Pattern.compile(
+            "'[^']*'|\"[^\"]*\"|(?<![=!<>])=(?!=)|(?<!&)&(?!&)|(?<!\\|)\\|(?!\\|)|[" + TYPOGRAPHIC + "]");
 
     private Slip() {}
 
@@ -21,12 +24,13 @@ final class Slip {
             String half = found.group();
             if (half.length() == 1) {
                 int column = at.column(Math.max(0, at.text().indexOf(text)) + found.start());
-                return Optional.of(Problem.at(
-                                at.file(),
-                                at.line(),
-                                half,
-                                (column > 0 ? "Column " + column + ": " : "") + "'" + half + "' is not a "
-                                        + (half.equals("=") ? "comparison" : "logical") + " operator.")
+                String subject = (column > 0 ? "Column " + column + ": " : "") + "'" + half + "' is ";
+                if (TYPOGRAPHIC.contains(half)) {
+                    return Optional.of(Problem.at(at.file(), at.line(), half, subject + "a typographic quotation mark.")
+                            .maybe("Replace the typographic quotation marks with straight ones (\" or ')."));
+                }
+                String kind = half.equals("=") ? "comparison" : "logical";
+                return Optional.of(Problem.at(at.file(), at.line(), half, subject + "not a " + kind + " operator.")
                         .maybe("Did you mean " + half + half + "?"));
             }
         }

@@ -3,6 +3,8 @@ package io.faultline.lab;
 import dev.cel.bundle.Cel;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelIssue;
+import dev.cel.common.CelSource;
+import dev.cel.common.CelSourceLocation;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.CelValidationResult;
 import dev.cel.common.types.CelType;
@@ -18,10 +20,12 @@ import io.faultline.lab.view.UpdatingView;
 import io.faultline.source.Nearest;
 import io.faultline.source.Problem;
 import io.faultline.source.YamlNode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -111,7 +115,7 @@ public final class Vocabulary {
         CelValidationResult result = cel.compile(text);
         if (result.hasError()) {
             CelIssue first = result.getErrors().getFirst();
-            at.report(Slip.in(at, text).orElseGet(() -> problem(at, text, first.getMessage())));
+            at.report(Slip.in(at, text).orElseGet(() -> problem(at, text, first)));
             return Optional.empty();
         }
         try {
@@ -138,7 +142,8 @@ public final class Vocabulary {
         }
     }
 
-    private Problem problem(YamlNode at, String text, String said) {
+    private Problem problem(YamlNode at, String text, CelIssue issue) {
+        String said = issue.getMessage();
         Matcher seen = SEEN.matcher(text);
         Matcher unknown = UNKNOWN.matcher(said);
         if (unknown.find()) {
@@ -160,7 +165,8 @@ public final class Vocabulary {
         }
         Matcher field = NO_FIELD.matcher(said);
         if (field.find()) {
-            return Problem.unknown(at.file(), at.line(), "In '" + text + "', the field", field.group(1), viewFields());
+            Set<String> known = fieldsAt(text, issue.getSourceLocation(), field.group(1));
+            return Problem.unknown(at.file(), at.line(), "In '" + text + "', the field", field.group(1), known);
         }
         return Problem.at(at.file(), at.line(), text, "The expression '" + text + "' is not valid: " + said + ".")
                 .maybe(
@@ -173,8 +179,24 @@ public final class Vocabulary {
         return name.equals(Advising.SITUATION) || Advising.NAMES.contains(name);
     }
 
-    private static TreeSet<String> viewFields() {
-        return fields(RECORDS);
+    /// Returns the fields of the record from which an unknown field is selected, or else those of all records.
+    /// CEL does not name the record, so it is the largest one whose fields all compile in that place.
+    private Set<String> fieldsAt(String text, CelSourceLocation dot, String unknown) {
+        int offset = CelSource.newBuilder(text).build().getLocationOffset(dot).orElse(0);
+        int start = text.indexOf(unknown, offset);
+        if (start < 0) {
+            return fields(RECORDS);
+        }
+        String before = text.substring(0, start);
+        String after = text.substring(start + unknown.length());
+        Predicate<String> compiles = name -> cel.compile(before + name + after).getErrors().stream()
+                .noneMatch(error -> error.getSourceLocation().equals(dot)
+                        && NO_FIELD.matcher(error.getMessage()).find());
+        return RECORDS.stream()
+                .map(type -> fields(List.of(type)))
+                .filter(own -> !own.contains(unknown) && own.stream().allMatch(compiles))
+                .max(Comparator.comparingInt(Set::size))
+                .orElseGet(() -> fields(RECORDS));
     }
 
     static TreeSet<String> fields(List<Class<?>> records) {

@@ -40,7 +40,10 @@ public final class Nearest {
     }
 
     /// Returns a suggestion as a complete sentence: the nearest name, else the list of those that are known.
-    public static String maybe(String value, Collection<String> candidates) {
+    /// The value itself is never suggested.
+    public static String maybe(String value, Collection<String> known) {
+        List<String> candidates =
+                known.stream().filter(name -> !name.equals(value)).toList();
         return to(value, candidates)
                 .map(near -> "Did you mean " + near + "?")
                 .orElseGet(() -> candidates.isEmpty()

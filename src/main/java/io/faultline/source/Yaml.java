@@ -172,9 +172,10 @@ public final class Yaml {
         options.setNestingDepthLimit(DEPTH);
         options.setMaxAliasesForCollections(ALIASES);
         DumperOptions dumping = new DumperOptions();
+        String spaced = GAPS.matcher(text).replaceAll(Yaml::plain);
         try {
             return new org.yaml.snakeyaml.Yaml(new SafeConstructor(options), new Representer(dumping), dumping, options)
-                    .compose(new StringReader(GAPS.matcher(text).replaceAll(Yaml::plain)));
+                    .compose(new StringReader(spaced));
         } catch (MarkedYAMLException failure) {
             int line = failure.getProblemMark() == null
                     ? 0
@@ -182,6 +183,7 @@ public final class Yaml {
             String what = failure.getProblem() == null ? "it cannot be read" : failure.getProblem();
             String plain = what.replaceFirst("\\.? \\(Do not use .*\\)$", "");
             throw ProblemException.of(strayFence(file, text)
+                    .or(() -> UnclosedQuote.find(file, spaced, options, failure))
                     .orElse(Problem.at(file, line, "", "The file is not valid YAML: " + plain + ".")
                             .maybe(wayOut(what))));
         } catch (YAMLException failure) {

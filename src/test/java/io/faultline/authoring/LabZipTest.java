@@ -61,6 +61,10 @@ class LabZipTest {
         assertThatThrownBy(() -> LabZip.read(new byte[0])).hasMessageContaining("not a zip file");
         assertThatThrownBy(() -> LabZip.read(new byte[3 << 20])).hasMessageContaining("larger than 2 MB");
         assertThatThrownBy(() -> LabZip.read(LabZip.write(Map.of()))).hasMessageContaining("no lab.yaml");
+        for (String misnamed : List.of("lab/lab.yaml.txt", "Lab.yaml", "lab.yml")) {
+            byte[] zip = zip(Map.of(misnamed, new byte[1]), UTF_8);
+            assertThatThrownBy(() -> LabZip.read(zip)).hasMessageContaining("Rename “" + misnamed + "” to lab.yaml");
+        }
     }
 
     private static Map<String, byte[]> emptyFiles(int count) {

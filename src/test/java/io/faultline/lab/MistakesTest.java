@@ -1,12 +1,14 @@
 package io.faultline.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.faultline.lab.reader.LabFolder;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.source.ProblemException;
 import java.io.IOException;
@@ -45,6 +47,9 @@ class MistakesTest {
             lockBefore: loss         | lockBefore: lost          | The fault 'lost' is not known.                       | Did you mean loss?
             kind: number             | kind: figure              | kind 'figure' is not known.                          | number
             truth: hope              | truth: hop                | In 'hop', the name 'hop' is not known.                | Valid values
+            truth: hope              | truth: “1.0”              | '“' is a typographic quotation mark.                  | straight ones
+            rto(victim.vm)           | nodes['HV01'].votes       | the field 'votes' is not known.                      | Did you mean vote?
+            rto(victim.vm)           | nodes['HV01'].owner       | the field 'owner' is not known.                      | drain,
             rto(victim.vm)           | rtoo(victim.vm)           | the name 'rtoo' is not known.                        | Did you mean rto?
             downtime(victim.vm)      | downtime('SQL1')          | 'SQL1' was not found in vms.                           | Did you mean SQL01?
             at('loss')               | at('los')                 | 'los' was not found in the faults and steps.           | Did you mean loss?
@@ -68,6 +73,21 @@ class MistakesTest {
                 .anySatisfy(problem -> assertThat(problem.toString())
                         .contains("everything/lab.yaml:")
                         .contains(maybe));
+    }
+
+    @Test
+    void aMissingFileIsExplainedWithoutAnEmptyList() {
+        String text = files.remove("text/10-pause.md");
+        files.put("Text/10-Pause.md", text);
+        files.put("Media/bars.svg", files.remove("media/bars.svg"));
+        assertThatThrownBy(() -> LabLibrary.kept("everything", files))
+                .hasMessageContaining("The lab has 'Text/10-Pause.md'. Names of files and folders are case-sensitive");
+        assertThat(LabFolder.on(LAB).adviseOnCase("Media/Bars.svg").orElseThrow())
+                .contains("'media/bars.svg'");
+
+        files.keySet().removeIf(path -> path.endsWith(".md"));
+        assertThatThrownBy(() -> LabLibrary.kept("everything", files))
+                .hasMessageContaining("'text/10-pause.md' was not found.\nAdd the file");
     }
 
     @Test

@@ -123,6 +123,22 @@ class YamlTest {
     }
 
     @Test
+    void anUnclosedQuoteIsReportedWhereItOpens() {
+        for (String rest : List.of("c: \"y\"\n", "c: y\n", "c: 1\nd: \"{{y}}: z\"\n", "c: { d: \"y\" }\n")) {
+            assertThatThrownBy(() -> Yaml.read("e.yaml", "a: 1\nb: \"x\n" + rest))
+                    .hasMessageContaining("e.yaml:2: ")
+                    .hasMessageContaining("(\") in column 4 is not closed");
+        }
+        assertThatThrownBy(() -> Yaml.read("e.yaml", "a: \"x\n  y\"\nb: 1\n c: 2\n"))
+                .hasMessageContaining("Check the indentation");
+    }
+
+    @Test
+    void aRefusedNameIsNotSuggested() {
+        assertThat(Nearest.maybe("votes", List.of("votes", "vote"))).isEqualTo("Did you mean vote?");
+    }
+
+    @Test
     void aFileCannotNameAType() {
         assertThatThrownBy(() -> Yaml.read("f.yaml", "a: !!javax.script.ScriptEngineManager [x]\n"))
                 .isInstanceOf(ProblemException.class)

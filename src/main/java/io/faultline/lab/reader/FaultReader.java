@@ -57,7 +57,9 @@ final class FaultReader {
         }
         String step = found.group(3);
         if (!steps.contains(step)) {
-            at.report("The step '" + step + "' does not exist.", "Valid values: " + String.join(", ", steps) + ".");
+            at.report(
+                    "The step '" + step + "' does not exist.",
+                    steps.isEmpty() ? "Add it under steps." : "Valid values: " + String.join(", ", steps) + ".");
         }
         Fault.Anchor anchor = found.group(4).equals("done") ? Fault.Anchor.STEP_DONE : Fault.Anchor.STEP_OPENED;
         return new Fault(id, delay, anchor, step, run, node.line());

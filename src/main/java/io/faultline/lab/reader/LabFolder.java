@@ -26,6 +26,30 @@ public sealed interface LabFolder {
     /// The names of the files in a folder below this one, sorted; none when there is no such folder.
     List<String> list(String folder);
 
+    /// Returns advice for a file that was not found, if another one differs from it only in letter case.
+    default Optional<String> adviseOnCase(String path) {
+        String wanted = path.replaceFirst("^\\./", "");
+        Optional<String> found = this instanceof Held held
+                ? held.files().keySet().stream()
+                        .filter(wanted::equalsIgnoreCase)
+                        .findFirst()
+                : findIgnoringCase(wanted);
+        return found.filter(other -> !other.equals(wanted))
+                .map(other -> "The lab has '" + other + "'. Names of files and folders are case-sensitive: rename the"
+                        + " file, or correct the path.");
+    }
+
+    private Optional<String> findIgnoringCase(String path) {
+        Optional<String> found = Optional.of("");
+        for (String segment : path.split("/", -1)) {
+            found = found.flatMap(parent -> list(parent).stream()
+                    .filter(segment::equalsIgnoreCase)
+                    .findFirst()
+                    .map(name -> parent.isEmpty() ? name : parent + "/" + name));
+        }
+        return found;
+    }
+
     /// Comes with the program, whose tests have proven it.
     default boolean isShipped() {
         return this instanceof ClassPath;

@@ -255,9 +255,10 @@ final class LabReader {
         if (name.endsWith(".yaml")) {
             Optional<String> text = folder.read(name);
             if (text.isEmpty()) {
+                String builtIn = "To use a built-in blueprint, give its name without .yaml, such as four-nodes-san.";
                 node.report(
                         "The file '" + name + "' was not found in this folder.",
-                        "To use a built-in blueprint, give its name without .yaml, such as four-nodes-san.");
+                        folder.adviseOnCase(name).orElse(builtIn));
                 node.check();
             }
             return blueprint(folder.named(name), text.orElse(""));

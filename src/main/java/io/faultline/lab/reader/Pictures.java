@@ -44,7 +44,13 @@ final class Pictures {
         return shown;
     }
 
-    List<String> names() {
-        return folder.list("media").stream().map(name -> "media/" + name).toList();
+    /// Returns what to do about a picture that was not found.
+    String advise(String path) {
+        List<String> names =
+                folder.list("media").stream().map(name -> "media/" + name).toList();
+        String otherwise = names.isEmpty()
+                ? "Add it to the media folder as a small .svg file."
+                : "Valid values: " + String.join(", ", names) + ".";
+        return folder.adviseOnCase(path).orElse(otherwise);
     }
 }

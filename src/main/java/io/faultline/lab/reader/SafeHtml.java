@@ -120,9 +120,7 @@ final class SafeHtml {
                                         image,
                                         image.getDestination(),
                                         "The image '" + image.getDestination() + "' was not found.",
-                                        pictures.names().isEmpty()
-                                                ? "Add it to the media folder as a small .svg file."
-                                                : "Valid values: " + String.join(", ", pictures.names()) + "."));
+                                        pictures.advise(image.getDestination())));
             }
 
             private void refuse(Node node, String value, String message, String maybe) {

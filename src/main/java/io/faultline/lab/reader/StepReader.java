@@ -69,9 +69,12 @@ final class StepReader {
         } else if (text.isEmpty() && !file.text().isEmpty()) {
             List<String> there =
                     folder.list("text").stream().map(found -> "text/" + found).toList();
+            String otherwise = there.isEmpty()
+                    ? "Add the file, or correct the path."
+                    : "Valid values: " + String.join(", ", there) + ".";
             file.report(
                     "The text file '" + file.text() + "' was not found.",
-                    "Valid values: " + String.join(", ", there) + ".");
+                    folder.adviseOnCase(file.text()).orElse(otherwise));
         }
         hash.add(file.text(), text);
         List<String> needs = new ArrayList<>();
