@@ -77,6 +77,8 @@ class LabPublishingTest {
         assertCannotOpen(id, hash);
         room.accounts.instructor("Stranger");
         assertCannotOpen(id, hash);
+        room.accounts.actAs(room.accounts.guests.create());
+        assertCannotOpen(id, hash);
         room.accounts.actAsNobody();
         assertThat(room.bench.labs.offered()).extracting(Lab::id).doesNotContain(id);
     }

@@ -5,6 +5,8 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.BeforeLeaveEvent;
+import com.vaadin.flow.router.BeforeLeaveObserver;
 import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
@@ -17,6 +19,7 @@ import io.faultline.authoring.DraftLimits;
 import io.faultline.authoring.LabDrafts;
 import io.faultline.authoring.LabPublishing;
 import io.faultline.course.Undo;
+import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.Desk;
@@ -26,6 +29,9 @@ import io.faultline.ui.course.Told;
 import io.faultline.ui.field.FileButton;
 import io.faultline.ui.shell.MainLayout;
 import jakarta.annotation.security.RolesAllowed;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.AccessDeniedException;
@@ -65,7 +71,7 @@ class LabEditorView extends Div implements BeforeEnterObserver {
     /// An action that waits for a check of one version of the draft.
     private record Waiting(long draftVersion, Predicate<DraftChecks> isReady, String failure, Runnable action) {}
 
-    private final class Workspace extends Div {
+    private final class Workspace extends Div implements BeforeLeaveObserver {
         private final String lab;
         private final H1 title = new H1();
         private final Told told = new Told();
@@ -73,7 +79,8 @@ class LabEditorView extends Div implements BeforeEnterObserver {
         private final FilePane files;
         private final FindingsPanel findings;
         private final PublishPanel classes;
-        private @Nullable Waiting waiting;
+        private final Map<ClassId, Waiting> waitingPublications = new LinkedHashMap<>();
+        private @Nullable Waiting waitingPreview;
 
         Workspace(String lab) {
             this.lab = lab;
@@ -104,6 +111,15 @@ class LabEditorView extends Div implements BeforeEnterObserver {
             });
         }
 
+        @Override
+        public void beforeLeave(BeforeLeaveEvent event) {
+            if (!waitingPublications.isEmpty()) {
+                waitingPublications.clear();
+                Said.done("The lab was not published, because you left during the full check. "
+                        + "Open the lab and publish it again.");
+            }
+        }
+
         private void poll() {
             try {
                 refresh();
@@ -117,7 +133,6 @@ class LabEditorView extends Div implements BeforeEnterObserver {
             DraftChecks checks = drafts.checks(lab);
             title.setText(drafts.get(lab).title());
             findings.show(checks);
-            classes.show(checks.draftVersion());
             if (!checks.quick().isPending()) {
                 files.mark(checks.report().findings());
             }
@@ -126,19 +141,22 @@ class LabEditorView extends Div implements BeforeEnterObserver {
             }
             mode.setVisible(mode.getValue().isPresent());
             getUI().ifPresent(ui -> ui.setPollInterval(checks.isPending() ? POLL_MILLIS : -1));
-            continueWaiting(checks);
+            for (ClassId into : List.copyOf(waitingPublications.keySet())) {
+                resume(waitingPublications.get(into), checks, () -> waitingPublications.remove(into));
+            }
+            classes.show(checks, waitingPublications.keySet());
+            resume(waitingPreview, checks, () -> waitingPreview = null);
         }
 
-        private void continueWaiting(DraftChecks checks) {
-            Waiting next = waiting;
+        private void resume(@Nullable Waiting next, DraftChecks checks, Runnable stopWaiting) {
             if (next == null) {
                 return;
             }
             if (next.draftVersion() != checks.draftVersion()) {
-                waiting = null;
+                stopWaiting.run();
                 told.refuse(next.failure(), "The draft changed during the check. Try again.");
             } else if (next.isReady().test(checks)) {
-                waiting = null;
+                stopWaiting.run();
                 told.hush();
                 try {
                     next.action().run();
@@ -165,7 +183,7 @@ class LabEditorView extends Div implements BeforeEnterObserver {
             String failure = "The preview was not opened.";
             if (isSaved(failure)) {
                 told.note("The preview opens when the draft has been checked.", "");
-                waiting = new Waiting(
+                waitingPreview = new Waiting(
                         drafts.get(lab).draftVersion(),
                         checks -> !checks.quick().isPending(),
                         failure,
@@ -186,13 +204,13 @@ class LabEditorView extends Div implements BeforeEnterObserver {
             }
             told.note(
                     "The lab will be published to “" + into.name() + "” if the full check passes.",
-                    "Keep this page open.");
+                    PublishPanel.KEEP_OPEN);
             long version = before.draftVersion();
-            waiting = new Waiting(version, checks -> checks.currentFullReport().isPresent(), failure, () -> {
+            var waiting = new Waiting(version, checks -> checks.currentFullReport().isPresent(), failure, () -> {
                 var published = publishing.publish(into.id(), lab, version, practice);
                 Said.done("Revision " + published.revision() + " was published to “" + into.name() + "”.");
-                classes.show(version);
             });
+            waitingPublications.put(into.id(), waiting);
             refresh();
         }
 

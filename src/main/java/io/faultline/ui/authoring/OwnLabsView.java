@@ -171,16 +171,27 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
                 "Copy a lab", "Title", "Create copy", title -> Desk.go(pathOf(drafts.copy(source.get(), title))));
     }
 
-    private void upload(byte[] zip) {
+    void upload(byte[] zip) {
         try {
             var uploaded = drafts.upload(zip);
-            told.note(
-                    "“" + drafts.get(uploaded.id()).title() + "” was uploaded.",
-                    Controls.describeSkipped(uploaded.skipped()));
+            AuthoredLab lab = drafts.get(uploaded.id());
+            String details = describeSameTitle(lab) + Controls.describeSkipped(uploaded.skipped());
+            told.note("“" + lab.title() + "” was uploaded.", details.strip());
             showLabs();
         } catch (AuthoringException refused) {
             refuse(refused.reason());
         }
+    }
+
+    private String describeSameTitle(AuthoredLab uploaded) {
+        boolean taken = drafts.list().stream()
+                .filter(lab -> lab.deletedAt().isEmpty() && !lab.id().equals(uploaded.id()))
+                .anyMatch(lab -> lab.title().equalsIgnoreCase(uploaded.title()));
+        return taken
+                ? "You already have a lab with this title, and the upload is a separate lab. To update the existing"
+                        + " lab instead, delete the upload (the one changed last), open the existing lab, and select"
+                        + " “Replace from zip…”. To keep both, change the title in lab.yaml. "
+                : "";
     }
 
     private void refuse(String reason) {

@@ -5,8 +5,10 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import io.faultline.authoring.AuthoringException;
+import io.faultline.authoring.DraftChecks;
 import io.faultline.authoring.LabPublication;
 import io.faultline.authoring.LabPublishing;
 import io.faultline.authoring.LabUsage;
@@ -18,14 +20,18 @@ import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.UndoNotice;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
 /// The classes to which a lab can be published, each with the revision that it has.
 final class PublishPanel extends Section {
+    static final String KEEP_OPEN = "Keep this page open. If you leave or reload it, the lab is not published.";
+
     private final LabPublishing publishing;
     private final Undo undo;
     private final String lab;
@@ -33,6 +39,7 @@ final class PublishPanel extends Section {
     private final Runnable unpublished;
     private final Div rows = new Div();
     private final Set<ClassId> practiceChoices = new HashSet<>();
+    private final Map<ClassId, Paragraph> hints = new HashMap<>();
     private List<Object> shown = List.of();
 
     /// Creates the panel, which is empty until [#show] is called.
@@ -61,7 +68,19 @@ final class PublishPanel extends Section {
                 + Count.of(usage.attempts(), "attempt", "attempts") + " of learners use it. They keep working.";
     }
 
-    void show(long draftVersion) {
+    /// Shows the classes, and says beside each publish button what happens next.
+    ///
+    /// @param waiting the classes that get the lab when the full check has passed
+    void show(DraftChecks checks, Set<ClassId> waiting) {
+        showRows(checks.draftVersion());
+        String idle = checks.allowsPublishing() ? "The draft passed the full check, so publishing is immediate." : "";
+        hints.forEach((id, hint) -> {
+            hint.setText(waiting.contains(id) ? "Waiting for the full check. " + KEEP_OPEN : idle);
+            hint.setVisible(!hint.getText().isEmpty());
+        });
+    }
+
+    private void showRows(long draftVersion) {
         List<LabPublishing.Target> targets = publishing.targets(lab);
         // Leaving the editor saves, and that must not replace the button that is being pressed.
         List<Object> state = List.of(
@@ -74,6 +93,7 @@ final class PublishPanel extends Section {
         }
         shown = state;
         rows.removeAll();
+        hints.clear();
         if (targets.isEmpty()) {
             rows.add(Controls.note("You manage no class to which this lab could be published."));
         }
@@ -102,11 +122,14 @@ final class PublishPanel extends Section {
                     "primary"));
         }
         if (publication.isPresent()) {
-            var assign = new Anchor(Desk.path(one, "assignments", "new"), "New assignment");
+            var assign = new Anchor(Desk.path(one, "assignments", "new") + "?lab=" + lab, "New assignment");
             assign.addClassNames("btn", "small");
             actions.add(assign, Controls.button("Unpublish…", () -> confirmUnpublish(one), "small"));
         }
         var row = Controls.box("lab-class", new H3(one.name()), Controls.note(state), practice, actions);
+        if (!upToDate) {
+            row.add(hints.computeIfAbsent(one.id(), _ -> Controls.note("")));
+        }
         row.getElement().setAttribute("role", "group").setAttribute("aria-label", one.name());
         return row;
     }

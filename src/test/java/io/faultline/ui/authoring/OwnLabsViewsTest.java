@@ -6,20 +6,38 @@ import com.vaadin.browserless.SpringBrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.notification.Notification;
+import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.component.textfield.TextField;
+import com.vaadin.flow.router.QueryParameters;
 import io.faultline.Application;
 import io.faultline.account.FirstInstructor;
 import io.faultline.account.Person;
 import io.faultline.account.Role;
+import io.faultline.authoring.AuthoringRoom;
+import io.faultline.authoring.DraftChecks;
 import io.faultline.authoring.DraftFile;
 import io.faultline.authoring.LabDrafts;
+import io.faultline.authoring.LabPublishing;
+import io.faultline.authoring.LintReport;
+import io.faultline.course.Courses;
+import io.faultline.course.classes.ClassResult;
+import io.faultline.course.classes.CourseClass;
+import io.faultline.lab.Lab;
+import io.faultline.ui.course.Desk;
 import io.faultline.ui.shell.MainLayout;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
@@ -30,8 +48,9 @@ import org.springframework.security.core.context.SecurityContextHolder;
 @SpringBootTest(
         classes = Application.class,
         properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
-@ViewPackages(classes = {OwnLabsView.class, MainLayout.class})
+@ViewPackages(classes = {OwnLabsView.class, MainLayout.class, Desk.class})
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OwnLabsViewsTest extends SpringBrowserlessTest {
 
     @Autowired
@@ -39,6 +58,12 @@ class OwnLabsViewsTest extends SpringBrowserlessTest {
 
     @Autowired
     private LabDrafts drafts;
+
+    @Autowired
+    private LabPublishing publishing;
+
+    @Autowired
+    private Courses courses;
 
     @BeforeEach
     void signIn() {
@@ -53,7 +78,9 @@ class OwnLabsViewsTest extends SpringBrowserlessTest {
         SecurityContextHolder.clearContext();
     }
 
+    /// Runs first, because it expects an empty list.
     @Test
+    @Order(1)
     void aConflictKeepsBothVersionsAndADeletedLabIsRestored() {
         UI.getCurrent().navigate(OwnLabsView.ROUTE);
         click("Copy a lab…");
@@ -77,6 +104,53 @@ class OwnLabsViewsTest extends SpringBrowserlessTest {
         assertThat(find(Anchor.class).withText("Our lab").all()).isEmpty();
         click("Restore");
         assertThat(find(Anchor.class).withText("Our lab").all()).hasSize(1);
+    }
+
+    @Test
+    void aSecondUploadWithTheSameTitlePointsToReplacing() {
+        UI.getCurrent().navigate(OwnLabsView.ROUTE);
+        byte[] zip = AuthoringRoom.zipWithQuestion("Why?");
+        drafts.upload(zip);
+        find(OwnLabsView.class).single().upload(zip);
+        assertThat(pageText()).contains("You already have a lab with this title", "Replace from zip…");
+    }
+
+    @Test
+    void publishingSaysThatThePageMustStayOpenAndLaterThatItIsImmediate() {
+        CourseClass into = createClass("Waiting");
+        String id = drafts.upload(AuthoringRoom.zipWithQuestion("Why?")).id();
+        UI.getCurrent().navigate(OwnLabsView.ROUTE + "/" + id);
+        Div row = find(Div.class).withAttribute("aria-label", into.name()).single();
+        test(find(NativeButton.class).from(row).withText("Publish").single()).click();
+        assertThat(row.getElement().getTextRecursively()).contains(PublishPanel.KEEP_OPEN);
+
+        var passed = new DraftChecks.Run(1, DraftChecks.State.DONE, 100, new LintReport(List.of(), List.of()));
+        find(PublishPanel.class).single().show(new DraftChecks(1, passed, Optional.of(passed)), Set.of());
+        assertThat(row.getElement().getTextRecursively()).contains("publishing is immediate");
+
+        UI.getCurrent().navigate(OwnLabsView.ROUTE);
+        assertThat(test(find(Notification.class).single()).getText()).contains("you left during the full check");
+        assertThat(publishing.usage(id).classes()).isZero();
+    }
+
+    @Test
+    void theAssignmentFormSelectsTheLabOfItsLinkAndNoOther() {
+        String form = Desk.path(createClass("Preselected"), "assignments", "new").substring(1);
+        Lab wanted = drafts.templates().getLast();
+        UI.getCurrent().navigate(form, QueryParameters.of("lab", wanted.id()));
+        assertThat(find(Select.class).withLabel("Lab").single().getValue()).isSameAs(wanted);
+
+        UI.getCurrent().navigate(form, QueryParameters.of("lab", "own-0"));
+        assertThat(pageText()).contains("not available in this class").doesNotContain("Create assignment");
+    }
+
+    private CourseClass createClass(String name) {
+        var result = courses.createClass(courses.courses().getFirst().id(), name);
+        return ((ClassResult.Created) result).created();
+    }
+
+    private String pageText() {
+        return getCurrentView().getElement().getTextRecursively();
     }
 
     private void click(String label) {

@@ -81,6 +81,12 @@ final class AssignmentForm extends Div {
         labs.stream().findFirst().ifPresent(lab::setValue);
     }
 
+    /// Selects one of the offered labs, in its own first mode.
+    void select(Lab wanted) {
+        preferredMode = Optional.empty();
+        lab.setValue(wanted);
+    }
+
     Optional<Lab> lab() {
         return lab.getOptionalValue();
     }

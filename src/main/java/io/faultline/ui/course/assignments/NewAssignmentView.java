@@ -44,6 +44,9 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
 
     /// A scenario that is to be given, as [ScenarioLink] has it.
     private static final String SCENARIO = "s";
+    /// The ID of the lab to select.
+    private static final String LAB = "lab";
+
     private static final String NOT_GIVEN = "The assignment was not created.";
 
     private final Desk desk;
@@ -85,7 +88,15 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
             add(new Nothing("No labs are available. A lab can be assigned after it passes validation."));
             return;
         }
+        var wantedId = event.getLocation().getQueryParameters().getSingleParameter(LAB);
+        Optional<Lab> wanted = wantedId.flatMap(
+                id -> offered.stream().filter(lab -> lab.id().equals(id)).findFirst());
+        if (wantedId.isPresent() && wanted.isEmpty()) {
+            add(new Nothing("This lab is not available in this class. Publish it to the class first."));
+            return;
+        }
         var form = form(one, offered);
+        wanted.ifPresent(form::select);
         add(form, foot(one, form, form::lab));
     }
 
