@@ -12,6 +12,7 @@ import org.springframework.stereotype.Component;
 
 /// Appoints the instructor on first start and prints the one-time password. Until they have chosen their own, each
 /// start draws a new one: a password lost with its log costs a restart, and an old log opens nothing.
+/// A one-time password from [LostPassword] is kept, because somebody is about to use it.
 @Component
 @Order(10)
 public final class FirstInstructor implements ApplicationRunner {
@@ -36,6 +37,10 @@ public final class FirstInstructor implements ApplicationRunner {
     public void run(ApplicationArguments arguments) {
         var known = people.find(NameScope.STAFF, NAME);
         if (known.isPresent() && !known.get().mustChangePassword()) {
+            return;
+        }
+        if (known.isPresent() && people.wasPasswordReset(known.get().person().id())) {
+            LOG.info("Sign in as {} with the password that `faultline password` printed", NAME);
             return;
         }
         var password = OneTimePassword.draw(random);

@@ -42,6 +42,7 @@ public final class LostPassword {
         return people.find(NameScope.STAFF, PersonName.keyOf(name)).map(account -> {
             var password = OneTimePassword.draw(random);
             secrets.replace(account.person().id(), password, true, Optional.empty());
+            people.markPasswordReset(account.person().id());
             guesses.right(Guesses.Target.account(account.scope(), account.nameKey()));
             return password;
         });

@@ -130,11 +130,25 @@ final class People {
     void newSecret(PersonId id, String secretHash, boolean mustChange) {
         sql.sql("""
                         update person set secret_hash = :hash, must_change_password = :mustChange,
-                        sign_in_code_hash = null where id = :id""")
+                        sign_in_code_hash = null, password_was_reset = false where id = :id""")
                 .param("hash", secretHash)
                 .param("mustChange", mustChange)
                 .param("id", id.value())
                 .update();
+    }
+
+    /// Records that the current password comes from [LostPassword]. The next new secret clears the mark.
+    void markPasswordReset(PersonId id) {
+        sql.sql("update person set password_was_reset = true where id = ?")
+                .param(id.value())
+                .update();
+    }
+
+    boolean wasPasswordReset(PersonId id) {
+        return sql.sql("select password_was_reset from person where id = ?")
+                .param(id.value())
+                .query(Boolean.class)
+                .single();
     }
 
     private static Account account(ResultSet row, int number) throws SQLException {

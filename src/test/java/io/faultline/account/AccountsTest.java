@@ -164,6 +164,16 @@ class AccountsTest {
     }
 
     @Test
+    void aPasswordFromTheCommandLineSurvivesTheNextStart() {
+        startAndReadPassword();
+        var reset = new LostPassword(room.people, room.secrets, room.guesses, room.random);
+        var printed = reset.replace("instructor").orElseThrow();
+
+        assertThat(startAndReadPassword()).contains("faultline password").doesNotContain(printed);
+        assertThat(accounts.signInInstructor("instructor", printed, HERE)).isInstanceOf(SignInResult.SignedIn.class);
+    }
+
+    @Test
     void aPasswordTooLongForBcryptIsWrongAndNotAnError() {
         startAndReadPassword();
         assertThat(accounts.signInInstructor("instructor", "é".repeat(1000), HERE))
