@@ -15,9 +15,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RosterAccounts {
 
-    /// A redeemed code: the learner may enter, and sees the phrase this once.
-    public record Redeemed(Admission admission, ReturnKey phrase) {}
-
     private final People people;
     private final Secrets secrets;
     private final Guesses guesses;
@@ -59,15 +56,19 @@ public final class RosterAccounts {
         return people.findBySignInCode(code.hash()).map(Account::person);
     }
 
-    /// Exchanges a code for a new recovery phrase. Of several callers with the same code, only one succeeds.
-    public Optional<Redeemed> redeem(SignInCode code) {
+    /// Returns a new recovery phrase, which opens nothing until it is passed to [#redeem].
+    public ReturnKey drawPhrase() {
+        return ReturnKey.draw(random);
+    }
+
+    /// Exchanges a code for a recovery phrase. Of several callers with the same code, only one succeeds.
+    public Optional<Admission> redeem(SignInCode code, ReturnKey phrase) {
         return people.findBySignInCode(code.hash()).flatMap(account -> {
-            var phrase = ReturnKey.draw(random);
             if (!people.redeemSignInCode(code.hash(), secrets.hash(phrase.printed()))) {
                 return Optional.empty();
             }
             guesses.right(Guesses.Target.account(account.scope(), account.nameKey()));
-            return Optional.of(new Redeemed(Admission.of(account), phrase));
+            return Optional.of(Admission.of(account));
         });
     }
 

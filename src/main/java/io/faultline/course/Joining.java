@@ -106,7 +106,7 @@ public class Joining {
                 : result;
     }
 
-    /// Uses up a learner's one-time sign-in code, in exchange for a recovery phrase.
+    /// Checks a one-time sign-in code and offers a recovery phrase. Nothing changes before [#confirmPhrase].
     @ForAnyone
     public FirstSignInResult firstSignIn(String typedCode, String address) {
         Optional<SignInCode> code = SignInCode.parse(typedCode);
@@ -130,10 +130,16 @@ public class Joining {
         }
         LearnerWork work = roster.countWork(learner.get().id());
         boolean hasAttempts = work.assignmentAttempts() + work.practiceAttempts() > 0;
-        return codes.redeem(code.get())
-                .<FirstSignInResult>map(done ->
-                        new FirstSignInResult.Accepted(done.admission(), done.phrase(), into.get(), hasAttempts))
-                .orElseGet(() -> new FirstSignInResult.Refused(INVALID_CODE));
+        return new FirstSignInResult.Accepted(learner.get(), code.get(), codes.drawPhrase(), into.get(), hasAttempts);
+    }
+
+    /// Uses up the sign-in code and stores the offered phrase. Returns nothing if the code has been used or
+    /// replaced since the offer, or the learner has been removed.
+    @ForAnyone
+    public Optional<Admission> confirmPhrase(FirstSignInResult.Accepted offer) {
+        return codes.findByCode(offer.code())
+                .flatMap(this::classToEnter)
+                .flatMap(_ -> codes.redeem(offer.code(), offer.phrase()));
     }
 
     /// Returns whether a learner who was just shown a phrase may still enter. That page can stay open while the

@@ -2,6 +2,7 @@ package io.faultline.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.account.Admission;
 import io.faultline.account.Guesses;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
@@ -51,13 +52,38 @@ class FirstSignInTest {
         assertThat(statuses()).containsExactly(LearnerStatus.NOT_SIGNED_IN);
 
         String typed = " " + zoe.code().printed().toLowerCase(Locale.ROOT).replace('-', ' ');
-        var accepted = (FirstSignInResult.Accepted) room.joining.firstSignIn(typed, HERE);
+        var accepted = confirm((FirstSignInResult.Accepted) room.joining.firstSignIn(typed, HERE));
 
         assertThat(accepted.admission().person()).isEqualTo(zoe.person());
         assertThat(accepted.admission().mustChangePassword()).isFalse();
         assertThat(signedIn("zoe", accepted.phrase())).contains(zoe.person());
         assertThat(use(zoe)).isInstanceOf(FirstSignInResult.Refused.class);
         assertThat(statuses()).containsExactly(LearnerStatus.HAS_PHRASE);
+    }
+
+    @Test
+    void aCodeStaysValidUntilOnePhraseIsConfirmed() {
+        NewLearner zoe = imported("Zoë").getFirst();
+        var abandoned = (FirstSignInResult.Accepted) use(zoe);
+        assertThat(statuses()).containsExactly(LearnerStatus.NOT_SIGNED_IN);
+        assertThat(signedIn("Zoë", abandoned.phrase())).isEmpty();
+
+        ReturnKey phrase = accept(zoe).phrase();
+
+        assertThat(room.joining.confirmPhrase(abandoned)).isEmpty();
+        assertThat(signedIn("Zoë", phrase)).contains(zoe.person());
+    }
+
+    @Test
+    void aPhraseCannotBeConfirmedAfterANewCodeOrARemoval() {
+        var offers = imported("Zoë\nBo").stream()
+                .map(code -> (FirstSignInResult.Accepted) use(code))
+                .toList();
+
+        members.issueCode(id, offers.getFirst().learner().id());
+        members.remove(id, offers.getLast().learner().id());
+
+        assertThat(offers).map(room.joining::confirmPhrase).containsExactly(Optional.empty(), Optional.empty());
     }
 
     @Test
@@ -234,8 +260,14 @@ class FirstSignInTest {
         return room.joining.firstSignIn(issued.code().printed(), HERE);
     }
 
-    private FirstSignInResult.Accepted accept(NewLearner issued) {
-        return (FirstSignInResult.Accepted) use(issued);
+    private record Entered(Admission admission, ReturnKey phrase) {}
+
+    private Entered accept(NewLearner issued) {
+        return confirm((FirstSignInResult.Accepted) use(issued));
+    }
+
+    private Entered confirm(FirstSignInResult.Accepted offer) {
+        return new Entered(room.joining.confirmPhrase(offer).orElseThrow(), offer.phrase());
     }
 
     private Optional<Person> signedIn(String name, ReturnKey phrase) {

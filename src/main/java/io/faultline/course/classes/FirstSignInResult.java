@@ -1,15 +1,16 @@
 package io.faultline.course.classes;
 
-import io.faultline.account.Admission;
+import io.faultline.account.Person;
 import io.faultline.account.ReturnKey;
+import io.faultline.account.SignInCode;
 
 /// The result of entering a one-time sign-in code.
 public sealed interface FirstSignInResult {
 
-    /// The code is used up. The phrase is shown now and never again.
+    /// The code is valid, and stays so until the learner confirms the phrase. Only then does the phrase work.
     ///
     /// @param hasAttempts whether the learner has worked before, and got the code in place of a lost phrase
-    record Accepted(Admission admission, ReturnKey phrase, CourseClass into, boolean hasAttempts)
+    record Accepted(Person learner, SignInCode code, ReturnKey phrase, CourseClass into, boolean hasAttempts)
             implements FirstSignInResult {}
 
     /// The reason is written for the learner.

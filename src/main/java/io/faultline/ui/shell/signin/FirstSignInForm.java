@@ -8,7 +8,7 @@ import io.faultline.course.Joining;
 import io.faultline.course.classes.FirstSignInResult;
 import java.util.function.Consumer;
 
-/// Asks for a one-time sign-in code. Only the button uses it up, so a mail scanner can open the link safely.
+/// Asks for a one-time sign-in code. Only confirming the phrase uses it up, so a mail scanner does no harm.
 final class FirstSignInForm extends Composite<Div> {
 
     private final TextField code = Doorway.text("Sign-in code", "off");

@@ -13,16 +13,15 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.account.Admission;
 import io.faultline.account.Person;
-import io.faultline.account.ReturnKey;
 import io.faultline.account.SignInCode;
 import io.faultline.course.Joining;
 import io.faultline.course.classes.FirstSignInResult;
-import io.faultline.course.classes.JoinCode;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.ui.shell.Wish;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The learner's way in. `?code=` fills in the class code, `?lab=` is where to go on, `?way=back` is for
 /// whoever has a return key, and `?first=` fills in a one-time sign-in code.
@@ -47,6 +46,7 @@ public class JoinView extends Div implements BeforeEnterObserver {
     private final GuestEntry guests;
     private String code = "";
     private Optional<Wish> wish = Optional.empty();
+    private FirstSignInResult.@Nullable Accepted confirmed;
 
     JoinView(Joining joining, Arrival arrival, Visitor visitor, GuestEntry guests) {
         this.joining = joining;
@@ -128,28 +128,40 @@ public class JoinView extends Div implements BeforeEnterObserver {
 
     private void joined(JoinResult.Joined joined) {
         arrival.forgetRequestedAttempt();
-        showPhrase(joined.admission(), joined.key(), Optional.empty());
+        show(new KeyPage(joined.admission().person(), joined.key(), Optional.empty(), remember -> {
+            if (joining.mayStillEnter(joined.admission(), joined.key())) {
+                enter(joined.admission(), remember);
+            } else {
+                refuse("Your account was removed or reset while this page was open. Contact your instructor.");
+            }
+        }));
     }
 
     private void accepted(FirstSignInResult.Accepted accepted) {
         if (!accepted.hasAttempts()) {
             arrival.forgetRequestedAttempt();
         }
-        showPhrase(
-                accepted.admission(),
-                accepted.phrase(),
-                Optional.of(accepted.into().code()));
+        var classCode = Optional.of(accepted.into().code());
+        show(new KeyPage(accepted.learner(), accepted.phrase(), classCode, remember -> confirm(accepted, remember)));
     }
 
-    private void showPhrase(Admission admission, ReturnKey phrase, Optional<JoinCode> classCode) {
-        show(new KeyPage(admission.person(), phrase, classCode, remember -> {
-            if (joining.mayStillEnter(admission, phrase)) {
-                enter(admission, remember);
-            } else {
-                show(new Doorway("You cannot sign in")
-                        .say("Your account was removed or reset while this page was open. Contact your instructor."));
-            }
-        }));
+    private void confirm(FirstSignInResult.Accepted offer, boolean remember) {
+        if (offer.equals(confirmed)) {
+            // A double click: the first one has used up the code.
+            return;
+        }
+        Optional<Admission> admission = joining.confirmPhrase(offer);
+        if (admission.isEmpty()) {
+            refuse("Your sign-in code was used or replaced, or your account was removed, while this page was open. "
+                    + "This recovery phrase was not saved. If you did not use the code, contact your instructor.");
+            return;
+        }
+        confirmed = offer;
+        enter(admission.get(), remember);
+    }
+
+    private void refuse(String reason) {
+        show(new Doorway("You cannot sign in").say(reason));
     }
 
     private void enter(Admission admission, boolean remember) {

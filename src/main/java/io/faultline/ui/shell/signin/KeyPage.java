@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 /// The only time that a return key is seen.
 final class KeyPage extends Div {
 
-    /// @param classCode shown to a learner who has not typed it, because signing in again asks for it
+    /// @param classCode present after a sign-in code: that learner has not typed it, and signing in again asks
+    ///     for it. Their phrase is stored only when they confirm.
     KeyPage(Person learner, ReturnKey key, Optional<JoinCode> classCode, Consumer<Boolean> goOn) {
         addClassName("key-page");
         var remember = new RememberMe();
@@ -22,9 +23,10 @@ final class KeyPage extends Div {
         String needed = classCode
                 .map(code -> "the class code " + code.printed() + " and these four words")
                 .orElse("these four words");
+        String pending = classCode.isPresent() ? " They work only after you confirm below." : "";
         add(new Doorway("Save your recovery phrase")
                 .say("You need " + needed + " to sign in as " + learner.name() + " again, on any computer. "
-                        + "Write them down now: they are shown only once and cannot be retrieved.")
+                        + "Write them down now: they are shown only once and cannot be retrieved." + pending)
                 .put(words));
         words.readFirst();
     }

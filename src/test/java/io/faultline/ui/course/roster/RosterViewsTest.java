@@ -111,7 +111,7 @@ class RosterViewsTest extends SpringBrowserlessTest {
     }
 
     @Test
-    void openingTheLinkDoesNotUseUpTheCode() {
+    void neitherTheLinkNorThePhrasePageUsesUpTheCode() {
         CourseClass one = newClass("Roster links");
         var added = (RosterResult.Applied) rosters.add(one.id(), "Ada", "", "");
         SecurityContextHolder.clearContext();
@@ -123,7 +123,7 @@ class RosterViewsTest extends SpringBrowserlessTest {
         assertThat(find(Paragraph.class).all())
                 .anyMatch(text ->
                         text.getText().contains(one.code().printed() + " and these four words to sign in as Ada"));
-        assertThat(status(one)).isEqualTo(LearnerStatus.HAS_PHRASE);
+        assertThat(status(one)).isEqualTo(LearnerStatus.NOT_SIGNED_IN);
     }
 
     private LearnerStatus status(CourseClass one) {
