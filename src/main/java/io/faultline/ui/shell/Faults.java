@@ -12,7 +12,10 @@ import io.faultline.account.GuestLimitException;
 import io.faultline.course.classes.ClassPermissionException;
 import io.faultline.database.DatabaseUnavailableException;
 import io.faultline.workbench.model.RestrictedException;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.apache.catalina.connector.ClientAbortException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
@@ -24,9 +27,14 @@ final class Faults implements ErrorHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Faults.class);
     private static final AtomicLong REPORTS = new AtomicLong();
     private static final int SHOWN_MILLIS = 12_000;
+    private static final int MAX_CAUSES = 20;
 
     @Override
     public void error(ErrorEvent event) {
+        if (isClientDisconnect(event.getThrowable())) {
+            LOG.debug("The client disconnected before the response was complete");
+            return;
+        }
         if (event.getThrowable() instanceof ClassPermissionException refusal) {
             show("error", "Nothing was changed.", String.valueOf(refusal.getMessage()));
             return;
@@ -54,6 +62,13 @@ final class Faults implements ErrorHandler {
                 .orElse("a request");
         var report = report(where, event.getThrowable());
         show("ours", "An internal error occurred.", "Details are in the server log under " + report + ".");
+    }
+
+    /// Goes by the type, because a connection to a database or a platform can also fail with "Broken pipe".
+    private static boolean isClientDisconnect(Throwable fault) {
+        return Stream.iterate(fault, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(ClientAbortException.class::isInstance);
     }
 
     /// Logs a fault under a short name, which the visitor can tell to whoever runs the server.
