@@ -6,9 +6,11 @@ import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.lab.Mode;
 import io.faultline.ui.shell.Ago;
+import io.faultline.ui.exam.DurationText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.IntStream;
 
 /// The terms of an assignment in words: for the instructor who sets them and for the learner whom they bind.
 public final class GivenWords {
@@ -53,15 +55,33 @@ public final class GivenWords {
     /// `3 attempts, worth 100, 80 and 60 %`.
     public static String attempts(AttemptRule rule) {
         var many = rule.most() == 0 ? "unlimited attempts" : Count.of(rule.most(), "attempt", "attempts");
-        boolean full = rule.factors().stream().allMatch(factor -> factor == 1.0);
-        if (full || rule.most() == 1 && rule.factors().getFirst() == 1.0) {
-            return many;
+        return many + worth(rule, 1);
+    }
+
+    /// Returns `, worth 80 and 60%` for the attempts from this number on, or nothing if all earn full credit.
+    public static String worth(AttemptRule rule, int firstAttempt) {
+        int listedUpTo = Math.max(firstAttempt, rule.factors().size());
+        var factors = IntStream.rangeClosed(firstAttempt, listedUpTo)
+                .filter(rule::allows)
+                .mapToObj(number -> rule.factor(number).doubleValue())
+                .toList();
+        if (factors.stream().allMatch(factor -> factor == 1.0)) {
+            return "";
         }
-        var worth = rule.factors().stream().map(GivenWords::percent).toList();
+        var worth = factors.stream().map(GivenWords::percent).toList();
         var listed = worth.size() == 1
                 ? worth.getFirst()
                 : String.join(", ", worth.subList(0, worth.size() - 1)) + " and " + worth.getLast();
-        return many + ", worth " + listed + "%";
+        return ", worth " + listed + "%";
+    }
+
+    /// Returns a time to the second, as in `1 min 30 s`. Extra time rarely leaves a limit at whole minutes.
+    public static String exactTime(Duration time) {
+        if (time.toMinutes() < 1) {
+            return Math.max(0, time.toSeconds()) + " s";
+        }
+        boolean withSeconds = time.toSecondsPart() > 0 && time.toDays() < 2;
+        return DurationText.of(time) + (withSeconds ? " " + time.toSecondsPart() + " s" : "");
     }
 
     public static String late(LateRule rule) {

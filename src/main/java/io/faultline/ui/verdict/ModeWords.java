@@ -8,6 +8,8 @@ import java.util.List;
 
 /// The modes of a lab, in the words of whoever chooses one.
 public final class ModeWords {
+    public static final String SCORE_AFTER_SUBMISSION = "Your score is hidden until you submit.";
+
     private ModeWords() {}
 
     /// What a mode helps with, in a sentence or two.
@@ -22,24 +24,26 @@ public final class ModeWords {
 
     /// What to know before an exam begins: how long it is, what each answer is worth, what is not told, and that
     /// one may leave.
-    public static List<String> beforeExam(Lab lab) {
+    ///
+    /// @param score the sentence that says when the score is shown
+    public static List<String> beforeExam(Lab lab, String score) {
         List<String> said = new ArrayList<>();
         said.add("The exam takes about " + lab.minutes()
                 + " minutes. There is no time limit; submit it when you are finished.");
-        said.addAll(examRules(lab));
+        said.addAll(examRules(lab, score));
         said.add("You can leave at any time and continue later.");
         return said;
     }
 
     /// Returns the rules of an exam that hold with and without a time limit.
-    public static List<String> examRules(Lab lab) {
+    public static List<String> examRules(Lab lab, String score) {
         List<String> said = new ArrayList<>();
         if (lab.scoring().rules() != MarkingRules.FIRST) {
             said.add("You can answer each question once. You can change written answers and predictions.");
         }
         said.add("Hints and the commands for the tasks are hidden. Reference material in the instructions and "
                 + "simulator-only commands are still shown.");
-        said.add("Your score is hidden until you submit.");
+        said.add(score);
         said.add("A step appears after you have answered the questions in the steps before it.");
         return said;
     }

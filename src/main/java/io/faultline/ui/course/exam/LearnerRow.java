@@ -8,7 +8,7 @@ import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.course.exams.ExamStatus;
-import io.faultline.ui.exam.DurationText;
+import io.faultline.ui.course.GivenWords;
 import java.util.function.Consumer;
 
 /// One learner in the supervision table.
@@ -50,7 +50,7 @@ final class LearnerRow extends NativeTableRow {
                     case SUBMITTED -> paused ? "Submitted, paused" : "Submitted";
                 });
         boolean working = learner.progress() == ExamStatus.Progress.IN_PROGRESS;
-        update(remaining, learner.remaining().map(DurationText::of).orElse(working ? "No limit" : ""));
+        update(remaining, learner.remaining().map(GivenWords::exactTime).orElse(working ? "No limit" : ""));
         update(extra, learner.extraPercent() == 0 ? "" : "+" + learner.extraPercent() + "%");
         update(pause, paused ? "Resume" : "Pause");
         pause.setAriaLabel(pause.getText() + " the exam for " + who);

@@ -2,8 +2,7 @@ package io.faultline.ui.course.mine;
 
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.lab.Lab;
-import io.faultline.lab.Mode;
-import io.faultline.ui.exam.DurationText;
+import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.verdict.ModeWords;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,14 +19,14 @@ final class ExamBriefing {
     static String of(MyAssignment given, Optional<Lab> lab, Instant now) {
         List<String> facts = new ArrayList<>();
         given.exam().timeLimit().ifPresent(limit -> {
-            facts.add("You have " + DurationText.of(limit)
+            facts.add("You have " + GivenWords.exactTime(limit)
                     + " from when you start. The time keeps running if you leave the page, and the attempt is "
                     + "submitted automatically when it is up.");
             MineState.end(given)
                     .map(end -> Duration.between(now, end))
                     .filter(left -> left.compareTo(limit) < 0)
-                    .ifPresent(left -> facts.add(
-                            "The exam closes in " + DurationText.of(left) + ", so you will not have the full time."));
+                    .ifPresent(left -> facts.add("The exam closes in " + GivenWords.exactTime(left)
+                            + ", so you will not have the full time."));
         });
         if (given.exam().closesAdvisor()) {
             facts.add("The advisor and workshops are closed to you until you submit.");
@@ -36,9 +35,11 @@ final class ExamBriefing {
             facts.add("The sandbox is closed to you until you submit.");
         }
         boolean timed = given.exam().timeLimit().isPresent();
-        lab.ifPresentOrElse(
-                found -> facts.addAll(timed ? ModeWords.examRules(found) : ModeWords.beforeExam(found)),
-                () -> facts.add(ModeWords.of(Mode.EXAM)));
+        String score = given.released()
+                ? ModeWords.SCORE_AFTER_SUBMISSION
+                : "Your score is hidden until your instructor releases the grades.";
+        facts.addAll(lab.map(found -> timed ? ModeWords.examRules(found, score) : ModeWords.beforeExam(found, score))
+                .orElseGet(() -> List.of("Hints and the commands for the tasks are hidden.", score)));
         return String.join(" ", facts);
     }
 }

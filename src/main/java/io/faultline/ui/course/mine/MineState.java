@@ -5,6 +5,7 @@ import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
 import io.faultline.ui.course.Count;
+import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.shell.LocalTimes;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -71,14 +72,15 @@ record MineState(Optional<String> act, String why, String left) {
     }
 
     private static String left(MyAssignment given) {
+        String worth = GivenWords.worth(given.rule(), given.tried().size() + 1);
         if (given.rule().most() == 0) {
-            return "unlimited attempts";
+            return "unlimited attempts" + worth;
         }
         int left = Math.max(0, given.rule().most() - given.tried().size());
         return left == 0
                 ? "no attempts left"
                 : Count.of(left, "attempt", "attempts") + " left of "
-                        + given.rule().most();
+                        + given.rule().most() + worth;
     }
 
     private static boolean isOver(MyAssignment given, Instant now) {

@@ -56,7 +56,7 @@ final class YourCard extends Article {
                         : given.classState() == ClassState.ARCHIVED ? "class archived" : "class closed");
         String limit = given.exam()
                 .timeLimit()
-                .map(time -> " · time limit " + DurationText.of(time))
+                .map(time -> " · time limit " + GivenWords.exactTime(time))
                 .orElse("");
         due.addClassName("due");
         var terms = new Paragraph(given.mode().shown().toLowerCase(Locale.ROOT) + limit + " · " + state.left() + " · "

@@ -20,7 +20,7 @@ final class ExamDoor extends Composite<Doorway> {
         this.lab = lab;
         var facts = new UnorderedList();
         facts.addClassName("exam-facts");
-        ModeWords.beforeExam(lab).forEach(fact -> facts.add(new ListItem(fact)));
+        ModeWords.beforeExam(lab, ModeWords.SCORE_AFTER_SUBMISSION).forEach(fact -> facts.add(new ListItem(fact)));
         facts.add(new ListItem("This is practice. It does not count toward a grade."));
         var on = new NativeButton("Start exam", click -> {
             click.getSource().setEnabled(false);

@@ -51,9 +51,18 @@ class MineStateTest {
 
     @Test
     void attemptsThatAreLeftAreCounted() {
-        assertThat(state(OPEN).left()).isEqualTo("2 attempts left of 2");
-        assertThat(state(OPEN, DONE).left()).isEqualTo("1 attempt left of 2");
+        assertThat(state(OPEN).left()).isEqualTo("2 attempts left of 2, worth 100 and 80%");
+        assertThat(state(OPEN, DONE).left()).isEqualTo("1 attempt left of 2, worth 80%");
         assertThat(state(OPEN, DONE, DONE).left()).isEqualTo("no attempts left");
+    }
+
+    @Test
+    void theBriefingGivesTheExactLimitAndSaysWhenTheScoreAppears() {
+        var exam = new ExamConditions(Optional.of(Duration.ofSeconds(90)), Optional.empty(), false, false, false);
+        var given = given(OPEN, new LateRule.PerDay(10)).with(OPEN, ClassState.OPEN, exam);
+
+        assertThat(ExamBriefing.of(given, Optional.empty(), NOW))
+                .contains("You have 1 min 30 s from", "hidden until your instructor releases the grades");
     }
 
     @Test
