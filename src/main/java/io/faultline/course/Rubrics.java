@@ -24,7 +24,9 @@ import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.MarkTables;
 import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
 import io.faultline.lab.RubricItem;
+import io.faultline.lab.Step;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.library.Labs;
 import io.faultline.workbench.model.AttemptId;
@@ -32,6 +34,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
 /// Edits the rubrics of an assignment. An edit never changes a score: one that selects a changed or removed item
@@ -68,15 +71,18 @@ public class Rubrics {
     @ForInstructors
     public List<ManualQuestion> questions(AssignmentId id) {
         Assignment assignment = teaching.own(id, VIEW).assignment();
-        return manualChecks(assignment).stream()
-                .map(check -> {
-                    QuestionRubric rubric = assignment.rubrics().of(check);
-                    long toReview = marks.selectedItems(id, check.id()).stream()
-                            .filter(rubric::needsReview)
-                            .count();
-                    return new ManualQuestion(check, rubric, (int) toReview);
-                })
+        return readLab(assignment).stream()
+                .flatMap(lab -> manualChecks(lab).map(check -> question(assignment, lab, check)))
                 .toList();
+    }
+
+    private ManualQuestion question(Assignment assignment, Lab lab, Check check) {
+        QuestionRubric rubric = assignment.rubrics().of(check);
+        long toReview = marks.selectedItems(assignment.id(), check.id()).stream()
+                .filter(rubric::needsReview)
+                .count();
+        String stepTitle = lab.step(check.step()).map(Step::title).orElse("");
+        return new ManualQuestion(stepTitle, check, rubric, (int) toReview);
     }
 
     /// Returns what an edit would do, and changes nothing.
@@ -163,12 +169,18 @@ public class Rubrics {
     }
 
     private List<Check> manualChecks(Assignment assignment) {
+        return readLab(assignment).stream().flatMap(Rubrics::manualChecks).toList();
+    }
+
+    private static Stream<Check> manualChecks(Lab lab) {
+        return lab.checks().stream().filter(check -> !check.rubric().isEmpty());
+    }
+
+    private Optional<Lab> readLab(Assignment assignment) {
         try {
-            return labs.lab(assignment.lab().id(), assignment.lab().hash()).checks().stream()
-                    .filter(check -> !check.rubric().isEmpty())
-                    .toList();
+            return Optional.of(labs.lab(assignment.lab().id(), assignment.lab().hash()));
         } catch (ProblemException unreadable) {
-            return List.of();
+            return Optional.empty();
         }
     }
 }

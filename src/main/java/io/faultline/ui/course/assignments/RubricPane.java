@@ -60,7 +60,7 @@ final class RubricPane extends Section {
         if (editable) {
             var edit = new NativeButton("Edit rubric…", _ -> edit());
             edit.addClassNames("btn", "small");
-            edit.setAriaLabel("Edit rubric for “" + ask() + "”");
+            edit.setAriaLabel("Edit rubric for “" + ask() + "”" + (step().isEmpty() ? "" : " in " + step()));
             head.add(edit);
         }
         add(head, new Paragraph(ask()), list(question.rubric().items()));
@@ -97,9 +97,13 @@ final class RubricPane extends Section {
         var summary = new Span(Count.of(question.check().points(), "point", "points")
                 + (question.isEdited() ? " · edited for this assignment" : ""));
         summary.addClassNames("dim", "s");
-        var head = new Div(new H4("Rubric"), summary);
+        var head = new Div(new H4(step().isEmpty() ? "Rubric" : "Rubric: " + step()), summary);
         head.addClassName("group-head");
         return head;
+    }
+
+    private String step() {
+        return CheckNames.plain(question.stepTitle());
     }
 
     private String ask() {

@@ -123,6 +123,7 @@ class AssignmentViewTest extends SpringBrowserlessTest {
     @Test
     void anInstructorEditsRubricWeightAndExceptions() {
         assertThat(page()).contains("The bakery must not stop.", "Says why").doesNotContain("decide-", "variant");
+        assertThat(page()).containsPattern("Rubric: \\p{Lu}");
 
         press("Edit rubric…");
         find(LinesField.class).single().setValue("4,5 Names the witness\n4.5 Says why");
