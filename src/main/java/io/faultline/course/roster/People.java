@@ -19,7 +19,8 @@ final class People {
     private static final Pattern NOTHING = Pattern.compile("(?i)-+|[–—]|#?n/?a|#nv|null");
 
     /// `1.23457E+11`: what a spreadsheet leaves of a long number.
-    private static final Pattern SHORTENED = Pattern.compile("\\d([.,]\\d+)?E\\+?\\d+");
+    /// A converted number has a fraction or a signed exponent. `1E5` has neither, so somebody typed it as text.
+    private static final Pattern SHORTENED = Pattern.compile("\\d([.,]\\d+E\\+?|E\\+)\\d+");
 
     /// Lines of learning platforms about the columns, in the place of a name.
     private static final Pattern NO_PEOPLE =

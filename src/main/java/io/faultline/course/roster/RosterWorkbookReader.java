@@ -158,8 +158,10 @@ final class RosterWorkbookReader {
     /// scientific notation, which is refused as an ID.
     private static String text(BigDecimal number, String format) {
         if (Math.abs((long) number.precision() - number.scale()) > EXACT_DIGITS) {
-            return number.unscaledValue().toString().replaceFirst("(\\d)(\\d+)", "$1.$2") + "E"
-                    + (number.precision() - number.scale() - 1);
+            int exponent = number.precision() - number.scale() - 1;
+            return number.unscaledValue().toString().replaceFirst("(\\d)(\\d+)", "$1.$2")
+                    + (exponent < 0 ? "E" : "E+")
+                    + exponent;
         }
         String plain = number.toPlainString();
         boolean padded = format.matches("0{1,30}") && plain.matches("\\d+");

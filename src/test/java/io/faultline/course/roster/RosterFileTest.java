@@ -87,6 +87,25 @@ class RosterFileTest {
     }
 
     @Test
+    void aTextCellThatLooksLikeAPowerOfTenIsAnId() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var workbook = new Workbook(bytes, "Test", "1.0")) {
+            Worksheet sheet = workbook.newWorksheet("Learners");
+            sheet.value(0, 0, "Name");
+            sheet.value(0, 1, "ID number");
+            sheet.value(1, 0, "Ann");
+            sheet.value(1, 1, "1E5");
+            sheet.value(2, 0, "Bo");
+            sheet.value(2, 1, 1E17);
+        }
+
+        assertThat(people(bytes.toByteArray())).containsExactly("Ann/1E5/");
+        assertThat(read(bytes.toByteArray()).problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.message()).contains("1E+17", "scientific notation"));
+    }
+
+    @Test
     void exportedCellsAreText() throws IOException {
         var member = new Member(
                 new Person(new PersonId(1), "=1+A1", Role.LEARNER),
