@@ -19,6 +19,7 @@ import io.faultline.course.exams.ExamSchedules;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.ExamStatus;
 import io.faultline.course.exams.ExamTables;
+import io.faultline.course.grades.LearnerOrder;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.lab.Mode;
@@ -28,7 +29,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -176,7 +176,7 @@ public class Exams {
         var learners = roll.of(assignment.classId()).stream()
                 .filter(Member::isIn)
                 .map(Member::person)
-                .sorted(Comparator.comparing(Person::name, String.CASE_INSENSITIVE_ORDER))
+                .sorted(LearnerOrder.SURNAME.comparing(Person::name))
                 .map(person -> {
                     var current = Optional.ofNullable(byLearner.get(person.id()));
                     return new ExamStatus.Learner(

@@ -5,9 +5,9 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.Member;
 import io.faultline.course.grades.AttemptGrade;
 import io.faultline.course.grades.GradeRow;
+import io.faultline.course.grades.LearnerOrder;
 import io.faultline.course.marks.GradeOverride;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class GradeRows {
                 .filter(member -> member.isIn()
                         || byLearner.containsKey(member.person().id())
                         || awards.containsKey(member.person().id()))
-                .sorted(Comparator.comparing(member -> member.person().name(), String.CASE_INSENSITIVE_ORDER))
+                .sorted(LearnerOrder.SURNAME.comparing(member -> member.person().name()))
                 .map(member -> row(
                         assignment,
                         member,

@@ -222,6 +222,16 @@ class ExamTimeTest {
     }
 
     @Test
+    void supervisionListsLearnersBySurname() {
+        var homework = school.assign(Mode.ASSISTED, new LateRule.PerDay(10));
+        room.learners("Ann Zed", "Yan Adler");
+
+        assertThat(exams.status(homework.id()).learners())
+                .extracting(learner -> learner.person().name())
+                .containsSubsequence("Yan Adler", "Ann Zed");
+    }
+
+    @Test
     void extensionsDoNotKeepAClosedAttemptFromBeingSubmitted() {
         var homework = school.assign(Mode.ASSISTED, new LateRule.PerDay(10));
         var ill = room.learners("Ill").getFirst();

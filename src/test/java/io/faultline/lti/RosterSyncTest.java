@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.faultline.course.RosterMembers;
 import io.faultline.course.Undo;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.Member;
+import io.faultline.course.membership.LearnerStatus;
 import io.faultline.testing.TestLtiPlatform;
 import io.faultline.testing.TestLtiServices;
 import java.io.IOException;
@@ -49,6 +51,10 @@ class RosterSyncTest {
 
         long action = lti.courses.applyRoster(id, changes, true, false).orElseThrow();
         assertThat(enrolled()).containsExactlyInAnyOrder("Local", "Cy", "Di");
+        assertThat(lti.room.get(RosterMembers.class).list(id))
+                .filteredOn(row -> row.status() == LearnerStatus.PLATFORM)
+                .extracting(row -> row.person().name())
+                .containsExactlyInAnyOrder("Cy", "Di");
         assertThat(lti.courses.applyRoster(id, changes, true, false)).isEmpty();
         assertThat(lti.room.get(Undo.class).undo(action)).isEmpty();
         assertThat(lti.launch("5").name()).isEqualTo("Cy");

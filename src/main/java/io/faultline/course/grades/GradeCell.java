@@ -20,7 +20,7 @@ public record GradeCell(Status status, Optional<BigDecimal> points) {
         IN_PROGRESS("In progress"),
         NOT_DUE("Not due"),
         /// The learner left the class without starting.
-        WITHDRAWN("Withdrawn");
+        WITHDRAWN("Removed");
 
         private final String label;
 

@@ -7,6 +7,7 @@ import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -37,28 +38,32 @@ public enum LearnerOrder {
     private static final Set<UnicodeScript> SURNAME_FIRST =
             Set.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA, UnicodeScript.KATAKANA, UnicodeScript.HANGUL);
 
-    private record Keyed<T>(T item, List<CollationKey> words, CollationKey accents, String name) {}
+    private record Keyed(List<CollationKey> words, CollationKey accents, String name) {}
 
     /// Returns the items in this order. Items with identical names keep their order.
     public <T> List<T> sort(List<T> items, Function<T, String> nameOf) {
-        var collator = Collator.getInstance(Locale.ROOT);
-        collator.setDecomposition(Collator.CANONICAL_DECOMPOSITION);
-        return items.stream()
-                .map(item -> keyed(item, nameOf.apply(item), collator))
-                .sorted(Comparator.<Keyed<T>, List<CollationKey>>comparing(Keyed::words, LearnerOrder::compare)
-                        .thenComparing(Keyed::accents)
-                        .thenComparing(Keyed::name))
-                .map(Keyed::item)
-                .toList();
+        return items.stream().sorted(comparing(nameOf)).toList();
     }
 
-    private <T> Keyed<T> keyed(T item, String name, Collator collator) {
+    /// Returns a comparator for this order. It caches the key of each name, and is not thread-safe.
+    public <T> Comparator<T> comparing(Function<T, String> nameOf) {
+        var collator = Collator.getInstance(Locale.ROOT);
+        collator.setDecomposition(Collator.CANONICAL_DECOMPOSITION);
+        var keys = new HashMap<String, Keyed>();
+        return Comparator.comparing(
+                item -> keys.computeIfAbsent(nameOf.apply(item), name -> keyed(name, collator)),
+                Comparator.comparing(Keyed::words, LearnerOrder::compare)
+                        .thenComparing(Keyed::accents)
+                        .thenComparing(Keyed::name));
+    }
+
+    private Keyed keyed(String name, Collator collator) {
         // The JDK's collator ignores spaces and puts Ł and Ø after Z, so it gets single words with these folded.
         var keys = (this == SURNAME ? surnameFirst(name) : words(name))
                 .stream()
                         .map(word -> collator.getCollationKey(PersonName.keyOf(word)))
                         .toList();
-        return new Keyed<>(item, keys, collator.getCollationKey(name), name);
+        return new Keyed(keys, collator.getCollationKey(name), name);
     }
 
     private static int compare(List<CollationKey> one, List<CollationKey> other) {

@@ -34,6 +34,8 @@ public final class RosterTable {
                 select e.person_id, case
                     when e.left_at = e.withdrawn_at then 'WITHDRAWN'
                     when e.left_at is not null then 'REMOVED'
+                    when exists (select 1 from external_identity x join lti_platform l on l.issuer = x.issuer
+                        where x.person_id = p.id) then 'PLATFORM'
                     when exists (select 1 from external_identity x where x.person_id = p.id) then 'EXTERNAL'
                     when p.secret_hash = '' then 'NOT_SIGNED_IN'
                     else 'HAS_PHRASE' end

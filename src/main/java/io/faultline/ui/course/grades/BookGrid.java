@@ -10,6 +10,7 @@ import com.vaadin.flow.data.renderer.LitRenderer;
 import com.vaadin.flow.function.ValueProvider;
 import io.faultline.account.PersonId;
 import io.faultline.course.assignments.Lateness;
+import io.faultline.course.grades.LearnerOrder;
 import io.faultline.ui.course.Count;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ final class BookGrid extends Grid<BookLine> {
 
     private static final BigDecimal NONE = BigDecimal.valueOf(-1);
     private static final String NAME =
-            "<span class=\"who\">${item.name}</span>${item.left ? html` <span class=\"tag\">withdrawn</span>` : ''}";
+            "<span class=\"who\">${item.name}</span>${item.left ? html` <span class=\"tag\">removed</span>` : ''}";
     private static final String STATE =
             "<span class=\"st s ${item.tone}\"><fl-glyph name=\"${item.mark}\"></fl-glyph><span>${item.words}</span></span>";
 
@@ -48,7 +49,7 @@ final class BookGrid extends Grid<BookLine> {
                         .withProperty("name", BookLine::name)
                         .withProperty("left", BookLine::left))
                 .setHeader("Learner")
-                .setComparator(Comparator.comparing(BookLine::name, String.CASE_INSENSITIVE_ORDER))
+                .setComparator(LearnerOrder.SURNAME.comparing(BookLine::name))
                 .setWidth("200px")
                 .setFlexGrow(4)
                 .setFrozen(true)

@@ -26,7 +26,7 @@ final class GradeMatrixGrid extends Grid<GradeMatrix.Row> {
 
     private static final String NAME = """
             <span class="who" title="${item.name}">${item.name}</span>\
-            ${item.withdrawn ? html`<span class="tag">withdrawn</span>` : ''}""";
+            ${item.withdrawn ? html`<span class="tag">removed</span>` : ''}""";
 
     private static final String TOTAL = """
             <span class="grade-cell total ${item.provisional ? 'provisional' : ''}">\
@@ -57,7 +57,7 @@ final class GradeMatrixGrid extends Grid<GradeMatrix.Row> {
                         .withProperty("provisional", row -> row.total().provisional()))
                 .setHeader("Total")
                 .setComparator(Comparator.comparing(row -> row.total().percent().orElse(NO_VALUE)))
-                .setWidth("132px")
+                .setWidth("var(--grade-matrix-total-width)")
                 .setFlexGrow(0)
                 .setTextAlign(ColumnTextAlign.END);
         for (int i = 0; i < columns.size(); i++) {

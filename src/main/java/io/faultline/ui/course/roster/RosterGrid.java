@@ -76,7 +76,9 @@ final class RosterGrid extends Grid<RosterMember> {
     }
 
     private static boolean isUnremarkable(LearnerStatus status) {
-        return status == LearnerStatus.HAS_PHRASE || status == LearnerStatus.EXTERNAL;
+        return status == LearnerStatus.HAS_PHRASE
+                || status == LearnerStatus.PLATFORM
+                || status == LearnerStatus.EXTERNAL;
     }
 
     void addActions(RosterActions actions) {
