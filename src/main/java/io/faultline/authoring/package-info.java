@@ -14,6 +14,7 @@
             "workbench :: *",
             "account",
             "rehearsal",
+            "blueprint",
             "lab",
             "lab :: *",
             "source",

@@ -94,10 +94,11 @@ public final class ExternalClasses {
         audit.append(access.courseClass(), member, List.of(changed));
     }
 
-    /// Marks learners as withdrawn, in the name of the caller.
+    /// Removes learners and signs them out, in the name of the caller.
     public void withdraw(CourseClass from, List<Member> learners) {
         learners.forEach(
                 learner -> enrollments.leave(from.id(), learner.person().id(), clock.instant()));
+        learners.forEach(learner -> accounts.signOut(learner.person().id()));
         audit.append(from, notes(AuditKind.LEARNER_LEFT, learners));
     }
 

@@ -153,8 +153,8 @@ final class RosterSync implements UndoHandler {
     }
 
     private long recordWithdrawal(CourseClass courseClass, List<Member> learners) {
-        String description = "Marked " + learners.size() + (learners.size() == 1 ? " learner" : " learners")
-                + " as withdrawn, following the learning platform";
+        String description = "Removed " + learners.size() + (learners.size() == 1 ? " learner" : " learners")
+                + ", following the learning platform";
         String ids =
                 idsOf(learners).stream().map(id -> Long.toString(id.value())).collect(Collectors.joining(" "));
         return undoLog.record(courseClass.id(), kind(), courseClass.id().value(), Optional.empty(), description, ids);

@@ -92,7 +92,7 @@ class ExamTimeTest {
     private Attempt sleepingScriptWithAQueuedLine() {
         var attempt = school.start(exam, school.zoe);
         attempt.subscribe(_ -> {});
-        attempt.start();
+        var _ = attempt.start();
         school.enter(attempt, "Start-Sleep -Seconds 3; " + COMMAND);
         school.enter(attempt, COMMAND.replace('3', '4'));
         return attempt;

@@ -122,7 +122,7 @@ class LearnerDataTest {
         room.accounts.remember(enrolled.person());
         room.accounts.actAs(enrolled);
         AttemptId attempt = ((StartResult.At) room.assignments.start(assignment.id())).attempt();
-        room.bench.workbench.enter(attempt).enter("Get-VM typed-qz");
+        var _ = room.bench.workbench.enter(attempt).enter("Get-VM typed-qz");
         room.bench.drafts.keep(attempt, "explained", "draft-qz");
         room.bench.handIn(attempt);
         AttemptId sandbox = room.bench.workbench.open(new Task.FreeBench("two-nodes-san"));

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -125,7 +126,7 @@ final class RosterWorkbookReader {
     }
 
     /// Leaves out empty columns, and keeps empty rows so that messages name the row that Excel shows.
-    private static String join(TreeMap<Integer, List<String>> rows) {
+    private static String join(SortedMap<Integer, List<String>> rows) {
         int[] used = IntStream.range(0, MAX_COLUMNS)
                 .filter(column -> rows.values().stream()
                         .anyMatch(cells -> !cell(cells, column).isEmpty()))

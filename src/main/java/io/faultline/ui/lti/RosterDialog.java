@@ -38,11 +38,11 @@ final class RosterDialog extends Dialog {
         }
         if (!changes.returning().isEmpty()) {
             reenroll.setLabel(
-                    "Re-enroll " + Count.of(changes.returning().size(), "withdrawn learner", "withdrawn learners"));
+                    "Re-enroll " + Count.of(changes.returning().size(), "removed learner", "removed learners"));
             content.add(reenroll, new Paragraph("Active in the platform: " + namesOf(changes.returning())));
         }
         if (!changes.leaving().isEmpty()) {
-            withdraw.setLabel("Mark " + Count.learners(changes.leaving().size()) + " as withdrawn");
+            withdraw.setLabel("Remove " + Count.learners(changes.leaving().size()));
             content.add(
                     withdraw, new Paragraph(namesOf(changes.leaving()) + ". Their work is kept. " + UndoNotice.HINT));
         }
@@ -56,7 +56,7 @@ final class RosterDialog extends Dialog {
                 close();
                 String done = "The roster has been synchronized.";
                 action.ifPresentOrElse(
-                        id -> UndoNotice.show(undo, id, done + " Undo restores the withdrawn learners."),
+                        id -> UndoNotice.show(undo, id, done + " Undo restores the removed learners."),
                         () -> Said.done(done));
                 Desk.again();
             } catch (LtiException refused) {

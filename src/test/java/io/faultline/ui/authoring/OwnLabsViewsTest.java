@@ -144,6 +144,12 @@ class OwnLabsViewsTest extends SpringBrowserlessTest {
         assertThat(pageText()).contains("not available in this class").doesNotContain("Create assignment");
     }
 
+    @Test
+    void aLinkToALabThatIsNotOfferedSaysSo() {
+        UI.getCurrent().navigate("", QueryParameters.of("lab", "own-0"));
+        assertThat(pageText()).contains("The lab in this link is not available.");
+    }
+
     private CourseClass createClass(String name) {
         var result = courses.createClass(courses.courses().getFirst().id(), name);
         return ((ClassResult.Created) result).created();

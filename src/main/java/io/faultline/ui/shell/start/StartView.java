@@ -102,6 +102,9 @@ public class StartView extends Div implements BeforeEnterObserver {
             return;
         }
         show();
+        if (Wish.of(parameters).isPresent()) {
+            addComponentAsFirst(unavailableBanner());
+        }
     }
 
     private void show() {
@@ -133,6 +136,15 @@ public class StartView extends Div implements BeforeEnterObserver {
         if (!mine.isEmpty()) {
             add(new AttemptList(mine, clock.instant()));
         }
+    }
+
+    /// Says the same for a lab that does not exist, so that a link reveals nothing about another class.
+    private static Paragraph unavailableBanner() {
+        var banner = new Paragraph("The lab in this link is not available. If your instructor wrote it, sign in to"
+                + " your class and look for it there.");
+        banner.addClassName("guest-banner");
+        banner.getElement().setAttribute("role", "alert");
+        return banner;
     }
 
     private static Paragraph guestBanner(String expiry) {
