@@ -46,7 +46,8 @@ public final class Door {
             request.changeSessionId();
         }
         var person = admission.person();
-        var visit = visits.begin(person.id(), Duration.ofSeconds(request.getSession().getMaxInactiveInterval()));
+        var visit = visits.begin(
+                person.id(), Duration.ofSeconds(request.getSession().getMaxInactiveInterval()));
         ComputerCookie.SIGN_IN.write(visit.token(), request, response);
         request.getSession().setAttribute(VISIT, visit);
         var context = contexts.createEmptyContext();

@@ -31,7 +31,11 @@ public final class LostPassword {
         var hashes = PasswordEncoderFactories.createDelegatingPasswordEncoder();
         return new LostPassword(
                 people,
-                new Secrets(people, new Computers(sql), new Visits(Runnable::run, new StoredSignIns(sql, InstantSource.system())), hashes),
+                new Secrets(
+                        people,
+                        new Computers(sql),
+                        new Visits(Runnable::run, new StoredSignIns(sql, InstantSource.system())),
+                        hashes),
                 new Guesses(System::nanoTime),
                 new SecureRandom());
     }

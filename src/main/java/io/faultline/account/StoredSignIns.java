@@ -68,7 +68,9 @@ final class StoredSignIns {
     }
 
     void deleteExpired() {
-        sql.sql("delete from sign_in where expires_at <= ?").param(in(Duration.ZERO)).update();
+        sql.sql("delete from sign_in where expires_at <= ?")
+                .param(in(Duration.ZERO))
+                .update();
     }
 
     private OffsetDateTime in(Duration time) {

@@ -55,8 +55,14 @@ class ClassRolesTest {
             "MANAGE", "OI- ---",
             "ADMINISTER", "O-- O--");
 
-    private static final List<Class<?>> ID_TYPES =
-            List.of(ClassId.class, AssignmentId.class, AttemptId.class, RegradeId.class, RosterPreview.class, MergeRequest.class, MergePreview.class);
+    private static final List<Class<?>> ID_TYPES = List.of(
+            ClassId.class,
+            AssignmentId.class,
+            AttemptId.class,
+            RegradeId.class,
+            RosterPreview.class,
+            MergeRequest.class,
+            MergePreview.class);
 
     private final CourseRoom room = new CourseRoom().started();
     private final Map<StaffRole, Person> staff = new EnumMap<>(StaffRole.class);
@@ -76,9 +82,11 @@ class ClassRolesTest {
                 RegradeId.class, room.regrades.of(assignment.id()).getFirst().id());
         arguments.put(RosterPreview.class, room.rosters.preview(classId, "Ada"));
         arguments.put(ClassCopyPlan.class, new ClassCopyPlan("Next", 7, ZoneOffset.UTC, false));
-        var merge = new MergeRequest(classId, learner.id(), room.learners("Ada L").getFirst().id(), false);
+        var merge = new MergeRequest(
+                classId, learner.id(), room.learners("Ada L").getFirst().id(), false);
         arguments.put(MergeRequest.class, merge);
-        arguments.put(MergePreview.class, room.get(RosterMerges.class).preview(merge).orElseThrow());
+        arguments.put(
+                MergePreview.class, room.get(RosterMerges.class).preview(merge).orElseThrow());
         arguments.put(String.class, "");
         arguments.put(Optional.class, Optional.empty());
         arguments.put(List.class, List.of());

@@ -20,8 +20,8 @@ class DoorTest {
 
     private final AccountRoom room = new AccountRoom();
     private final HttpSessionSecurityContextRepository sessions = new HttpSessionSecurityContextRepository();
-    private final Door door =
-            new Door(SecurityContextHolder.getContextHolderStrategy(), sessions, room.visits, room.people, room.remembrance);
+    private final Door door = new Door(
+            SecurityContextHolder.getContextHolderStrategy(), sessions, room.visits, room.people, room.remembrance);
     private final MockHttpServletRequest request = new MockHttpServletRequest();
     private final EnrolResult.Enrolled zoe =
             (EnrolResult.Enrolled) room.accounts.enrol(NameScope.of("class", 1), "Zoë");

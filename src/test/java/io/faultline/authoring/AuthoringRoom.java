@@ -85,7 +85,9 @@ public final class AuthoringRoom {
     /// Returns the small lab with 90 points for the drain and 10 for a written answer.
     public static byte[] zipWithQuestion(String question) {
         var files = smallLab();
-        files.compute("lab.yaml", (_, text) -> text.replace("points: 100", "points: 90").replace("guards:", """
+        files.compute(
+                "lab.yaml",
+                (_, text) -> text.replace("points: 100", "points: 90").replace("guards:", """
                   - id: why
                     step: drain
                     points: 10

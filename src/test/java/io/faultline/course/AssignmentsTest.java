@@ -139,11 +139,13 @@ class AssignmentsTest {
         var made = room.assign(room.plan());
         assertThat(room.get(Extensions.class).grant(made.id(), List.of(new Allowance(zoe, 5, Optional.empty(), " "))))
                 .contains("Enter a reason.");
-        assertThat(room.get(Extensions.class).grant(made.id(), List.of(new Allowance(zoe, -5, Optional.empty(), "Why not"))))
+        assertThat(room.get(Extensions.class)
+                        .grant(made.id(), List.of(new Allowance(zoe, -5, Optional.empty(), "Why not"))))
                 .isPresent();
         var stranger = new Allowance(room.accounts.instructor("Ines").id(), 5, Optional.empty(), "Why not");
         room.atTheDesk();
-        assertThatThrownBy(() -> room.get(Extensions.class).grant(made.id(), List.of(stranger))).isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> room.get(Extensions.class).grant(made.id(), List.of(stranger)))
+                .isInstanceOf(AccessDeniedException.class);
     }
 
     @Test
@@ -175,8 +177,10 @@ class AssignmentsTest {
         assertThatThrownBy(() -> assignments.create(id, plan)).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.changeDates(made, plan.dates())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.linkCanvas(made, "7")).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> room.get(Extensions.class).grant(made, List.of(more))).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> room.get(Extensions.class).remove(made, Set.of(zoe))).isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> room.get(Extensions.class).grant(made, List.of(more)))
+                .isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> room.get(Extensions.class).remove(made, Set.of(zoe)))
+                .isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.of(id)).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.find(made)).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> assignments.allowances(made)).isInstanceOf(AccessDeniedException.class);

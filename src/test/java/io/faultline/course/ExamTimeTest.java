@@ -235,7 +235,8 @@ class ExamTimeTest {
     void extensionsDoNotKeepAClosedAttemptFromBeingSubmitted() {
         var homework = school.assign(Mode.ASSISTED, new LateRule.PerDay(10));
         var ill = room.learners("Ill").getFirst();
-        room.get(Extensions.class).grant(homework.id(), List.of(new Allowance(ill.id(), 600, Optional.empty(), "Was ill")));
+        room.get(Extensions.class)
+                .grant(homework.id(), List.of(new Allowance(ill.id(), 600, Optional.empty(), "Was ill")));
         for (int number = 1; number <= 501; number++) {
             room.judged(homework, ill, number, List.of());
         }

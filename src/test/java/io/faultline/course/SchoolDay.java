@@ -114,7 +114,8 @@ public final class SchoolDay {
         room.bench.rest();
         handedIn.add(attempt);
         room.atTheDesk();
-        room.get(Extensions.class).grant(assignment.id(), List.of(new Allowance(pupil.id(), 10, Optional.empty(), name("Was ill"))));
+        room.get(Extensions.class)
+                .grant(assignment.id(), List.of(new Allowance(pupil.id(), 10, Optional.empty(), name("Was ill"))));
     }
 
     private void exam() {
@@ -134,14 +135,19 @@ public final class SchoolDay {
         ClassId id = room.theClass().id();
         room.get(StaffInvitations.class).invite(id, StaffRole.INSTRUCTOR, name("Colleague"));
         var identity = new ExternalIdentity("https://provider.example", name("subject"));
-        Person assistant = room.get(ExternalEnrollment.class).admitInstructor(identity, name("Assistant"), false).person();
+        Person assistant = room.get(ExternalEnrollment.class)
+                .admitInstructor(identity, name("Assistant"), false)
+                .person();
         room.get(ExternalEnrollment.class).addStaff(room.theClass(), assistant, StaffRole.ASSISTANT);
         room.atTheDesk();
         room.get(ClassStaff.class).remove(id, assistant.id());
     }
 
     private void retry() {
-        room.accounts.database.transactions().executeWithoutResult(_ -> room.get(GuestTables.class).saveSetting(random.nextBoolean()));
+        room.accounts
+                .database
+                .transactions()
+                .executeWithoutResult(_ -> room.get(GuestTables.class).saveSetting(random.nextBoolean()));
         AttemptId sandbox = room.bench.workbench.open(new Task.FreeBench("two-nodes-san"));
         var started = room.bench.workbench.retry(sandbox, new RetryPoint.Start());
         room.bench.commit();

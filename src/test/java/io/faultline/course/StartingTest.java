@@ -93,7 +93,10 @@ class StartingTest {
     void moreTimeForOneLearnerIsForThatLearnerOnly() {
         var closes = closes();
         room.atTheDesk();
-        room.get(Extensions.class).grant(assignment.id(), List.of(new Allowance(zoe.person().id(), 60, Optional.empty(), "She was ill.")));
+        room.get(Extensions.class)
+                .grant(
+                        assignment.id(),
+                        List.of(new Allowance(zoe.person().id(), 60, Optional.empty(), "She was ill.")));
         room.accounts.clock.pass(Duration.between(room.accounts.clock.instant(), closes));
         room.accounts.actAs(zoe);
         assertThat(start()).isInstanceOf(StartResult.At.class);
@@ -109,7 +112,10 @@ class StartingTest {
         }
         assertThat(start()).isEqualTo(new StartResult.NoneLeft(3));
         room.atTheDesk();
-        room.get(Extensions.class).grant(assignment.id(), List.of(new Allowance(zoe.person().id(), 0, Optional.of(4), "The server stood still.")));
+        room.get(Extensions.class)
+                .grant(
+                        assignment.id(),
+                        List.of(new Allowance(zoe.person().id(), 0, Optional.of(4), "The server stood still.")));
         room.accounts.actAs(zoe);
         assertThat(at(start()).number()).isEqualTo(4);
     }
@@ -179,7 +185,10 @@ class StartingTest {
     void whoeverHasMoreTimeIsNotCollectedYet() {
         var attempt = at(start()).attempt();
         room.atTheDesk();
-        room.get(Extensions.class).grant(assignment.id(), List.of(new Allowance(zoe.person().id(), 60, Optional.empty(), "She was ill.")));
+        room.get(Extensions.class)
+                .grant(
+                        assignment.id(),
+                        List.of(new Allowance(zoe.person().id(), 60, Optional.empty(), "She was ill.")));
         room.accounts.clock.pass(
                 Duration.between(room.accounts.clock.instant(), closes()).plusSeconds(20));
         room.deadlines.runPeriodically();

@@ -131,7 +131,8 @@ class AfterPowerCutIT extends Journey {
 
     /// What a browser keeps when it is closed.
     private static String withoutSessions(BrowserContext context) {
-        context.clearCookies(new BrowserContext.ClearCookiesOptions().setName(Pattern.compile("JSESSIONID|faultline-sign-in")));
+        context.clearCookies(
+                new BrowserContext.ClearCookiesOptions().setName(Pattern.compile("JSESSIONID|faultline-sign-in")));
         return context.storageState();
     }
 

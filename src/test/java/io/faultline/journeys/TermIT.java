@@ -147,7 +147,10 @@ class TermIT extends Journey {
         assertThat(text).hasValue(Pattern.compile("Drain a node"));
         String yaml = text.inputValue();
         text.fill(yaml.replace("minutes: 3", "minuts: 3"));
-        assertThat(colleague.getByText(Pattern.compile("Did you mean .?minutes")).first()).isVisible(SLOW);
+        assertThat(colleague
+                        .getByText(Pattern.compile("Did you mean .?minutes"))
+                        .first())
+                .isVisible(SLOW);
         text.fill(yaml.replace("Köln", "Lyon"));
         assertThat(colleague.getByText(Pattern.compile("^0 errors")).first()).isVisible(SLOW);
         button(colleague, "Publish").click();
@@ -199,7 +202,8 @@ class TermIT extends Journey {
         assertThat(ana.locator(".task").last()).hasAttribute("data-state", "open");
         card.locator("textarea").fill("So that its roles move away.");
         picture("term-exam", ana);
-        card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Save")).click();
+        card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Save"))
+                .click();
         Hands.withMouse(ana).handIn();
     }
 
@@ -219,7 +223,8 @@ class TermIT extends Journey {
         String port = String.valueOf(URI.create(server.url()).getPort());
         server.kill();
         try (var database = RecoveringDataSource.open(new DataFolder(data))) {
-            for (String column : List.of("assignment.opens_at", "assigned_attempt.opened_at", "server_heartbeat.beat_at")) {
+            for (String column :
+                    List.of("assignment.opens_at", "assigned_attempt.opened_at", "server_heartbeat.beat_at")) {
                 JdbcClient.create(database)
                         .sql("update %s set %s = %2$s - interval '2' hour".formatted((Object[]) column.split("\\.", 2)))
                         .update();
@@ -236,7 +241,9 @@ class TermIT extends Journey {
         assertThat(colleague.getByLabel("Points")).hasValue("6");
         colleague.keyboard().press("Control+Enter");
         assertThat(colleague.getByText("1 of 1 answer graded")).isVisible();
-        Assertions.assertThat(platform.services().scores()).as("before the release").isEmpty();
+        Assertions.assertThat(platform.services().scores())
+                .as("before the release")
+                .isEmpty();
 
         go(page, "/teach/1/grades/1");
         button(page, "Release grades…").click();
@@ -251,20 +258,25 @@ class TermIT extends Journey {
         check(page, "gradebook");
 
         page.waitForCondition(
-                () -> platform.services().scores().size() >= 2, new Page.WaitForConditionOptions().setTimeout(SLOW_MILLIS));
+                () -> platform.services().scores().size() >= 2,
+                new Page.WaitForConditionOptions().setTimeout(SLOW_MILLIS));
         Assertions.assertThat(score("3")).contains("96");
         Assertions.assertThat(score("4")).contains("90");
     }
 
     private Optional<String> score(String user) {
-        return platform.services().score(user, EXAM).map(BigDecimal::stripTrailingZeros).map(BigDecimal::toPlainString);
+        return platform.services()
+                .score(user, EXAM)
+                .map(BigDecimal::stripTrailingZeros)
+                .map(BigDecimal::toPlainString);
     }
 
     private void copyToNextTerm() {
         go(page, "/teach/1/settings");
         button(page, "Copy class…").click();
         field(page, "Name of the copy").fill("Next term");
-        field(page, "First assignment opens on").fill(LocalDate.now(ZoneOffset.UTC).plusDays(182).toString());
+        field(page, "First assignment opens on")
+                .fill(LocalDate.now(ZoneOffset.UTC).plusDays(182).toString());
         assertThat(page.getByText(Pattern.compile("^Opens .*; due "))).isVisible();
         check(page, "term-copy");
         button(page, "Copy class").click();
@@ -300,7 +312,8 @@ class TermIT extends Journey {
 
         go(page, "/teach/1/audit");
         button(page, "Verify integrity").click();
-        assertThat(page.getByText(Pattern.compile("^Verified: \\d+ entries are intact"))).isVisible();
+        assertThat(page.getByText(Pattern.compile("^Verified: \\d+ entries are intact")))
+                .isVisible();
         assertThat(page.locator("main")).containsText("Bo Adler");
         assertThat(page.locator("main")).not().containsText("Zeller");
     }
@@ -325,7 +338,8 @@ class TermIT extends Journey {
     }
 
     private static Locator link(Page visitor, String name) {
-        return visitor.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return visitor.getByRole(
+                AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
     private static Page.GetByRoleOptions named(String regex) {

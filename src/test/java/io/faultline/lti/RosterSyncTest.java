@@ -51,7 +51,14 @@ class RosterSyncTest {
 
         lti.room.accounts.remember(changes.leaving().getFirst().person());
         long action = lti.courses.applyRoster(id, changes, true, false).orElseThrow();
-        assertThat(lti.room.accounts.database.sql().sql("select * from sign_in").query().listOfRows()).isEmpty();
+        assertThat(lti.room
+                        .accounts
+                        .database
+                        .sql()
+                        .sql("select * from sign_in")
+                        .query()
+                        .listOfRows())
+                .isEmpty();
         assertThat(enrolled()).containsExactlyInAnyOrder("Local", "Cy", "Di");
         assertThat(lti.room.get(RosterMembers.class).list(id))
                 .filteredOn(row -> row.status() == LearnerStatus.PLATFORM)

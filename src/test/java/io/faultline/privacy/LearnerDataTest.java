@@ -141,7 +141,8 @@ class LearnerDataTest {
         room.atTheDesk();
         room.marking.override(attempt, total("Helped by Bo Tanaka"));
         room.awards.give(assignment.id(), id, OverrideGiven.total(BigDecimal.valueOf(17), "private-qz appeal", 0));
-        room.get(Extensions.class).grant(assignment.id(), List.of(new Allowance(id, 10, Optional.empty(), "private-qz illness")));
+        room.get(Extensions.class)
+                .grant(assignment.id(), List.of(new Allowance(id, 10, Optional.empty(), "private-qz illness")));
         room.courses.rename(classId, id, "Zephyrine Quillfeather");
         fixture.importRoster(fixture.courseClass, header + "Zephyrine Quillfeather,7730412,qz-new@example.org");
         return id;

@@ -206,10 +206,11 @@ class LabEditorView extends Div implements BeforeEnterObserver {
                     "The lab will be published to “" + into.name() + "” if the full check passes.",
                     PublishPanel.KEEP_OPEN);
             long version = before.draftVersion();
-            var waiting = new Waiting(version, checks -> checks.currentFullReport().isPresent(), failure, () -> {
-                var published = publishing.publish(into.id(), lab, version, practice);
-                Said.done("Revision " + published.revision() + " was published to “" + into.name() + "”.");
-            });
+            var waiting =
+                    new Waiting(version, checks -> checks.currentFullReport().isPresent(), failure, () -> {
+                        var published = publishing.publish(into.id(), lab, version, practice);
+                        Said.done("Revision " + published.revision() + " was published to “" + into.name() + "”.");
+                    });
             waitingPublications.put(into.id(), waiting);
             refresh();
         }

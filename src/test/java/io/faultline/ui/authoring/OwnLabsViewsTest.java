@@ -135,7 +135,8 @@ class OwnLabsViewsTest extends SpringBrowserlessTest {
 
     @Test
     void theAssignmentFormSelectsTheLabOfItsLinkAndNoOther() {
-        String form = Desk.path(createClass("Preselected"), "assignments", "new").substring(1);
+        String form =
+                Desk.path(createClass("Preselected"), "assignments", "new").substring(1);
         Lab wanted = drafts.templates().getLast();
         UI.getCurrent().navigate(form, QueryParameters.of("lab", wanted.id()));
         assertThat(find(Select.class).withLabel("Lab").single().getValue()).isSameAs(wanted);

@@ -75,7 +75,8 @@ class RouteRolesTest extends SpringBrowserlessTest {
             Map.of("sign-in", "way=password", "advisor/record", "case=no-san");
 
     /// The headings of the pages that refuse a visitor themselves.
-    private static final Pattern REFUSAL = Pattern.compile("Attempt not found|You do not have access to this workshop|Only the administrator of|Only instructors can write labs");
+    private static final Pattern REFUSAL = Pattern.compile(
+            "Attempt not found|You do not have access to this workshop|Only the administrator of|Only instructors can write labs");
 
     @Autowired
     private ApplicationContext beans;

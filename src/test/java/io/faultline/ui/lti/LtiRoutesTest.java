@@ -114,7 +114,9 @@ class LtiRoutesTest {
         String session = cookies.get("JSESSIONID");
         assertThat(session).isNotEqualTo(instructorSession);
         launch("3", "Homework");
-        assertThat(cookies).containsEntry("JSESSIONID", session).containsOnlyKeys("JSESSIONID", "faultline-way", "faultline-sign-in");
+        assertThat(cookies)
+                .containsEntry("JSESSIONID", session)
+                .containsOnlyKeys("JSESSIONID", "faultline-way", "faultline-sign-in");
     }
 
     @Test

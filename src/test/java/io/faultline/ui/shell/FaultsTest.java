@@ -39,7 +39,8 @@ class FaultsTest {
         }
         return events.list.stream()
                 .filter(event -> event.getLevel().equals(Level.ERROR))
-                .filter(event -> event.getThreadName().equals(Thread.currentThread().getName()))
+                .filter(event ->
+                        event.getThreadName().equals(Thread.currentThread().getName()))
                 .count();
     }
 }
