@@ -88,7 +88,7 @@ public class ClassLifecycle {
                 return Optional.of(ClassName.TAKEN);
             }
             settings.rename(id, name.get());
-            log(courseClass, AuditKind.CLASS_CHANGED, courseClass.name(), name.get());
+            log(courseClass, AuditKind.CLASS_CHANGED, "name " + courseClass.name(), "name " + name.get());
             return Optional.empty();
         });
     }

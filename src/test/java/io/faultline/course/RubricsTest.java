@@ -10,6 +10,7 @@ import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentResult;
 import io.faultline.course.assignments.EditedRubrics;
+import io.faultline.course.assignments.QuestionRubric;
 import io.faultline.course.assignments.RubricEdit;
 import io.faultline.course.assignments.RubricPreview;
 import io.faultline.course.audit.AuditKind;
@@ -85,6 +86,24 @@ class RubricsTest {
         assertThat(score(first, "4.5", "item-1")).isInstanceOf(MarkResult.Refused.class);
         assertThat(score(first, "2", "edited-3")).isInstanceOf(MarkResult.Done.class);
         assertThat(rubrics.questions(id).getFirst().toReview()).isZero();
+    }
+
+    @Test
+    void aRewordingIsPairedByItsWordsAndNotByItsPosition() {
+        var before = new QuestionRubric(
+                DecisionLab.rubric(
+                        "5 Names the VMs that were turned off\n5 Says that SQL01 needs one host\n5 Adds N+1"),
+                List.of());
+
+        var rewordings = before.rewordings(DecisionLab.rubric("""
+                5 Adds N+1
+                5 Lists the VMs that were turned off
+                2.5 Says that SQL01 needs one host
+                2.5 Mentions cost"""));
+
+        assertThat(rewordings)
+                .containsExactly(
+                        new QuestionRubric.Rewording(before.items().getFirst(), "Lists the VMs that were turned off"));
     }
 
     @Test

@@ -302,7 +302,7 @@ class TermIT extends Journey {
         button(page, "Delete learner").click();
         assertThat(page.getByText("Deletion scheduled").first()).isVisible();
         go(page, "/teach/removed");
-        Locator pending = page.getByRole(AriaRole.LINK, named("Ana Zeller"));
+        Locator pending = link(page, "Delete now…");
         assertThat(pending).isVisible();
         check(page, "term-removed");
         pending.click();

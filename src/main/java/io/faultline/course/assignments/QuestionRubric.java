@@ -3,12 +3,17 @@ package io.faultline.course.assignments;
 import io.faultline.lab.RubricItem;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The rubric of one manually graded question in an assignment. Scores refer to items by ID, so an ID is never
@@ -19,7 +24,10 @@ public record QuestionRubric(List<RubricItem> items, List<RubricItem> retired) {
 
     public static final int MAX_ITEMS = 40;
 
-    /// An item, and the different text that now stands at its position with the same points.
+    private static final double MIN_SIMILARITY = 0.3;
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
+
+    /// An item, and the similar text with the same points that replaces it.
     public record Rewording(RubricItem item, String text) {}
 
     public QuestionRubric {
@@ -86,18 +94,46 @@ public record QuestionRubric(List<RubricItem> items, List<RubricItem> retired) {
         return matches;
     }
 
+    /// Pairs each new text with the most similar one that the edit drops, if both have the same points.
     private Map<Integer, RubricItem> reworded(List<RubricItem> wanted) {
         Map<Integer, RubricItem> matches = match(wanted);
+        List<RubricItem> dropped = new ArrayList<>(items);
+        dropped.removeIf(item -> hasText(wanted, item.text()));
         Map<Integer, RubricItem> reworded = new TreeMap<>();
-        for (int i = 0; i < Math.min(items.size(), wanted.size()); i++) {
-            RubricItem item = items.get(i);
-            if (!matches.containsKey(i)
-                    && !matches.containsValue(item)
-                    && item.points().compareTo(wanted.get(i).points()) == 0) {
-                reworded.put(i, item);
+        for (int i = 0; i < wanted.size(); i++) {
+            RubricItem added = wanted.get(i);
+            if (matches.containsKey(i) || hasText(items, added.text())) {
+                continue;
+            }
+            Optional<RubricItem> original = dropped.stream()
+                    .filter(item -> item.points().compareTo(added.points()) == 0)
+                    .filter(item -> similarity(item, added) >= MIN_SIMILARITY)
+                    .max(Comparator.comparingDouble(item -> similarity(item, added)));
+            if (original.isPresent()) {
+                dropped.remove(original.get());
+                reworded.put(i, original.get());
             }
         }
         return reworded;
+    }
+
+    private static boolean hasText(List<RubricItem> items, String text) {
+        return items.stream().anyMatch(item -> item.text().equals(text));
+    }
+
+    /// Returns the share of all words of two items that both contain.
+    private static double similarity(RubricItem first, RubricItem second) {
+        Set<String> firstWords = words(first);
+        Set<String> secondWords = words(second);
+        long shared = firstWords.stream().filter(secondWords::contains).count();
+        return (double) shared / Math.max(1, firstWords.size() + secondWords.size() - shared);
+    }
+
+    private static Set<String> words(RubricItem item) {
+        return WORD.matcher(item.text().toLowerCase(Locale.ROOT))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
     }
 
     private static String newId(Set<String> usedIds) {

@@ -2,6 +2,7 @@ package io.faultline.course.export;
 
 import io.faultline.course.classes.Member;
 import io.faultline.course.grades.GradeMatrix;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -17,8 +18,11 @@ public final class GradeFiles {
     /// @param country of whoever opens it, for a spreadsheet
     public static GradeExport write(
             String className, GradeMatrix matrix, ExportShape shape, Locale country, Instant now) {
-        var plain =
-                className.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+        var plain = Normalizer.normalize(className, Normalizer.Form.NFKD)
+                .replaceAll("\\p{M}", "")
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-")
+                .replaceAll("^-|-$", "");
         var stem = plain.isEmpty() ? "grades" : "grades-" + plain;
         return switch (shape) {
             case WORKBOOK ->

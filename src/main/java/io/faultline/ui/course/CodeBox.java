@@ -73,7 +73,7 @@ final class CodeBox extends Div {
                                 + Count.learners(courses.roster(one.id()).stream()
                                         .filter(Member::isIn)
                                         .count())
-                                + " cannot start new attempts at assignments. They can finish open attempts and view their work. You can reopen the class.",
+                                + " cannot start new attempts at assignments. They can finish open attempts and view their work. Work that they have not submitted counts as 0 in the totals until you reopen the class.",
                         "Cancel",
                         "Close class",
                         () -> {

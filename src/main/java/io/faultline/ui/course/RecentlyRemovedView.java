@@ -75,11 +75,13 @@ class RecentlyRemovedView extends Div {
         });
         button.addClassName("btn");
         button.setAriaLabel("Undo: " + action.description());
-        var description = action.kind().equals(LearnerData.DELETION)
-                ? new Span(new Anchor(
-                        "/" + Desk.TEACH + "/" + action.classId().value() + "/learner/" + action.subjectId(),
-                        action.description()))
-                : new Span(action.description());
-        return new ListItem(description, details, button);
+        var row = new ListItem(new Span(action.description()), details, button);
+        if (action.kind().equals(LearnerData.DELETION)) {
+            String page = "/" + Desk.TEACH + "/" + action.classId().value() + "/learner/" + action.subjectId();
+            var deleteNow = new Anchor(page, "Delete now…");
+            deleteNow.addClassName("btn");
+            row.add(deleteNow);
+        }
+        return row;
     }
 }

@@ -154,6 +154,7 @@ final class RubricPane extends Section {
         switch (previews.apply(false)) {
             case RubricPreview.Refused(var why) -> refuse(why);
             case RubricPreview.Ready ready -> {
+                told.hush();
                 if (ready.scored() == 0
                         || (ready.retiredItems().isEmpty() && ready.addedItems().isEmpty())) {
                     save(ready);

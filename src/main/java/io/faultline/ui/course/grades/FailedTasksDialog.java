@@ -22,7 +22,8 @@ final class FailedTasksDialog extends Dialog {
                 tasks.isEmpty()
                         ? "No submitted attempt counts for “" + title + "” yet."
                         : "Learners without full points in their counted attempt at “" + title
-                                + "”, after manual scores and overrides.");
+                                + "”, after manual scores and overrides. "
+                                + "“…” in a task stands for a value that differs between learners.");
         help.addClassNames("dim", "s");
         add(help);
         if (!tasks.isEmpty()) {

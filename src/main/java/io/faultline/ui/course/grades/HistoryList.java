@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.course.audit.AuditEntry;
+import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.ui.shell.LocalTimes;
 import java.time.Instant;
@@ -77,7 +78,8 @@ public final class HistoryList extends OrderedList {
         } else if (!entry.became().isBlank() && !entry.became().equals(entry.who())) {
             words.append(": ").append(became);
         } else if (!entry.was().isBlank()) {
-            words.append(": previously ").append(was);
+            words.append(entry.what() == AuditKind.ASSIGNMENT_TAKEN_BACK ? ": " : ": previously ")
+                    .append(was);
         }
         return words.toString();
     }

@@ -21,7 +21,8 @@ final class ScoreNote extends Div {
         if (queue.questionRubric().needsReview(mark.rubric())) {
             String earlier = queue.questionRubric().retired().stream()
                     .filter(item -> mark.rubric().contains(item.id()))
-                    .map(item -> "No longer in the rubric: " + item.text() + " (" + Count.points(item.points()) + ")\n")
+                    .map(item ->
+                            "Changed or removed since: " + item.text() + " (" + Count.points(item.points()) + ")\n")
                     .collect(Collectors.joining());
             var flag = new Told();
             flag.note(

@@ -145,7 +145,7 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
         String text = "It has " + Count.learners(learners) + " and " + Count.of(all.size(), "assignment", "assignments")
                 + (unreleased == 0 ? "" : ", " + unreleased + " with unreleased grades")
                 + ". Learners can view their work but not continue it, and nobody can change grades. "
-                + "You can restore the class at any time.";
+                + "Work that was not submitted counts as 0 in the totals. You can restore the class at any time.";
         Runnable archive = () -> {
             lifecycle.archive(courseClass.id());
             done("The class was archived.");

@@ -92,7 +92,13 @@ final class CopyClassDialog extends Dialog {
         name.setInvalid(false);
         var plan = plan();
         if (plan.isEmpty()) {
-            refuse(firstDay, firstDay.fault().orElse("Enter a date within ten years of the one in this class."));
+            refuse(
+                    firstDay,
+                    firstDay.fault()
+                            .orElse(
+                                    firstDay.isEmpty()
+                                            ? "Enter a date."
+                                            : "Enter a date within ten years of the one in this class."));
             return;
         }
         switch (lifecycle.copy(source.id(), plan.get())) {

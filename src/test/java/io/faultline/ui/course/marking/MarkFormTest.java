@@ -72,7 +72,7 @@ class MarkFormTest extends BrowserlessTest {
         var rubric = new QuestionRubric(
                 List.of(new RubricItem("new", 10, "Names the cost")), List.of(new RubricItem("old", 10, "Says why")));
         var note = new ScoreNote(new MarkingQueue("why", "Why?", 10, rubric, List.of()), mark);
-        assertThat(Screens.text(note)).contains("Graded by Tom", "No longer in the rubric: Says why (10)");
+        assertThat(Screens.text(note)).contains("Graded by Tom", "Changed or removed since: Says why (10)");
     }
 
     @Test
