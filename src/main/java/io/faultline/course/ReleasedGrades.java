@@ -69,7 +69,7 @@ public final class ReleasedGrades {
                 select 1 from assignment a
                 join course_class c on c.id = a.class_id
                 join enrolment e on e.class_id = a.class_id
-                where a.id = ? and e.person_id = ? and a.released_at is not null and a.taken_back_at is null
+                where a.id = ? and e.person_id = ? and a.released_at is not null and a.removed_at is null
                     and c.deleted_at is null and e.left_at is null""")
                 .params(assignment.value(), learner.value())
                 .query(Integer.class)
