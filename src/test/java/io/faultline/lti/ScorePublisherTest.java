@@ -24,6 +24,7 @@ import io.faultline.testing.TestLtiPlatform;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +86,7 @@ class ScorePublisherTest {
         publish();
         award(ada, "3");
         assertThat(status().count(ScoreState.PENDING)).isEqualTo(1);
-        room.assignmentTables.takeBack(assignment.id(), room.accounts.clock.instant());
+        room.assignmentTables.setRemoved(assignment.id(), Optional.of(room.accounts.clock.instant()));
         publish();
         assertThat(received()).containsExactly("3: 1");
     }

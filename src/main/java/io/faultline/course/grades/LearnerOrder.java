@@ -2,8 +2,6 @@ package io.faultline.course.grades;
 
 import io.faultline.account.PersonName;
 import java.lang.Character.UnicodeScript;
-import java.text.CollationKey;
-import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -38,7 +36,7 @@ public enum LearnerOrder {
     private static final Set<UnicodeScript> SURNAME_FIRST =
             Set.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA, UnicodeScript.KATAKANA, UnicodeScript.HANGUL);
 
-    private record Keyed(List<CollationKey> words, CollationKey accents, String name) {}
+    private record Keyed(List<String> words, String name) {}
 
     /// Returns the items in this order. Items with identical names keep their order.
     public <T> List<T> sort(List<T> items, Function<T, String> nameOf) {
@@ -47,27 +45,20 @@ public enum LearnerOrder {
 
     /// Returns a comparator for this order. It caches the key of each name, and is not thread-safe.
     public <T> Comparator<T> comparing(Function<T, String> nameOf) {
-        var collator = Collator.getInstance(Locale.ROOT);
-        collator.setDecomposition(Collator.CANONICAL_DECOMPOSITION);
         var keys = new HashMap<String, Keyed>();
         return Comparator.comparing(
-                item -> keys.computeIfAbsent(nameOf.apply(item), name -> keyed(name, collator)),
-                Comparator.comparing(Keyed::words, LearnerOrder::compare)
-                        .thenComparing(Keyed::accents)
-                        .thenComparing(Keyed::name));
+                item -> keys.computeIfAbsent(nameOf.apply(item), this::keyed),
+                Comparator.comparing(Keyed::words, LearnerOrder::compare).thenComparing(Keyed::name));
     }
 
-    private Keyed keyed(String name, Collator collator) {
-        // The JDK's collator ignores spaces and puts Ł and Ø after Z, so it gets single words with these folded.
-        var keys = (this == SURNAME ? surnameFirst(name) : words(name))
-                .stream()
-                        .map(word -> collator.getCollationKey(PersonName.keyOf(word)))
-                        .toList();
-        return new Keyed(keys, collator.getCollationKey(name), name);
+    /// Case and accents are folded, so that they only decide between otherwise equal names.
+    private Keyed keyed(String name) {
+        var words = this == SURNAME ? surnameFirst(name) : words(name);
+        return new Keyed(words.stream().map(PersonName::keyOf).toList(), name);
     }
 
-    private static int compare(List<CollationKey> one, List<CollationKey> other) {
-        return Arrays.compare(one.toArray(CollationKey[]::new), other.toArray(CollationKey[]::new));
+    private static int compare(List<String> one, List<String> other) {
+        return Arrays.compare(one.toArray(String[]::new), other.toArray(String[]::new));
     }
 
     /// Returns the surname, followed by the other words of the name.
