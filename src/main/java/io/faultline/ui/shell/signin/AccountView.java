@@ -155,7 +155,8 @@ public class AccountView extends Div implements BeforeEnterObserver {
         if (!visitor.teaches()) {
             return part(
                     "Recovery phrase",
-                    "Your four-word recovery phrase is shown only once. If you lose it, ask your instructor to reset it.");
+                    "Your four-word recovery phrase is shown only once. "
+                            + "If you lose it, ask your instructor for a new sign-in code.");
         }
         var change = new Anchor("/" + ChangePasswordView.ROUTE, "Change password");
         change.addClassName("btn");
