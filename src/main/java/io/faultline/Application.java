@@ -2,9 +2,13 @@ package io.faultline;
 
 import com.vaadin.flow.spring.annotation.EnableVaadin;
 import io.faultline.advisor.Advisor;
+import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
+import io.faultline.database.PostgresDatabase;
+import io.faultline.database.PostgresSettings;
 import io.faultline.database.RecoveringDataSource;
+import io.faultline.database.ServerDatabase;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.oidc.OidcSettings;
 import io.faultline.source.Problem;
@@ -59,18 +63,20 @@ public class Application {
             }
             if (context.getEnvironment().containsProperty("spring.datasource.url")) {
                 throw ProblemException.of(Problem.at("spring.datasource.url", 0, "", "This setting is not supported.")
-                        .maybe("Remove the setting, and specify the database folder with --data."));
+                        .maybe("Remove the setting, and use --data for H2 or --database for PostgreSQL."));
             }
             context.setResourceLoader(new ComponentIndex());
             // These log, so they start only now that logging is configured.
             var database = CompletableFuture.supplyAsync(
-                    () -> RecoveringDataSource.open(settings.data()).monitored(),
+                    () -> openDatabase(settings),
                     Thread.ofPlatform().daemon().name("database")::start);
             Thread.ofPlatform()
                     .daemon()
                     .name("rules")
                     .start(() -> Advisor.shipped().warm());
-            context.registerBean("dataSource", RecoveringDataSource.class, database::join);
+            context.registerBean("dataSource", ServerDatabase.class, database::join);
+            context.registerBean(Deployment.class, settings::deployment);
+            settings.postgres().ifPresent(postgres -> context.registerBean(PostgresSettings.class, () -> postgres));
             context.registerBean(DataFolder.class, settings::data);
             settings.oidc().ifPresent(oidc -> context.registerBean(OidcSettings.class, () -> oidc));
             context.registerBean(Restart.class, () -> meanwhile -> {
@@ -87,6 +93,12 @@ public class Application {
         int port = port(application.run(settings.arguments()));
         limiter.started();
         return port;
+    }
+
+    private static ServerDatabase openDatabase(ServerSettings settings) {
+        return settings.postgres().isPresent()
+                ? PostgresDatabase.open(settings.postgres().get(), settings.deployment())
+                : RecoveringDataSource.open(settings.data()).monitored();
     }
 
     /// If the server does not come back, the process ends with a failure code, so that a service manager notices.

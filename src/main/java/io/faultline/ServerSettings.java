@@ -1,6 +1,8 @@
 package io.faultline;
 
+import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
+import io.faultline.database.PostgresSettings;
 import io.faultline.oidc.OidcSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,6 +10,7 @@ import java.util.Optional;
 
 /// How the server is started.
 ///
+/// @param postgres the database; empty for H2 in the data folder
 /// @param port 0 takes any free one
 /// @param labs a folder of the user's labs; empty for the shipped ones
 /// @param rules a folder of the user's rules; empty for the shipped ones
@@ -16,6 +19,8 @@ import java.util.Optional;
 /// @param oidc the OpenID provider; it becomes a bean and not an argument, because it contains a secret
 public record ServerSettings(
         DataFolder data,
+        Optional<PostgresSettings> postgres,
+        Deployment deployment,
         String host,
         int port,
         Optional<Path> labs,
@@ -25,7 +30,7 @@ public record ServerSettings(
         Optional<OidcSettings> oidc) {
 
     ServerSettings withPort(int other) {
-        return new ServerSettings(data, host, other, labs, rules, proxy, idleTimeout, oidc);
+        return new ServerSettings(data, postgres, deployment, host, other, labs, rules, proxy, idleTimeout, oidc);
     }
 
     /// Returns the settings as Spring Boot arguments.
@@ -35,6 +40,7 @@ public record ServerSettings(
             "--faultline.rules=" + absolute(rules),
             "--faultline.proxy=" + proxy.orElse(""),
             "--faultline.upkeep=true",
+            "--faultline.storage=" + (postgres.isPresent() ? "postgresql" : "h2"),
             "--server.address=" + host,
             "--server.port=" + port,
             "--server.servlet.session.timeout=" + idleTimeout.toSeconds() + "s",

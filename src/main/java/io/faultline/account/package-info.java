@@ -8,7 +8,7 @@
 ///
 /// This room knows nothing of labs, classes or screens.
 @NullMarked
-@ApplicationModule(allowedDependencies = {"kernel"})
+@ApplicationModule(allowedDependencies = {"coordination", "kernel"})
 package io.faultline.account;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "coordination",
             "course",
             "course :: access",
             "course :: audit",

@@ -2,6 +2,7 @@ package io.faultline.cli;
 
 import io.faultline.Application;
 import io.faultline.ServerSettings;
+import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
 import io.faultline.source.Problem;
@@ -41,6 +42,17 @@ final class Run implements Callable<Integer> {
 
     @Mixin
     private DataOption data = new DataOption();
+
+    @Mixin
+    private DatabaseOption database = new DatabaseOption();
+
+    @Option(
+            names = "--lease",
+            paramLabel = "TIME",
+            converter = SimulateCommand.Length.class,
+            description = "with --database: how long a server may be silent before others take over its work; "
+                    + "default: 10s")
+    private Duration lease = Deployment.DEFAULT_LEASE;
 
     @Option(
             names = "--backups",
@@ -115,9 +127,12 @@ final class Run implements Callable<Integer> {
             return 2;
         }
         var oidcSettings = oidc.settings(System.getenv());
+        var postgres = database.settings();
         requireFreePort();
         var address = Application.start(new ServerSettings(
                 backups == null ? new DataFolder(data.path()) : new DataFolder(data.path(), backups),
+                postgres,
+                postgres.isPresent() ? Deployment.shared(lease) : Deployment.SINGLE,
                 host,
                 port,
                 Optional.ofNullable(labs),

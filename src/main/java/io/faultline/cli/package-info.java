@@ -3,6 +3,7 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "coordination",
             "upkeep",
             "oidc",
             "database",

@@ -15,6 +15,7 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "coordination",
             "workbench",
             "workbench :: *",
             "account",

@@ -31,7 +31,7 @@ import org.springframework.jdbc.datasource.AbstractDataSource;
 /// ```
 ///
 /// While it is unavailable, [#getConnection] fails at once with [DatabaseUnavailableException].
-public final class RecoveringDataSource extends AbstractDataSource implements AutoCloseable {
+public final class RecoveringDataSource extends AbstractDataSource implements ServerDatabase {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveringDataSource.class);
     private static final int LONGEST_PAUSE_SECONDS = 8;
     private static final int WRITES_PER_COMPACTION = 200;
@@ -135,7 +135,7 @@ public final class RecoveringDataSource extends AbstractDataSource implements Au
                 TimeUnit.SECONDS);
     }
 
-    /// Returns why nothing can be saved at the moment; empty if saving should work.
+    @Override
     public Optional<String> problem() {
         Opened current = opened;
         return current == null

@@ -5,7 +5,7 @@
 ///
 /// This room knows no table.
 @NullMarked
-@ApplicationModule(allowedDependencies = {"source", "units"})
+@ApplicationModule(allowedDependencies = {"coordination", "source", "units"})
 package io.faultline.database;
 
 import org.jspecify.annotations.NullMarked;

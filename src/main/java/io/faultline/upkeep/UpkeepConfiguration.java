@@ -2,9 +2,10 @@ package io.faultline.upkeep;
 
 import io.faultline.account.LostPassword;
 import io.faultline.database.DataFolder;
-import io.faultline.database.RecoveringDataSource;
+import io.faultline.database.ServerDatabase;
 import java.time.Clock;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -16,13 +17,14 @@ import org.springframework.context.annotation.Configuration;
 class UpkeepConfiguration {
 
     @Bean
+    @ConditionalOnProperty(name = "faultline.storage", havingValue = "h2")
     ServerWarnings serverWarnings(DataFolder data, DailyBackup backup) {
         return new ServerWarnings(data, backup);
     }
 
     /// Part of readiness under the name `storage`. It does not query the database, so it answers during an outage.
     @Bean
-    HealthIndicator storageHealthIndicator(RecoveringDataSource database) {
+    HealthIndicator storageHealthIndicator(ServerDatabase database) {
         return () -> database.problem()
                 .map(problem -> Health.down().withDetail("problem", problem))
                 .orElseGet(Health::up)
@@ -30,11 +32,13 @@ class UpkeepConfiguration {
     }
 
     @Bean
+    @ConditionalOnProperty(name = "faultline.storage", havingValue = "h2")
     DailyBackup dailyBackup(DataFolder data, Clock clock) {
         return new DailyBackup(data, clock);
     }
 
     @Bean
+    @ConditionalOnProperty(name = "faultline.storage", havingValue = "h2")
     UpkeepSocket upkeepSocket(DataFolder data, LostPassword lost, Restart restart) {
         return new UpkeepSocket(SocketPlace.in(data), new ServedData(data, lost, restart));
     }

@@ -7,6 +7,7 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "coordination",
             "units",
             "rehearsal",
             "account",

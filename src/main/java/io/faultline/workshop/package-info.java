@@ -5,6 +5,7 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "coordination",
             "account",
             "workbench",
             "workbench::*",

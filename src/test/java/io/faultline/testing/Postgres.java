@@ -3,7 +3,6 @@ package io.faultline.testing;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -21,9 +20,8 @@ public final class Postgres {
     public static synchronized DataSource empty() {
         if (ours == null) {
             var config = new HikariConfig();
-            config.setJdbcUrl(PostgresServer.start().url());
+            config.setJdbcUrl(PostgresServer.shared().newMigratedDatabase());
             ours = new HikariDataSource(config);
-            Flyway.configure().dataSource(ours).load().migrate();
         }
         var sql = new JdbcTemplate(ours);
         var tables = sql.queryForList("""

@@ -1,5 +1,8 @@
 package io.faultline.testing;
 
+import io.faultline.coordination.ChangeFeed;
+import io.faultline.coordination.Deployment;
+import io.faultline.coordination.JobLocks;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -39,6 +42,11 @@ public final class Wiring {
         for (Object instance : instances) {
             if (type.isInstance(instance)) {
                 return type.cast(instance);
+            }
+        }
+        for (Object single : List.of(Deployment.SINGLE, ChangeFeed.NONE, JobLocks.NONE)) {
+            if (type.isInstance(single)) {
+                return type.cast(single);
             }
         }
         if (Modifier.isAbstract(type.getModifiers())) {

@@ -1,0 +1,26 @@
+package io.faultline.coordination;
+
+import javax.sql.DataSource;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// Chooses the implementations for one server or for several.
+@Configuration(proxyBeanMethods = false)
+class CoordinationConfiguration {
+    @Bean
+    @ConditionalOnMissingBean
+    Deployment deployment() {
+        return Deployment.SINGLE;
+    }
+
+    @Bean
+    ChangeFeed changeFeed(DataSource database, Deployment deployment) {
+        return deployment.shared() ? PostgresChangeFeed.start(database, deployment) : ChangeFeed.NONE;
+    }
+
+    @Bean
+    JobLocks jobLocks(DataSource database, Deployment deployment) {
+        return deployment.shared() ? new DatabaseJobLocks(database, deployment) : JobLocks.NONE;
+    }
+}
