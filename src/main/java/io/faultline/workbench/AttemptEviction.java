@@ -21,6 +21,7 @@ public final class AttemptEviction {
     /// as usual.
     public void evict(Set<AttemptId> ids) {
         attempts.delete(ids, () -> {});
+        attempts.revokeLeases(ids);
         // Until the commit, other threads still see the rows and can load an attempt again.
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override

@@ -26,8 +26,14 @@ public final class Collector {
         attempts.monitor().pauseExams(attempts.all());
     }
 
-    /// @return completed once it is in the journal; empty for an attempt that is closed
+    /// Submits an attempt, unless another server holds it. That server submits it, or its lease expires.
+    ///
+    /// @return completed once it is in the journal, or failed if it is held elsewhere; empty if it is closed
     public Optional<CompletableFuture<Receipt>> handIn(AttemptId id) {
-        return attempts.find(id).map(LiveAttempt::handIn);
+        if (attempts.isHeldElsewhere(id)) {
+            return Optional.of(CompletableFuture.failedFuture(
+                    new IllegalStateException("Attempt " + id + " is open on another server.")));
+        }
+        return attempts.find(id).map(LiveAttempt::collect);
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.workbench;
 
+import io.faultline.workbench.live.Presence;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Slots;
@@ -8,7 +9,12 @@ import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Opening.Closure;
+import io.faultline.workbench.store.AttemptLease;
+import io.faultline.workbench.store.AttemptLeases.Claim;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The attempts that are in memory. Others come back by replay when somebody asks for them, and leave when nobody
-/// has for ten minutes.
+/// has for ten minutes. One that another server holds comes as a read-only replay.
 final class OpenAttempts {
     static final long IDLE = 600 * Slots.SECOND;
     private static final Logger LOG = LoggerFactory.getLogger(OpenAttempts.class);
@@ -44,7 +50,7 @@ final class OpenAttempts {
     /// @return empty when it is closed, or when there is none
     Optional<LiveAttempt> find(AttemptId id) {
         LiveAttempt attempt = live.compute(id, (key, known) -> {
-            LiveAttempt found = known != null ? known : load(key).orElse(null);
+            LiveAttempt found = known != null && !known.isDiscarded() ? known : load(key).orElse(null);
             if (found != null) {
                 found.presence().touch();
             }
@@ -62,6 +68,29 @@ final class OpenAttempts {
 
     Optional<LiveAttempt> inMemory(AttemptId id) {
         return Optional.ofNullable(live.get(id));
+    }
+
+    boolean isHeldElsewhere(AttemptId id) {
+        return around.leases().isHeldElsewhere(id);
+    }
+
+    /// Returns since when the owners have had these attempts open on any server; the others are left out.
+    Map<AttemptId, Instant> ownersSince(Collection<AttemptId> ids) {
+        Map<AttemptId, Instant> since = new LinkedHashMap<>(around.leases().ownersElsewhere(ids));
+        for (AttemptId id : ids) {
+            inMemory(id)
+                    .filter(attempt -> attempt.lease().isPresent())
+                    .map(LiveAttempt::presence)
+                    .filter(Presence::isOwnerThere)
+                    .ifPresent(presence ->
+                            since.put(id, presence.ownerSince().orElseGet(around.wall()::instant)));
+        }
+        return since;
+    }
+
+    /// Stops other servers from writing these attempts. Call it in the transaction that deletes them.
+    void revokeLeases(Set<AttemptId> ids) {
+        around.leases().revoke(ids);
     }
 
     /// Takes attempts out of memory, and keeps them out while their rows are deleted. If that fails, they come back
@@ -119,6 +148,7 @@ final class OpenAttempts {
                     if (live.computeIfPresent(id, (key, same) -> same.presence().isIdle(wallNanos, IDLE) ? null : same)
                             == null) {
                         attempt.releaseMemory();
+                        around.leases().release(attempt.lease().stream().toList());
                     }
                 });
             }
@@ -132,16 +162,21 @@ final class OpenAttempts {
     }
 
     private Optional<LiveAttempt> load(AttemptId id) {
+        if (deleting.contains(id)) {
+            return Optional.empty();
+        }
+        // The attempt is read after its lease, so that nothing of a former writer is missed.
+        Optional<AttemptLease> lease = around.leases().acquire(id, Claim.IF_FREE);
         return around.attempts()
                 .find(id)
-                .filter(opening -> opening.closure().isEmpty() && !deleting.contains(id))
-                .flatMap(this::load);
+                .filter(opening -> opening.closure().isEmpty())
+                .flatMap(opening -> load(opening, lease));
     }
 
-    private Optional<LiveAttempt> load(Opening opening) {
+    private Optional<LiveAttempt> load(Opening opening, Optional<AttemptLease> lease) {
         try {
             AttemptAccess access = monitor.policy().accessTo(opening);
-            LiveAttempt attempt = reopening.of(opening, around.tasks().of(opening));
+            LiveAttempt attempt = reopening.of(opening, around.tasks().of(opening), lease);
             AccessMonitor.apply(attempt, access);
             return Optional.of(attempt);
         } catch (ProblemException gone) {

@@ -15,7 +15,9 @@ import io.faultline.workbench.model.Written;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.replay.Upgrade;
+import io.faultline.workbench.store.AttemptLease;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,40 +32,45 @@ public final class Reopening {
         this.around = around;
     }
 
-    LiveAttempt of(Opening opening, Beginning beginning) {
-        LiveAttempt attempt = new LiveAttempt(opening, beginning, around, load(opening, beginning));
+    /// Loads an attempt as its writer, or as a read-only replay if there is no lease.
+    LiveAttempt of(Opening opening, Beginning beginning, Optional<AttemptLease> lease) {
+        var attempt = new LiveAttempt(opening, beginning, around, lease.map(own -> load(opening, beginning, own)));
         attempt.interruptTasks();
         return attempt;
     }
 
-    /// Replays what is stored of an attempt.
-    public Turns.Loaded load(Opening opening, Beginning beginning) {
+    /// Replays what is stored of an attempt, and stores an upgrade under the lease if one is needed.
+    public LiveAttempt.Held load(Opening opening, Beginning beginning, AttemptLease lease) {
         AttemptId id = opening.id();
         Written written = around.lines().written(id);
         Replay.Result result = around.replay().of(beginning, written);
+        Upgrade.Done done;
+        Kept kept;
         if (result instanceof Replay.Result.Equal(var run)) {
-            Kept kept = around.attempts().kept(id, beginning, run, run.now());
+            kept = around.attempts().kept(id, beginning, run, run.now());
             if (kept.isNothing()) {
-                return loaded(opening, reckoned(id, beginning, written, run), run);
+                return held(opening, lease, reckoned(lease, beginning, written, run), run);
             }
             LOG.info(
                     "Attempt {} from model version {} is graded differently now; its earlier results are kept",
                     id,
                     opening.model());
-            return upgraded(opening, beginning, written, new Upgrade.Done(run, written.lines(), List.of()), kept);
+            done = new Upgrade.Done(run, written.lines(), List.of());
+        } else {
+            LOG.info(
+                    "Attempt {} from model version {} continues with the current model: {}",
+                    id,
+                    opening.model(),
+                    result);
+            done = Upgrade.again(around.replay(), beginning, written);
+            kept = around.attempts().kept(id, beginning, done.run(), Upgrade.WHENEVER);
         }
-        LOG.info("Attempt {} from model version {} continues with the current model: {}", id, opening.model(), result);
-        Upgrade.Done done = Upgrade.again(around.replay(), beginning, written);
-        return upgraded(
-                opening, beginning, written, done, around.attempts().kept(id, beginning, done.run(), Upgrade.WHENEVER));
-    }
-
-    private Turns.Loaded upgraded(Opening opening, Beginning beginning, Written written, Upgrade.Done done, Kept kept) {
-        return loaded(opening, Upgrade.begin(opening, beginning, written, done, kept, around), done.run());
+        List<Write> upgrade = Upgrade.begin(opening, beginning, written, done, kept, around);
+        return held(opening, lease, store(lease, upgrade), done.run());
     }
 
     /// A mark by today's way of reckoning covers those of an older one.
-    private Written reckoned(AttemptId id, Beginning beginning, Written written, Run run) {
+    private Written reckoned(AttemptLease lease, Beginning beginning, Written written, Run run) {
         if (written.reckoning() == Mark.RECKONING) {
             return written;
         }
@@ -73,14 +80,22 @@ public final class Reopening {
                 written.pace(beginning),
                 written.why(),
                 around.wall().instant());
-        around.lines().write(List.of(new Write.AddMark(id, mark)));
-        return around.lines().written(id);
+        return store(lease, List.of(new Write.AddMark(lease.attempt(), mark)));
     }
 
-    private Turns.Loaded loaded(Opening opening, Written written, Run run) {
+    private Written store(AttemptLease lease, List<Write> writes) {
+        return around.journal().inTransaction(() -> {
+            around.journal().requireLease(lease);
+            around.lines().write(writes);
+            return around.lines().written(lease.attempt());
+        });
+    }
+
+    private LiveAttempt.Held held(Opening opening, AttemptLease lease, Written written, Run run) {
         if (opening.model() != ModelVersion.CURRENT) {
             around.attempts().replayedBy(opening.id(), ModelVersion.CURRENT);
         }
-        return new Turns.Loaded(run, written, around.lines().typed(opening.id(), ConsoleLog.KEPT));
+        return new LiveAttempt.Held(
+                lease, new Turns.Loaded(run, written, around.lines().typed(opening.id(), ConsoleLog.KEPT)));
     }
 }

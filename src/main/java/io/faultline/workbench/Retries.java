@@ -79,7 +79,7 @@ final class Retries {
                 .thenApplyAsync(
                         knowledge -> {
                             try {
-                                return branch(tries, source, live.beginning(), point, knowledge);
+                                return branch(tries, source, live, point, knowledge);
                             } catch (RuntimeException | Error failure) {
                                 live.reinstate();
                                 throw failure;
@@ -89,7 +89,8 @@ final class Retries {
     }
 
     private AttemptId branch(
-            List<AttemptTry> tries, Opening source, Beginning beginning, RetryPoint point, Branch.Knowledge knowledge) {
+            List<AttemptTry> tries, Opening source, LiveAttempt current, RetryPoint point, Branch.Knowledge knowledge) {
+        Beginning beginning = current.beginning();
         // It may have been submitted since the first check. Now that it is read-only, that cannot change.
         refusal(tries).ifPresent(reason -> {
             throw new RetryRefusedException(reason);
@@ -102,6 +103,11 @@ final class Retries {
                         .toList();
         return new SeededAttempt(beginning, branch.run(), branch.lines(), branch.stretches(), typed)
                 .open(source.owner(), source.openedAt(), attempts, around, retry -> {
+                    // A server that takes the current try over later must find it replaced.
+                    current.lease()
+                            .filter(lease -> around.leases().fence(List.of(lease)).isEmpty())
+                            .orElseThrow(() -> new RetryRefusedException(
+                                    "The attempt has just been opened in another window. Try again."));
                     around.attempts()
                             .retries()
                             .add(tries, source.id(), retry, branch.run().now());

@@ -14,6 +14,8 @@ import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.model.Written;
 import io.faultline.workbench.replay.Run;
+import io.faultline.workbench.store.AttemptLease;
+import io.faultline.workbench.store.AttemptLeases.Claim;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,16 +39,17 @@ record SeededAttempt(
             Consumer<AttemptId> alsoStore) {
         Instant now = around.wall().instant();
         Mark mark = run.mark(1, lines.size(), Pace.START.paused(), Mark.Why.PACE, now);
-        AttemptId id = around.journal().inTransaction(() -> {
+        AttemptLease lease = around.journal().inTransaction(() -> {
             AttemptId added = around.attempts().add(owner, beginning, Optional.empty(), openedAt);
             around.attempts().seen(added, now);
             around.lines().write(writes(added, mark, now));
             alsoStore.accept(added);
-            return added;
+            return around.leases().acquire(added, Claim.IF_FREE).orElseThrow();
         });
+        AttemptId id = lease.attempt();
         run.keepSnapshot();
         var loaded = new Turns.Loaded(run, new Written(lines, List.of(mark), stretches), typed);
-        attempts.adopt(new LiveAttempt(around.attempts().find(id).orElseThrow(), beginning, around, loaded));
+        attempts.adopt(new LiveAttempt(around.attempts().find(id).orElseThrow(), beginning, around, Optional.of(new LiveAttempt.Held(lease, loaded))));
         return id;
     }
 

@@ -14,10 +14,10 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// How attempts at labs stand, without bringing any of them back. Whoever asks has made sure whose attempts
@@ -43,8 +43,9 @@ public final class Standings {
         if (attempts.isEmpty()) {
             return List.of();
         }
+        Set<AttemptId> present = hereSince(attempts).keySet();
         return sql.sql(COLUMNS + " where a.id in " + AttemptIds.sqlList(attempts) + " order by a.id")
-                .query(this::standing)
+                .query((row, _) -> standing(row, present))
                 .list();
     }
 
@@ -55,13 +56,10 @@ public final class Standings {
 
     /// Since when the owner of each has been in front of it; those whose owner is not are left out.
     public Map<AttemptId, Instant> hereSince(Collection<AttemptId> attempts) {
-        Map<AttemptId, Instant> since = new LinkedHashMap<>();
-        attempts.forEach(id ->
-                open.inMemory(id).flatMap(live -> live.presence().ownerSince()).ifPresent(time -> since.put(id, time)));
-        return since;
+        return open.ownersSince(attempts);
     }
 
-    private Standing standing(ResultSet row, int number) throws SQLException {
+    private static Standing standing(ResultSet row, Set<AttemptId> present) throws SQLException {
         AttemptId id = new AttemptId(row.getLong("id"));
         OffsetDateTime handedIn = row.getObject("handed_in_at", OffsetDateTime.class);
         Optional<Receipt> receipt = handedIn == null
@@ -76,7 +74,7 @@ public final class Standings {
                 row.getString("lab_hash"),
                 row.getObject("opened_at", OffsetDateTime.class).toInstant(),
                 row.getObject("last_seen_at", OffsetDateTime.class).toInstant(),
-                open.inMemory(id).filter(live -> live.presence().isOwnerThere()).isPresent(),
+                present.contains(id),
                 receipt,
                 row.getInt("earned"),
                 row.getInt("possible"),

@@ -351,16 +351,15 @@ public class Workbench {
     }
 
     private List<AttemptRow> rows(List<Opening> openings) {
-        Set<AttemptId> given = givens.of(openings.stream().map(Opening::id).toList());
+        List<AttemptId> ids = openings.stream().map(Opening::id).toList();
+        Set<AttemptId> given = givens.of(ids);
+        Set<AttemptId> present = attempts.ownersSince(ids).keySet();
         return openings.stream()
-                .map(opening -> row(opening, given.contains(opening.id())))
+                .map(opening -> row(opening, present.contains(opening.id()), given.contains(opening.id())))
                 .toList();
     }
 
-    private AttemptRow row(Opening opening, boolean given) {
-        boolean present = attempts.inMemory(opening.id())
-                .map(live -> live.presence().isOwnerThere())
-                .orElse(false);
+    private static AttemptRow row(Opening opening, boolean present, boolean given) {
         return new AttemptRow(
                 opening.id(),
                 opening.owner(),

@@ -1,5 +1,6 @@
 package io.faultline.workbench;
 
+import io.faultline.coordination.Deployment;
 import io.faultline.workbench.live.Surroundings;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -18,18 +19,26 @@ final class WorkbenchClock implements SmartLifecycle {
     private static final long COMMIT_MILLIS = 60;
     private static final long TIDY_MILLIS = 30_000;
     private static final long WATCH_MILLIS = 1_000;
+
+    /// Other servers learn who is present from a renewal, so a long lease is renewed as often.
+    private static final long LONGEST_RENEWAL_MILLIS = 2_500;
+
     private static final long LAST_SECONDS = 20;
 
     private final OpenAttempts attempts;
     private final Surroundings around;
     private final ExecutorService workers;
     private final Runnable watch;
+    private final Deployment deployment;
+    private final LeaseKeeper leases;
     private final ScheduledExecutorService ticker = Executors.newScheduledThreadPool(
-            2, Thread.ofPlatform().daemon().name("bench-clock-", 1).factory());
+            3, Thread.ofPlatform().daemon().name("bench-clock-", 1).factory());
     private volatile boolean running;
 
     /// @param watch looks whether a lab on disk has changed
-    WorkbenchClock(OpenAttempts attempts, Surroundings around, ExecutorService workers, Runnable watch) {
+    WorkbenchClock(OpenAttempts attempts, Surroundings around, ExecutorService workers, Runnable watch, Deployment deployment) {
+        this.deployment = deployment;
+        this.leases = new LeaseKeeper(attempts, around.leases());
         this.attempts = attempts;
         this.around = around;
         this.workers = workers;
@@ -46,6 +55,11 @@ final class WorkbenchClock implements SmartLifecycle {
         ticker.scheduleWithFixedDelay(
                 safely(() -> attempts.tidy(nanos())), TIDY_MILLIS, TIDY_MILLIS, TimeUnit.MILLISECONDS);
         ticker.scheduleWithFixedDelay(safely(watch), WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
+        if (deployment.shared()) {
+            around.leases().listen(leases);
+            long renewal = Math.min(deployment.lease().toMillis() / 4, LONGEST_RENEWAL_MILLIS);
+            var _ = ticker.scheduleWithFixedDelay(safely(leases::renew), renewal, renewal, TimeUnit.MILLISECONDS);
+        }
     }
 
     /// Screens are gone by now; every attempt leaves its last mark and its last view. What is being written is waited
@@ -66,6 +80,7 @@ final class WorkbenchClock implements SmartLifecycle {
             Thread.currentThread().interrupt();
         }
         around.journal().flush();
+        leases.releaseAll();
     }
 
     @Override

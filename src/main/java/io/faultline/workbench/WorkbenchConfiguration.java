@@ -1,5 +1,7 @@
 package io.faultline.workbench;
 
+import io.faultline.coordination.ChangeFeed;
+import io.faultline.coordination.Deployment;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.simulation.FabricSimulation;
 import io.faultline.workbench.library.Advisors;
@@ -15,9 +17,11 @@ import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.Wall;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Tasks;
+import io.faultline.workbench.store.AttemptLeases;
 import io.faultline.workbench.store.AttemptTables;
 import io.faultline.workbench.store.Journal;
 import io.faultline.workbench.store.JournalTables;
+import io.faultline.workbench.store.PostgresAttemptLeases;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -91,12 +95,17 @@ class WorkbenchConfiguration {
             Workers attemptWorkers,
             JdbcTemplate batches,
             PlatformTransactionManager transactions,
-            Labs labs) {
+            Labs labs,
+            Deployment deployment,
+            ChangeFeed changes) {
         JournalTables lines = new JournalTables(batches);
+        AttemptLeases leases = deployment.shared()
+                ? new PostgresAttemptLeases(JdbcClient.create(batches), deployment, changes)
+                : AttemptLeases.SINGLE_SERVER;
         return new Surroundings(
                 new Wall(clock, System::nanoTime),
                 attemptWorkers.pool(),
-                new Journal(lines, new TransactionTemplate(transactions)),
+                new Journal(lines, new TransactionTemplate(transactions), leases),
                 lines,
                 new AttemptTables(JdbcClient.create(batches)),
                 new Tasks(labs),
@@ -138,12 +147,13 @@ class WorkbenchConfiguration {
             Labs labs,
             LabProofs proofs,
             Advisors advisors,
+            Deployment deployment,
             @Value("${faultline.labs:}") String folder) {
         Runnable labWatch = folder.isBlank() ? () -> {} : new LabWatch(Path.of(folder), labs, proofs)::look;
         Runnable watch = () -> {
             labWatch.run();
             advisors.look();
         };
-        return new WorkbenchClock(attempts, benchSurroundings, attemptWorkers.pool(), watch);
+        return new WorkbenchClock(attempts, benchSurroundings, attemptWorkers.pool(), watch, deployment);
     }
 }

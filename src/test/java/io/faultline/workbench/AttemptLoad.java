@@ -1,5 +1,6 @@
 package io.faultline.workbench;
 
+import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
@@ -196,7 +197,7 @@ public final class AttemptLoad {
         TestBench bench = TestBench.on(new DataFolder(folder).url());
         ExecutorService workers = Executors.newFixedThreadPool(2);
         bench.live(workers);
-        WorkbenchClock clock = new WorkbenchClock(bench.attempts, bench.around, workers, () -> {});
+        WorkbenchClock clock = new WorkbenchClock(bench.attempts, bench.around, workers, () -> {}, Deployment.SINGLE);
         clock.start();
         long opened = System.nanoTime();
         AtomicLong views = new AtomicLong();

@@ -21,6 +21,8 @@ import io.faultline.workbench.model.Wall;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Tasks;
+import io.faultline.workbench.store.AttemptLease;
+import io.faultline.workbench.store.AttemptLeases;
 import io.faultline.workbench.store.AttemptTables;
 import io.faultline.workbench.store.Journal;
 import io.faultline.workbench.store.JournalTables;
@@ -64,7 +66,7 @@ public final class BenchRoom {
         around = new Surroundings(
                 new Wall(accounts.clock, () -> nanos),
                 Runnable::run,
-                new Journal(lines, transactions),
+                new Journal(lines, transactions, AttemptLeases.SINGLE_SERVER),
                 lines,
                 new AttemptTables(accounts.database.sql()),
                 new Tasks(labs),
@@ -144,7 +146,7 @@ public final class BenchRoom {
         writes.add(new Write.HandIn(
                 id, new Receipt("ABCD-EFGH", around.wall().instant(), SimTime.ofSeconds(MINUTES * 60))));
         around.journal()
-                .writer(id, failure -> {
+                .writer(new AttemptLease(id, 0), failure -> {
                     throw new AssertionError(failure);
                 })
                 .append(writes, () -> {});

@@ -19,6 +19,7 @@ import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.replay.Replay;
+import io.faultline.workbench.store.AttemptLease;
 import io.faultline.workbench.store.DatabaseErrors;
 import io.faultline.workbench.store.Journal;
 import java.sql.SQLException;
@@ -199,7 +200,7 @@ class JournalFailureTest {
     @Test
     void aFullQueueKeepsWhatItHasAndSuspendsTheWriterThatAddsMore() {
         List<Journal.Failure> failures = new ArrayList<>();
-        Journal.Writer writer = bench.around.journal().writer(other, failures::add);
+        Journal.Writer writer = bench.around.journal().writer(new AttemptLease(other, 0), failures::add);
         String line = "x".repeat(40_000);
         AtomicInteger acknowledged = new AtomicInteger();
 

@@ -1,5 +1,6 @@
 package io.faultline.workbench;
 
+import io.faultline.coordination.Deployment;
 import io.faultline.simulation.FabricSimulation;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Outcome;
@@ -27,7 +28,7 @@ public final class KilledBench {
         TestBench bench = TestBench.on(url);
         ExecutorService workers = Executors.newFixedThreadPool(2);
         bench.live(workers);
-        WorkbenchClock clock = new WorkbenchClock(bench.attempts, bench.around, workers, () -> {});
+        WorkbenchClock clock = new WorkbenchClock(bench.attempts, bench.around, workers, () -> {}, Deployment.SINGLE);
         clock.start();
         List<AttemptId> ids = new ArrayList<>();
         for (int i = 0; i < ATTEMPTS; i++) {

@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.coordination.Deployment;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Mark;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ class StopTest {
             for (int stop = 0; stop < 5; stop++) {
                 ExecutorService workers = Executors.newFixedThreadPool(2);
                 bench.live(workers);
-                WorkbenchClock clock = new WorkbenchClock(bench.attempts, bench.around, workers, () -> {});
+                WorkbenchClock clock = new WorkbenchClock(bench.attempts, bench.around, workers, () -> {}, Deployment.SINGLE);
                 clock.start();
                 ids.forEach(id -> bench.attempt(id).subscribe(true, view -> {}));
                 ids.forEach(id ->

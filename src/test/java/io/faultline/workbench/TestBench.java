@@ -3,6 +3,8 @@ package io.faultline.workbench;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.faultline.account.PersonId;
+import io.faultline.coordination.ChangeFeed;
+import io.faultline.coordination.Deployment;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
@@ -23,9 +25,11 @@ import io.faultline.workbench.model.Verbs;
 import io.faultline.workbench.model.Wall;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Tasks;
+import io.faultline.workbench.store.AttemptLeases;
 import io.faultline.workbench.store.AttemptTables;
 import io.faultline.workbench.store.Journal;
 import io.faultline.workbench.store.JournalTables;
+import io.faultline.workbench.store.PostgresAttemptLeases;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -57,6 +61,7 @@ public final class TestBench implements AutoCloseable {
     ScriptMemoryPool scriptMemory = ScriptMemoryPool.forHeap();
     final FailingDataSource database;
     private LabFinder labs = id -> LabLibrary.shipped().lab(id);
+    private AttemptLeases leases = AttemptLeases.SINGLE_SERVER;
     public Surroundings around;
     OpenAttempts attempts;
 
@@ -72,6 +77,15 @@ public final class TestBench implements AutoCloseable {
         return Postgres.isWanted()
                 ? new TestBench(Postgres.empty())
                 : on("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    }
+
+    /// Returns one of several servers on a PostgreSQL database.
+    static TestBench server(DataSource database, Deployment deployment, ChangeFeed changes) {
+        var bench = new TestBench(database);
+        bench.leases = new PostgresAttemptLeases(JdbcClient.create(bench.sql), deployment, changes);
+        bench.restart();
+        bench.leases.listen(new LeaseKeeper(bench.attempts, bench.leases));
+        return bench;
     }
 
     public static TestBench on(String url) {
@@ -128,7 +142,7 @@ public final class TestBench implements AutoCloseable {
         return new Surroundings(
                 new Wall(() -> MORNING.plusNanos(ticker.getAsLong()), ticker),
                 by,
-                new Journal(lines, new TransactionTemplate(new JdbcTransactionManager(database))),
+                new Journal(lines, new TransactionTemplate(new JdbcTransactionManager(database)), leases),
                 lines,
                 new AttemptTables(JdbcClient.create(sql)),
                 new Tasks(labs),

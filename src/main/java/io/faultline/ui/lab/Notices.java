@@ -117,7 +117,7 @@ final class Notices extends Div implements Pane {
                     dismissed.add(notice);
                     line.removeFromParent();
                 }));
-            case JOURNAL_LATE -> line.addClassName("late");
+            case JOURNAL_LATE, READ_ONLY_REPLAY -> line.addClassName("late");
         }
         return line;
     }

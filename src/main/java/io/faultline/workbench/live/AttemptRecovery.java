@@ -2,11 +2,13 @@ package io.faultline.workbench.live;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The state of an attempt whose memory no longer matches the database, after a rejected row or an internal error.
+/// The state of an attempt whose memory no longer matches the database, after a rejected row, an internal error or a
+/// change of its writer.
 ///
 /// ```
 /// HEALTHY ──failure──► DRAINING ──earlier entries saved──► WAITING ──reload succeeds──► HEALTHY
@@ -28,6 +30,9 @@ final class AttemptRecovery {
         ROW_REJECTED("The database rejected your last change."),
         QUEUE_FULL("Too many changes were waiting to be saved."),
         INTERNAL_ERROR("An internal error occurred and has been logged. The clock is paused."),
+        LEASE_LOST(ReadOnlyReplay.OPEN_ELSEWHERE),
+        /// A read-only replay is about to become the writer.
+        TAKING_OVER("The attempt is moving to this server. Repeat your last action."),
         /// Final: there is nothing to reload.
         DELETED("This sandbox has been deleted.");
 
@@ -37,8 +42,17 @@ final class AttemptRecovery {
             this.reason = reason;
         }
 
+        private boolean isFailure() {
+            return this == ROW_REJECTED || this == QUEUE_FULL || this == INTERNAL_ERROR;
+        }
+
+        /// Returns what the page says after the reload.
+        Optional<String> notice() {
+            return isFailure() ? Optional.of(message()) : Optional.empty();
+        }
+
         String message() {
-            if (this == DELETED) {
+            if (!isFailure()) {
                 return reason;
             }
             return reason + " The attempt continues from its last saved state, without console variables."
@@ -83,7 +97,16 @@ final class AttemptRecovery {
     /// Fails the requests that are still open, since everything that can be saved has been, and plans the reload.
     void drained(Cause why, long now) {
         List.copyOf(requests.values()).forEach(request -> request.completeExceptionally(new NotSavedException(why)));
-        plan(now);
+        if (why == Cause.LEASE_LOST) {
+            planAfter(0, now);
+        } else {
+            plan(now);
+        }
+    }
+
+    /// Plans the next reload without a growing delay, because the attempt itself is not at fault.
+    void planAfter(long nanos, long now) {
+        reloadAt = now + nanos;
     }
 
     /// Plans the next reload.

@@ -46,6 +46,15 @@ public final class ConsoleLog {
         return entry;
     }
 
+    /// Adds a stored entry under the next number, and shows it at once.
+    void addWithoutOutput(ConsoleEntry stored) {
+        append(new ConsoleEntry(++number, stored.at(), stored.typed(), Optional.empty()));
+        committed = number;
+        if (entries.size() > KEPT) {
+            characters -= entries.removeFirst().characters();
+        }
+    }
+
     /// Returns the index of the entry to drop. Script steps without output go first, so that a long loop does not
     /// displace the earlier commands.
     private int oldestDispensable() {

@@ -3,6 +3,7 @@ package io.faultline.workbench.live;
 import io.faultline.workbench.model.Wall;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Tasks;
+import io.faultline.workbench.store.AttemptLeases;
 import io.faultline.workbench.store.AttemptTables;
 import io.faultline.workbench.store.Journal;
 import io.faultline.workbench.store.JournalTables;
@@ -24,6 +25,10 @@ public record Surroundings(
         ScriptScheduler scheduler,
         ScriptMemoryPool scriptMemory) {
     private static final Logger LOG = LoggerFactory.getLogger(Surroundings.class);
+
+    public AttemptLeases leases() {
+        return journal.leases();
+    }
 
     /// Runs a write outside the journal that an attempt can do without. It is skipped during an outage.
     void writeIfPossible(Runnable write) {

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /// What an attempt does when its mailbox lets it: one turn after the other, each from one thread. Time comes first,
 /// then what was asked for, then whoever must be told.
-public final class Turns {
+public final class Turns implements AttemptRole {
     private static final long UNWATCHED = 60 * Slots.SECOND;
     private static final Logger LOG = LoggerFactory.getLogger(Turns.class);
 
@@ -98,8 +98,8 @@ public final class Turns {
     /// What came out of the journal.
     public record Loaded(Run run, Written written, List<ConsoleEntry> typed) {}
 
-    /// Where upgrades led it elsewhere, in order.
-    List<Stretch> stretches() {
+    @Override
+    public List<Stretch> stretches() {
         return written.stretches();
     }
 
@@ -107,13 +107,13 @@ public final class Turns {
         return lab;
     }
 
-    /// Only inside a turn.
-    Run run() {
+    @Override
+    public Run run() {
         return run;
     }
 
-    /// When there is something to do next, if nobody asks for anything.
-    long dueAt() {
+    @Override
+    public long dueAt() {
         return dueAt;
     }
 
@@ -204,9 +204,9 @@ public final class Turns {
         around.writeIfPossible(() -> around.attempts().keep(opening.id(), Keepsake.of(run)));
     }
 
-    /// Says that the attempt was reloaded, and why.
-    void reloaded(String message) {
-        notices.add(Notice.Kind.RELOADED, run.now(), message);
+    /// Shows the reloaded attempt in full, with the reason if there is one to give.
+    void reloaded(Optional<String> reason) {
+        reason.ifPresent(message -> notices.add(Notice.Kind.RELOADED, run.now(), message));
         showing.audience().refresh();
         showing.answered();
     }
@@ -224,7 +224,8 @@ public final class Turns {
         }
     }
 
-    void turn(Runnable letter) {
+    @Override
+    public void turn(Runnable letter) {
         long wall = around.wall().nanos();
         followGate(wall);
         SimTime target = pacer.target(run.now(), wall);

@@ -30,6 +30,8 @@ public record Notice(Kind kind, SimTime at, String text) {
         DEADLINE,
         /// A command was not run, because it would have forfeited a prediction.
         PREDICTION,
+        /// Another server writes the attempt, and this one replays its journal.
+        READ_ONLY_REPLAY,
         /// A later try has replaced this one.
         REPLACED;
 

@@ -3,6 +3,7 @@ package io.faultline.workbench.replay;
 import io.faultline.grading.Kept;
 import io.faultline.kernel.SimTime;
 import io.faultline.rehearsal.WayOn;
+import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
@@ -46,8 +47,8 @@ public final class Upgrade {
         return new Done(upgrade.run(written.end()), List.copyOf(upgrade.lines), List.copyOf(upgrade.left));
     }
 
-    /// Begins the stretch, with what the attempt had earned and `done` does not.
-    public static Written begin(
+    /// Returns the writes that begin the stretch, with what the attempt had earned and `done` does not.
+    public static List<Write> begin(
             Opening opening, Beginning beginning, Written written, Done done, Kept earned, Surroundings around) {
         AttemptId id = opening.id();
         Kept kept = earned.withStuck(stuck(beginning, written.with(done.lines()), earned, around));
@@ -65,19 +66,9 @@ public final class Upgrade {
                 around.wall().instant(),
                 kept,
                 around.attempts().keepsake(id).orElse(Keepsake.NOTHING));
-        around.lines()
-                .write(List.of(
-                        new Write.BeginStretch(id, stretch, done.left()),
-                        new Write.AddMark(
-                                id,
-                                done.run()
-                                        .mark(
-                                                mark,
-                                                lines,
-                                                written.pace(beginning),
-                                                written.why(),
-                                                around.wall().instant()))));
-        return around.lines().written(id);
+        Mark first = done.run()
+                .mark(mark, lines, written.pace(beginning), written.why(), around.wall().instant());
+        return List.of(new Write.BeginStretch(id, stretch, done.left()), new Write.AddMark(id, first));
     }
 
     /// Open tasks that nobody can do any more from where the attempt stands now.

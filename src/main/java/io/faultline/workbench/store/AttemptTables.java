@@ -97,6 +97,14 @@ public final class AttemptTables {
                 .optional();
     }
 
+    /// Returns whether a later try has replaced an attempt; empty if it is deleted, closed or has another owner.
+    public Optional<Boolean> isReplaced(AttemptId id, PersonId owner) {
+        return sql.sql("select replaced from attempt where id = ? and owner_id = ? and closed_at is null")
+                .params(id.value(), owner.value())
+                .query(Boolean.class)
+                .optional();
+    }
+
     public List<Opening> of(PersonId owner) {
         return sql.sql(COLUMNS + " where owner_id = :owner and " + LISTED + " order by last_seen_at desc, id desc")
                 .param("owner", owner.value())

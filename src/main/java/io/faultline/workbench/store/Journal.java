@@ -1,6 +1,5 @@
 package io.faultline.workbench.store;
 
-import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.StorableText;
 import io.faultline.workbench.model.Write;
 import java.util.ArrayList;
@@ -9,19 +8,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Group commit over all attempts: what came since the last commit is one transaction, and only then is it
 /// acknowledged. A single row a commit costs H2 a whole chunk of 14.6 kB; a group costs hardly more.
 ///
 /// While the database is unavailable, the group is retried with a growing delay. When it rejects a row, the group is
-/// split: only the [Writer] of that row fails, from that row on.
+/// split: only the [Writer] of that row fails, from that row on. Every transaction first checks and locks the leases
+/// of its writers, and leaves out those that have lost theirs.
 public final class Journal {
     /// The estimated size of all entries that may wait.
     public static final long CAPACITY_BYTES = 32 << 20;
@@ -33,14 +35,18 @@ public final class Journal {
 
     private final JournalTables tables;
     private final TransactionTemplate transactions;
+    private final AttemptLeases leases;
+    private final JournalStatistics statistics = new JournalStatistics();
     private final Object committing = new Object();
     private List<Entry> open = new ArrayList<>();
+    private List<Entry> taken = List.of();
     private long openBytes;
     private int backoff;
     private int skips;
     private volatile boolean late;
 
-    public Journal(JournalTables tables, TransactionTemplate transactions) {
+    public Journal(JournalTables tables, TransactionTemplate transactions, AttemptLeases leases) {
+        this.leases = leases;
         this.tables = tables;
         this.transactions = transactions;
     }
@@ -48,27 +54,32 @@ public final class Journal {
     /// Why a writer failed.
     public enum Failure {
         ROW_REJECTED,
-        QUEUE_FULL
+        QUEUE_FULL,
+        LEASE_LOST
     }
 
     /// Appends the entries of one attempt in memory. They are stored in order and without gaps: after one has failed,
     /// the later ones are discarded, and none of them is acknowledged.
     public final class Writer {
-        private final AttemptId attempt;
+        private final AttemptLease lease;
         private final Consumer<Failure> onFailure;
         private volatile boolean closed;
         private volatile boolean rejected;
 
-        private Writer(AttemptId attempt, Consumer<Failure> onFailure) {
-            this.attempt = attempt;
+        private Writer(AttemptLease lease, Consumer<Failure> onFailure) {
+            this.lease = lease;
             this.onFailure = onFailure;
+        }
+
+        public AttemptLease lease() {
+            return lease;
         }
 
         /// @param committed called once the writes have been committed
         public void append(List<Write> writes, Runnable committed) {
             if (!closed && !offer(new Entry(this, writes, committed, false))) {
                 closed = true;
-                LOG.warn("The queue of unsaved changes is full; attempt {} is suspended", attempt);
+                LOG.warn("The queue of unsaved changes is full; attempt {} is suspended", lease.attempt());
                 onFailure.accept(Failure.QUEUE_FULL);
             }
         }
@@ -94,6 +105,7 @@ public final class Journal {
         final Runnable committed;
         final boolean last;
         final long bytes;
+        final long queuedAt = System.nanoTime();
         /// A commit with this entry failed, but the database may have completed it.
         boolean inDoubt;
 
@@ -112,8 +124,36 @@ public final class Journal {
     }
 
     /// @param onFailure called from any thread when the writer accepts no more entries
-    public Writer writer(AttemptId attempt, Consumer<Failure> onFailure) {
-        return new Writer(attempt, onFailure);
+    public Writer writer(AttemptLease lease, Consumer<Failure> onFailure) {
+        return new Writer(lease, onFailure);
+    }
+
+    public AttemptLeases leases() {
+        return leases;
+    }
+
+    public JournalStatistics statistics() {
+        return statistics;
+    }
+
+    /// Returns the number of entries that have not been saved.
+    public synchronized int queueLength() {
+        return taken.size() + open.size();
+    }
+
+    /// Returns the age of the oldest entry that has not been saved; 0 if there is none.
+    public synchronized long lagNanos() {
+        List<Entry> oldest = taken.isEmpty() ? open : taken;
+        return oldest.isEmpty() ? 0 : System.nanoTime() - oldest.getFirst().queuedAt;
+    }
+
+    /// Checks a lease in the current transaction, which must write outside the queue.
+    ///
+    /// @throws ConcurrencyFailureException if another server has taken the attempt over
+    public void requireLease(AttemptLease lease) {
+        if (!leases.fence(List.of(lease)).isEmpty()) {
+            throw new ConcurrencyFailureException("Attempt " + lease.attempt() + " has moved to another server.");
+        }
     }
 
     /// Runs writes that must be stored together, outside the queue.
@@ -146,14 +186,21 @@ public final class Journal {
             if (group.isEmpty()) {
                 return;
             }
+            long started = System.nanoTime();
             try {
                 store(group);
+                statistics.commitDuration().record(System.nanoTime() - started);
                 recovered();
             } catch (RuntimeException | Error outage) {
                 unavailable(outage);
             } finally {
                 finish(group);
             }
+            leases.announce(group.stream()
+                    .filter(entry -> entry.done && !entry.discarded && !entry.writes.isEmpty())
+                    .map(entry -> entry.writer.lease.attempt())
+                    .distinct()
+                    .toList());
         }
     }
 
@@ -187,7 +234,7 @@ public final class Journal {
             // In an outage even an empty transaction is tried, since its success is reported as the recovery.
             if (!wanted.isEmpty() || late) {
                 transactions.executeWithoutResult(_ -> {
-                    writeRows(wanted);
+                    writeRows(withValidLeases(wanted));
                     reachedCommit[0] = true;
                 });
             }
@@ -205,6 +252,19 @@ public final class Journal {
         return Optional.empty();
     }
 
+    private List<Entry> withValidLeases(List<Entry> entries) {
+        Set<AttemptLease> lost =
+                leases.fence(entries.stream().map(entry -> entry.writer.lease).toList());
+        for (Entry entry : entries) {
+            if (lost.contains(entry.writer.lease)) {
+                fail(entry.writer, Failure.LEASE_LOST);
+            }
+        }
+        return entries.stream()
+                .filter(entry -> !lost.contains(entry.writer.lease))
+                .toList();
+    }
+
     private void writeRows(List<Entry> entries) {
         List<Write> certain = new ArrayList<>();
         for (Entry entry : entries) {
@@ -218,15 +278,19 @@ public final class Journal {
     }
 
     private static void reject(Entry entry, Throwable error) {
-        Writer writer = entry.writer;
         entry.done = true;
         entry.discarded = true;
+        if (!entry.writer.rejected) {
+            String reason = StorableText.clean(String.valueOf(NestedExceptionUtils.getMostSpecificCause(error)), 500);
+            LOG.error("The database rejected a row of attempt {}: {}", entry.writer.lease.attempt(), reason);
+            fail(entry.writer, Failure.ROW_REJECTED);
+        }
+    }
+
+    private static void fail(Writer writer, Failure failure) {
         if (!writer.rejected) {
-            writer.rejected = true;
-            writer.closed = true;
-            String reason = String.valueOf(NestedExceptionUtils.getMostSpecificCause(error));
-            LOG.error("The database rejected a row of attempt {}: {}", writer.attempt, StorableText.clean(reason, 500));
-            run(() -> writer.onFailure.accept(Failure.ROW_REJECTED));
+            writer.discard();
+            run(() -> writer.onFailure.accept(failure));
         }
     }
 
@@ -261,11 +325,13 @@ public final class Journal {
     private synchronized List<Entry> take() {
         List<Entry> group = open;
         open = new ArrayList<>();
+        taken = group;
         return group;
     }
 
     private void finish(List<Entry> group) {
         synchronized (this) {
+            taken = List.of();
             open.addAll(0, group.stream().filter(entry -> !entry.done).toList());
             group.forEach(entry -> openBytes -= entry.done ? entry.bytes : 0);
         }

@@ -11,6 +11,7 @@ import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Receipt;
 import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.StorableText;
+import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.model.Written;
 import java.sql.ResultSet;
@@ -28,7 +29,7 @@ public final class JournalTables {
     private static final int LONGEST_FAULT = 2_000;
     private static final int LONGEST_TYPED = 100_000;
     private static final Outcome INTERRUPTED =
-            new Outcome.Told("The script was interrupted by a server restart and does not resume automatically.");
+            new Outcome.Told("The script was interrupted by a server restart or a move to another server, and does not resume automatically.");
 
     private final JdbcClient sql;
     private final JdbcTemplate batches;
@@ -40,34 +41,57 @@ public final class JournalTables {
         this.stretches = new StretchTables(sql);
     }
 
+    /// Reads the marks first, so that the lines cover them even while another server writes.
     public Written written(AttemptId attempt) {
-        return new Written(lines(attempt), marks(attempt), stretches.of(attempt));
+        List<Mark> marks = marks(attempt);
+        List<Stretch> begun = stretches.of(attempt);
+        return new Written(lines(attempt), marks, begun);
     }
 
     public List<JournalLine> lines(AttemptId attempt) {
-        return sql.sql(
-                        "select seq, at_micros, kind, line, spoiled from attempt_line where attempt_id = :id order by seq")
+        return linesAfter(attempt, 0);
+    }
+
+    public List<JournalLine> linesAfter(AttemptId attempt, long seq) {
+        return sql.sql("""
+                        select seq, at_micros, kind, line, spoiled from attempt_line
+                        where attempt_id = :id and seq > :seq order by seq""")
                 .param("id", attempt.value())
+                .param("seq", seq)
                 .query(JournalTables::line)
                 .list();
     }
 
     public List<Mark> marks(AttemptId attempt) {
+        return marks(attempt, "").list();
+    }
+
+    public Optional<Mark> lastMark(AttemptId attempt) {
+        return marks(attempt, " desc fetch first 1 rows only").optional();
+    }
+
+    private JdbcClient.MappedQuerySpec<Mark> marks(AttemptId attempt, String limit) {
         return sql.sql("""
                         select mark_no, at_micros, line_count, event_count, fingerprint, reckoning, speed, running, why,
                         marked_at
-                        from attempt_mark where attempt_id = :id order by mark_no""")
+                        from attempt_mark where attempt_id = :id order by mark_no""" + limit)
                 .param("id", attempt.value())
-                .query(JournalTables::mark)
-                .list();
+                .query(JournalTables::mark);
     }
 
     /// The last of what was typed, oldest first.
     public List<ConsoleEntry> typed(AttemptId attempt, int most) {
+        return typedAfter(attempt, 0, most);
+    }
+
+    /// Returns the newest console entries with a number above the given one, oldest first.
+    public List<ConsoleEntry> typedAfter(AttemptId attempt, long after, int most) {
         List<ConsoleEntry> found = sql.sql("""
                         select typed_no, at_micros, typed, unfinished from attempt_typed
-                        where attempt_id = :id order by typed_no desc fetch first :most rows only""")
+                        where attempt_id = :id and typed_no > :after
+                        order by typed_no desc fetch first :most rows only""")
                 .param("id", attempt.value())
+                .param("after", after)
                 .param("most", most)
                 .query((row, number) -> new ConsoleEntry(
                         row.getLong("typed_no"),
