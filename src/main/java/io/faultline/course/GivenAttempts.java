@@ -27,8 +27,8 @@ final class GivenAttempts implements Givens {
         }
         return new HashSet<>(sql.sql("""
                         select t.attempt_id from assigned_attempt t join assignment a on a.id = t.assignment_id
-                        where t.attempt_id in (:ids) and a.taken_back_at is null""")
-                .param("ids", attempts.stream().map(AttemptId::value).toList())
+                        where t.attempt_id = any(:ids) and a.taken_back_at is null""")
+                .param("ids", attempts.stream().map(AttemptId::value).toArray(Long[]::new))
                 .query((row, number) -> new AttemptId(row.getLong("attempt_id")))
                 .list());
     }

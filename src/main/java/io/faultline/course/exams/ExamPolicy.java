@@ -82,12 +82,14 @@ public final class ExamPolicy implements AttemptPolicy {
                 .toList();
         Map<AttemptId, Assigned> assigned = new HashMap<>();
         for (var ids : Chunks.of(labAttempts)) {
+            // With a join on `attempt`, PostgreSQL tends to read that table from its first row.
+            Long[] array = ids.toArray(Long[]::new);
             sql.sql("""
                             select t.attempt_id, t.assignment_id, t.learner_id, t.attempt_no, t.opened_at,
-                              p.handed_in_at, c.archived_at, c.deleted_at
-                            from assigned_attempt t join attempt p on p.id = t.attempt_id
+                              (select p.handed_in_at from attempt p where p.id = t.attempt_id) as handed_in_at,
+                            c.archived_at, c.deleted_at from assigned_attempt t
                             join assignment a on a.id = t.assignment_id join course_class c on c.id = a.class_id
-                            where t.attempt_id in (:ids) and a.taken_back_at is null""").param("ids", ids).query(row -> {
+                            where t.attempt_id = any(:ids) and a.taken_back_at is null""").param("ids", array).query(row -> {
                 var attempt = AssignedAttempts.attempt(row, 0);
                 assigned.put(
                         attempt.id(),

@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /// Reads the [ExamSchedule] of assignments.
 @Component
@@ -46,6 +48,11 @@ public final class ExamSchedules {
 
     private ExamSchedule read(Assignment assignment, Optional<PersonId> learner) {
         Instant now = clock.instant();
+        return read(assignment, learner, now, () -> heartbeat.downtime(now));
+    }
+
+    private ExamSchedule read(
+            Assignment assignment, Optional<PersonId> learner, Instant now, Supplier<Stoppages> downtime) {
         if (assignment.mode() != Mode.EXAM) {
             return new ExamSchedule(
                     assignment, Optional.empty(), Map.of(), Map.of(), List.of(), new Stoppages(List.of()), now);
@@ -56,18 +63,20 @@ public final class ExamSchedules {
                 tables.extraTime(assignment.classId()),
                 tables.attemptLimits(assignment.id(), learner),
                 tables.pauses(assignment.id()),
-                heartbeat.downtime(now),
+                downtime.get(),
                 now);
     }
 
     /// Returns what the dates and limits allow in attempts now, with a few queries per assignment.
     public Map<AttemptId, AttemptAccess> accessTo(List<AssignedAttempt> attempts) {
+        Instant now = clock.instant();
+        Supplier<Stoppages> downtime = SingletonSupplier.of(() -> heartbeat.downtime(now));
         Map<AttemptId, AttemptAccess> access = new HashMap<>();
         attempts.stream()
                 .collect(Collectors.groupingBy(AssignedAttempt::assignment))
                 .forEach((id, group) -> assignments.findEvenIfRemoved(id).ifPresent(assignment -> {
-                    var schedule =
-                            group.size() == 1 ? of(assignment, group.getFirst().learner()) : of(assignment);
+                    var learner = Optional.of(group.getFirst().learner()).filter(_ -> group.size() == 1);
+                    var schedule = read(assignment, learner, now, downtime);
                     var allowances = assignments.allowances(id).stream()
                             .collect(Collectors.toMap(Allowance::learner, Function.identity()));
                     for (AssignedAttempt attempt : group) {

@@ -47,12 +47,14 @@ final class RestrictionQuery {
         Map<PersonId, Restrictions> restrictions = new HashMap<>();
         if (!sources.isEmpty()) {
             for (var ids : Chunks.of(people.stream().map(PersonId::value).toList())) {
-                var guests = pairs("select id, id from person where role = 'GUEST' and id in (:ids)", ids);
-                var classes = pairs("select person_id, class_id from enrolment where person_id in (:ids)", ids);
+                var guests = pairs("select id, id from person where role = 'GUEST' and id = any(:ids)", ids);
+                var classes = pairs("select person_id, class_id from enrolment where person_id = any(:ids)", ids);
+                // Practice in Exam mode gives 0, which is no assignment. A join would read all past attempts.
                 var sitting = pairs("""
-                        select t.learner_id, t.assignment_id from assigned_attempt t
-                        join attempt p on p.id = t.attempt_id
-                        where t.learner_id in (:ids) and t.collected_at is null and p.handed_in_at is null""", ids);
+                        select p.owner_id, coalesce((select t.assignment_id from assigned_attempt t
+                            where t.attempt_id = p.id and t.collected_at is null), 0)
+                        from attempt p
+                        where p.owner_id = any(:ids) and p.mode = 'EXAM' and p.handed_in_at is null""", ids);
                 ids.forEach(id -> restrictions.put(
                         new PersonId(id),
                         of(
@@ -115,7 +117,7 @@ final class RestrictionQuery {
     /// Groups the second column of a query by its first.
     private Map<Long, Set<Long>> pairs(String query, List<Long> ids) {
         Map<Long, Set<Long>> pairs = new HashMap<>();
-        sql.sql(query).param("ids", ids).query(row -> {
+        sql.sql(query).param("ids", ids.toArray(Long[]::new)).query(row -> {
             pairs.computeIfAbsent(row.getLong(1), _ -> new HashSet<>()).add(row.getLong(2));
         });
         return pairs;
