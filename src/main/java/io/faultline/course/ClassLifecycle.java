@@ -18,6 +18,7 @@ import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.ClassName;
+import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.ClassResult;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
@@ -29,6 +30,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.springframework.stereotype.Service;
 
@@ -96,29 +98,20 @@ public class ClassLifecycle {
     /// Lets learners join and start assignments again.
     @ForInstructors
     public void reopen(ClassId id) {
-        var courseClass = teaching.own(id, MANAGE);
-        if (!courseClass.isOpen()) {
-            changeState(courseClass, "closed", "open", () -> settings.reopen(id));
-        }
+        changeState(id, MANAGE, found -> !found.isOpen(), "open", () -> settings.reopen(id));
     }
 
     /// Closes a class and makes it read-only. Nothing is deleted.
     @ForInstructors
     public void archive(ClassId id) {
-        var courseClass = teaching.own(id, ADMINISTER);
-        if (!courseClass.isArchived()) {
-            String before = courseClass.isOpen() ? "open" : "closed";
-            changeState(courseClass, before, "archived", () -> settings.archive(id, clock.instant()));
-        }
+        changeState(
+                id, ADMINISTER, found -> !found.isArchived(), "archived", () -> settings.archive(id, clock.instant()));
     }
 
     /// Takes a class out of the archive. It stays closed.
     @ForInstructors
     public void restore(ClassId id) {
-        var courseClass = teaching.own(id, ADMINISTER);
-        if (courseClass.isArchived()) {
-            changeState(courseClass, "archived", "closed", () -> settings.restore(id));
-        }
+        changeState(id, ADMINISTER, CourseClass::isArchived, "closed", () -> settings.restore(id));
     }
 
     /// Creates a class that the caller owns, with the assignments and settings of another one, and without its
@@ -134,7 +127,8 @@ public class ClassLifecycle {
             throw new IllegalArgumentException("Dates can move by at most " + ClassCopyPlan.MAX_DAYS + " days.");
         }
         PersonId caller = current.require().id();
-        CourseId course = courses.ensureCourse(caller, clock.instant()).id();
+        CourseId course = audit.change(source.course(), () -> courses.ensureCourse(caller, clock.instant()))
+                .id();
         return audit.change(course, () -> {
             if (settings.isNameTaken(course, name.get())) {
                 return new ClassResult.NameTaken();
@@ -165,10 +159,16 @@ public class ClassLifecycle {
         return copies.size();
     }
 
-    private void changeState(CourseClass courseClass, String before, String after, Runnable change) {
-        audit.change(courseClass.course(), () -> {
-            change.run();
-            log(courseClass, AuditKind.CLASS_CHANGED, before, after);
+    /// Reads the class again under the lock of its course, so that concurrent changes see each other.
+    private void changeState(
+            ClassId id, ClassPermission permission, Predicate<CourseClass> applies, String after, Runnable change) {
+        audit.change(teaching.own(id, permission).course(), () -> {
+            var courseClass = teaching.own(id, permission);
+            if (applies.test(courseClass)) {
+                change.run();
+                String before = courseClass.isArchived() ? "archived" : courseClass.isOpen() ? "open" : "closed";
+                log(courseClass, AuditKind.CLASS_CHANGED, before, after);
+            }
             return after;
         });
     }

@@ -1,5 +1,6 @@
 package io.faultline.course;
 
+import io.faultline.coordination.JobLocks;
 import io.faultline.course.access.PeriodicJob;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -10,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.util.ClassUtils;
 
 /// Resumes the regrades that a restart interrupted, and runs every [PeriodicJob].
 final class CourseClock implements SmartLifecycle {
@@ -19,21 +21,26 @@ final class CourseClock implements SmartLifecycle {
 
     private final List<PeriodicJob> jobs;
     private final RegradeRunner regrades;
+    private final JobLocks locks;
     private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("course-clock").factory());
     private volatile boolean running;
 
-    CourseClock(List<PeriodicJob> jobs, RegradeRunner regrades) {
+    CourseClock(List<PeriodicJob> jobs, RegradeRunner regrades, JobLocks locks) {
         this.jobs = jobs;
         this.regrades = regrades;
+        this.locks = locks;
     }
 
     @Override
     public void start() {
         running = true;
-        regrades.resume();
-        rounds.scheduleWithFixedDelay(
-                () -> jobs.forEach(CourseClock::run), EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
+        run(regrades);
+        rounds.scheduleWithFixedDelay(this::runJobs, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
+    }
+
+    void runJobs() {
+        jobs.forEach(this::run);
     }
 
     @Override
@@ -47,16 +54,18 @@ final class CourseClock implements SmartLifecycle {
         return running;
     }
 
-    private static void run(PeriodicJob job) {
+    private void run(PeriodicJob job) {
+        String name = ClassUtils.getUserClass(job).getSimpleName();
         try {
-            job.runPeriodically();
+            if (job.runsOnEveryServer()) {
+                job.runPeriodically();
+            } else {
+                var _ = locks.runExclusively(name, job::runPeriodically);
+            }
         } catch (DataAccessResourceFailureException | CannotCreateTransactionException outage) {
-            LOG.debug(
-                    "{} will run again when the database is available",
-                    job.getClass().getSimpleName(),
-                    outage);
+            LOG.debug("{} will run again when the database is available", name, outage);
         } catch (Throwable fault) {
-            LOG.error("{} failed and will be retried", job.getClass().getSimpleName(), fault);
+            LOG.error("{} failed and will be retried", name, fault);
         }
     }
 }

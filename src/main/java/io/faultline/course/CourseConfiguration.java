@@ -1,5 +1,6 @@
 package io.faultline.course;
 
+import io.faultline.coordination.JobLocks;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
@@ -48,11 +49,12 @@ import org.springframework.core.env.Environment;
 class CourseConfiguration {
 
     @Bean
-    RegradeRunner regradeRunner(RegradeTables tables, Regrader regrader, Labs labs) {
+    RegradeRunner regradeRunner(RegradeTables tables, Regrader regrader, Labs labs, JobLocks locks) {
         return new RegradeRunner(
                 tables,
                 regrader,
                 labs,
+                locks,
                 work -> Thread.ofVirtual().name("regrade").start(work));
     }
 

@@ -97,7 +97,8 @@ public class Courses {
             return new ClassResult.NameTaken();
         }
         try {
-            return new ClassResult.Created(tables.addClass(course, name, freshCode(), clock.instant()));
+            return new ClassResult.Created(
+                    audit.change(course, () -> tables.addClass(course, name, freshCode(), clock.instant())));
         } catch (DuplicateKeyException somebodyWasQuicker) {
             return new ClassResult.NameTaken();
         }
@@ -120,14 +121,14 @@ public class Courses {
     /// Nobody new may join, and no new attempts start; whoever is in stays in.
     @ForInstructors
     public void close(ClassId id) {
-        var own = teaching.own(id, MANAGE);
-        if (own.isOpen()) {
-            audit.change(own.course(), () -> {
+        audit.change(teaching.own(id, MANAGE).course(), () -> {
+            var own = teaching.own(id, MANAGE);
+            if (own.isOpen()) {
                 tables.close(id, clock.instant());
                 audit.append(own, new Note(AuditKind.CLASS_CHANGED, AuditSubject.NONE, "open", "closed", ""));
-                return id;
-            });
-        }
+            }
+            return id;
+        });
     }
 
     /// Puts the name of a learner right, who signs in with the new one from then on.

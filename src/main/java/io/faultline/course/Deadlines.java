@@ -7,7 +7,10 @@ import io.faultline.workbench.Collector;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +26,9 @@ final class Deadlines implements PeriodicJob {
     private final Collector collector;
     private final InstantSource clock;
 
+    /// The attempt at which the previous run stopped.
+    private long lastTried;
+
     Deadlines(AssignedAttempts attempts, ExamSchedules schedules, Collector collector, InstantSource clock) {
         this.attempts = attempts;
         this.schedules = schedules;
@@ -30,18 +36,26 @@ final class Deadlines implements PeriodicJob {
         this.clock = clock;
     }
 
-    /// To be called now and then. Returns at once; what is handed in is in the journal a moment later.
+    /// Submits a limited number of attempts; they are in the journal a moment later. An attempt that another server
+    /// holds stays due until that server submits it or loses it, so each run continues where the last one stopped.
     @Override
     public void runPeriodically() {
-        var due = new ArrayList<AttemptId>();
-        schedules.accessTo(attempts.closing(clock.instant())).forEach((id, access) -> {
-            if (access.state() == AttemptAccess.State.TIME_UP) {
-                due.add(id);
-            }
-        });
+        submitDue(AT_ONCE, this::collect);
+    }
+
+    /// Passes the attempts that are due to `submit`, until it has returned true for `limit` of them.
+    void submitDue(int limit, Predicate<AttemptId> submit) {
+        long after = lastTried;
+        List<AttemptId> due = schedules.accessTo(attempts.closing(clock.instant())).entrySet().stream()
+                .filter(entry -> entry.getValue().state() == AttemptAccess.State.TIME_UP)
+                .map(Map.Entry::getKey)
+                .sorted(Comparator.comparing((AttemptId id) -> id.value() <= after)
+                        .thenComparingLong(AttemptId::value))
+                .toList();
         int submitted = 0;
-        for (int i = 0; i < due.size() && submitted < AT_ONCE; i++) {
-            submitted += collect(due.get(i)) ? 1 : 0;
+        for (int i = 0; i < due.size() && submitted < limit; i++) {
+            lastTried = due.get(i).value();
+            submitted += submit.test(due.get(i)) ? 1 : 0;
         }
     }
 

@@ -11,6 +11,7 @@ import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// Makes a course with one class on first start, so that a stranger can join within a minute, and prints its code.
 /// A join code is written on blackboards: it is no secret, and each start prints it while the class is open.
@@ -22,12 +23,19 @@ final class FirstClass implements ApplicationRunner {
 
     private final CourseTables tables;
     private final FirstInstructor instructor;
+    private final TransactionOperations transactions;
     private final RandomGenerator random;
     private final InstantSource clock;
 
-    FirstClass(CourseTables tables, FirstInstructor instructor, RandomGenerator random, InstantSource clock) {
+    FirstClass(
+            CourseTables tables,
+            FirstInstructor instructor,
+            TransactionOperations transactions,
+            RandomGenerator random,
+            InstantSource clock) {
         this.tables = tables;
         this.instructor = instructor;
+        this.transactions = transactions;
         this.random = random;
         this.clock = clock;
     }
@@ -36,8 +44,9 @@ final class FirstClass implements ApplicationRunner {
     public void run(ApplicationArguments arguments) {
         var owner = instructor.id();
         if (tables.coursesOf(owner).isEmpty()) {
-            var course = tables.ensureCourse(owner, clock.instant());
-            tables.addClass(course.id(), "First class", tables.freshCode(random), clock.instant());
+            transactions.executeWithoutResult(_ -> tables.addFirstCourse(owner, clock.instant())
+                    .ifPresent(course ->
+                            tables.addClass(course.id(), "First class", tables.freshCode(random), clock.instant())));
         }
         tables.classesTaughtBy(owner).stream()
                 .filter(CourseClass::isOpen)

@@ -118,11 +118,11 @@ public class Gradebook {
     @ForInstructors
     public ReleaseResult release(AssignmentId id) {
         var own = teaching.own(id, MANAGE);
-        if (own.assignment().isReleased()) {
-            return new ReleaseResult.Refused("The grades have already been released.");
-        }
         long waiting = queues(id).stream().mapToLong(MarkingQueue::unmarked).sum();
         return audit.change(own.course(), () -> {
+            if (teaching.own(id, MANAGE).assignment().isReleased()) {
+                return new ReleaseResult.Refused("The grades have already been released.");
+            }
             var now = clock.instant();
             assignments.release(id, Optional.of(now));
             var note = waiting == 0 ? "" : waiting + " answers unread";
@@ -139,10 +139,10 @@ public class Gradebook {
         if (fault.isPresent()) {
             return new ReleaseResult.Refused(fault.get());
         }
-        if (!own.assignment().isReleased()) {
-            return new ReleaseResult.Refused("The grades have not been released.");
-        }
         return audit.change(own.course(), () -> {
+            if (!teaching.own(id, MANAGE).assignment().isReleased()) {
+                return new ReleaseResult.Refused("The grades have not been released.");
+            }
             assignments.release(id, Optional.empty());
             audit.append(own.course(), new Note(AuditKind.RELEASE_TAKEN_BACK, AuditSubject.of(id), "", "", reason));
             return new ReleaseResult.Done(assignments.find(id).orElseThrow(), 0);

@@ -68,19 +68,28 @@ public class GuestAccess {
         return tables.setting().orElse(byDefault.enabled());
     }
 
-    /// Creates a guest. Synchronized, so that concurrent requests cannot exceed [#MAX_GUESTS].
+    /// Creates a guest.
     ///
     /// @param address the client's address, for the rate limit
     @ForAnyone
-    public synchronized GuestResult start(String address) {
+    public GuestResult start(String address) {
         if (!isEnabled()) {
             return new GuestResult.Disabled();
         }
-        if (tables.all().size() >= MAX_GUESTS) {
+        if (tables.count() >= MAX_GUESTS) {
             return new GuestResult.Full();
         }
         var wait = rateLimiter.begin(new Guesses.Target("guest", address, BURST_PER_ADDRESS, REFILL));
-        return wait.isPresent() ? new GuestResult.TooSoon(wait.getAsInt()) : new GuestResult.Started(accounts.create());
+        if (wait.isPresent()) {
+            return new GuestResult.TooSoon(wait.getAsInt());
+        }
+        Admission guest = accounts.create();
+        // Counted again after the commit: of concurrent requests on any servers, the last one sees all others.
+        if (tables.count() > MAX_GUESTS) {
+            accounts.delete(guest.person().id());
+            return new GuestResult.Full();
+        }
+        return new GuestResult.Started(guest);
     }
 
     /// Returns when the caller's work is deleted unless they use it again; empty if the caller is not a guest.
@@ -104,13 +113,15 @@ public class GuestAccess {
 
     @ForAdministrator
     public int count() {
-        return tables.all().size();
+        return tables.count();
     }
 
     /// Allows or refuses new guests, whatever address the server listens on. Existing guests are not affected.
     @ForAdministrator
-    public synchronized void setEnabled(boolean enabled) {
+    public void setEnabled(boolean enabled) {
         transactions.executeWithoutResult(_ -> {
+            // There is one administrator, so the locks of their courses put concurrent changes in order.
+            courses.coursesOf(current.require().id()).forEach(course -> audit.lock(course.id()));
             log(AuditKind.GUEST_ACCESS_CHANGED, isEnabled() ? "on" : "off", enabled ? "on" : "off");
             tables.saveSetting(enabled);
         });

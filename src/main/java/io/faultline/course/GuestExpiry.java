@@ -4,6 +4,7 @@ import io.faultline.account.GuestAccounts;
 import io.faultline.account.PersonId;
 import io.faultline.course.access.PeriodicJob;
 import io.faultline.course.store.GuestTables;
+import java.time.Instant;
 import java.time.InstantSource;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -24,10 +25,14 @@ final class GuestExpiry implements PeriodicJob {
 
     @Override
     public void runPeriodically() {
-        for (PersonId guest : tables.inactiveSince(clock.instant().minus(GuestAccess.RETENTION))) {
+        Instant cutoff = clock.instant().minus(GuestAccess.RETENTION);
+        for (PersonId guest : tables.inactiveSince(cutoff)) {
             transactions.executeWithoutResult(_ -> {
-                tables.deleteAttempts(guest);
-                accounts.delete(guest);
+                // The list is out of date if this server was frozen.
+                if (tables.lastActive(guest).filter(cutoff::isAfter).isPresent()) {
+                    tables.deleteAttempts(guest);
+                    accounts.delete(guest);
+                }
             });
         }
     }

@@ -26,6 +26,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -157,21 +158,49 @@ public class Joining {
     }
 
     private JoinResult join(CourseClass into, String name) {
+        return refusal(into).orElseGet(() -> {
+            try {
+                return enrolOrRollBack(into, name);
+            } catch (PessimisticLockingFailureException deadlock) {
+                // A roster import holds the lock of the course and adds the same name.
+                return enrolOrRollBack(into, name);
+            }
+        });
+    }
+
+    private Optional<JoinResult> refusal(CourseClass into) {
         if (!into.isOpen()) {
-            return new JoinResult.ClassClosed(into.name());
+            return Optional.of(new JoinResult.ClassClosed(into.name()));
         }
         if (into.rosterOnly()) {
-            return new JoinResult.RosterOnly();
+            return Optional.of(new JoinResult.RosterOnly());
         }
-        if (tables.memberCount(into.id()) >= CourseClass.MOST_MEMBERS) {
-            return new JoinResult.ClassFull(CourseClass.MOST_MEMBERS);
-        }
-        return Objects.requireNonNull(transactions.execute(_ -> enrol(into, name)));
+        return tables.memberCount(into.id()) >= CourseClass.MOST_MEMBERS
+                ? Optional.of(new JoinResult.ClassFull(CourseClass.MOST_MEMBERS))
+                : Optional.empty();
+    }
+
+    private JoinResult enrolOrRollBack(CourseClass into, String name) {
+        return Objects.requireNonNull(transactions.execute(transaction -> {
+            JoinResult result = enrol(into, name);
+            if (!(result instanceof JoinResult.Joined)) {
+                transaction.setRollbackOnly();
+            }
+            return result;
+        }));
     }
 
     private JoinResult enrol(CourseClass into, String name) {
         return switch (accounts.enrol(into.scope(), name)) {
             case EnrolResult.Enrolled(var admission, var key) -> {
+                // Locked only now, so that a whole class does not wait while one phrase is hashed.
+                audit.lock(into.course());
+                Optional<JoinResult> refusal = tables.findClass(into.id())
+                        .map(this::refusal)
+                        .orElseGet(() -> Optional.of(new JoinResult.UnknownCode()));
+                if (refusal.isPresent()) {
+                    yield refusal.get();
+                }
                 var learner = admission.person();
                 tables.enrol(into.id(), learner.id(), clock.instant());
                 audit.append(

@@ -14,7 +14,6 @@ import io.faultline.course.store.RegradeTables;
 import io.faultline.course.store.RegradedResults;
 import io.faultline.workbench.model.AttemptId;
 import java.math.BigDecimal;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,9 +73,10 @@ final class RegradePublishing {
 
     RegradeResult undo(Teaching.Own own, RegradeId id, String reason) {
         return audit.change(own.course(), () -> {
+            // One regrade is open at a time, so the IDs give the order even if the clocks of servers differ.
             var last = tables.of(own.assignment().id()).stream()
                     .filter(job -> job.state() == State.PUBLISHED)
-                    .max(Comparator.comparing(job -> job.publishedAt().orElse(Instant.EPOCH)));
+                    .max(Comparator.comparingLong(job -> job.id().value()));
             if (last.filter(job -> job.id().equals(id)).isEmpty()) {
                 return new RegradeResult.Refused("Only the most recently published regrade can be undone.");
             }

@@ -1,6 +1,9 @@
 package io.faultline.course;
 
+import io.faultline.coordination.JobLocks;
+import io.faultline.course.access.PeriodicJob;
 import io.faultline.course.grades.AutomaticResult;
+import io.faultline.course.regrades.RegradeId;
 import io.faultline.course.regrades.RegradeJob;
 import io.faultline.course.store.RegradeTables;
 import io.faultline.course.store.RegradeTables.Replayed;
@@ -12,17 +15,24 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.TransactionException;
 
-/// Does attempts again, many at a time, while everybody goes on working. What is done is kept every few
-/// attempts: after a restart it goes on from there.
-final class RegradeRunner {
+/// Replays the attempts of regrades in the background, and stores the results after every few attempts.
+///
+/// Each regrade has a lock of its own. Every server keeps trying to take the locks of unfinished regrades, so one
+/// that was interrupted continues from its stored results. A server that was frozen past its lock may replay some
+/// attempts a second time, but only the first result of an attempt is stored.
+final class RegradeRunner implements PeriodicJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(RegradeRunner.class);
     private static final int AT_ONCE = 50;
@@ -30,34 +40,48 @@ final class RegradeRunner {
     private final RegradeTables tables;
     private final Regrader regrader;
     private final Labs labs;
+    private final JobLocks locks;
     private final Executor background;
+    private final Set<RegradeId> startedHere = ConcurrentHashMap.newKeySet();
 
-    RegradeRunner(RegradeTables tables, Regrader regrader, Labs labs, Executor background) {
+    RegradeRunner(RegradeTables tables, Regrader regrader, Labs labs, JobLocks locks, Executor background) {
         this.tables = tables;
         this.regrader = regrader;
         this.labs = labs;
+        this.locks = locks;
         this.background = background;
     }
 
-    /// Returns at once.
+    /// Runs a regrade unless it is running on this or another server. Returns at once.
     void start(RegradeJob job) {
+        if (!startedHere.add(job.id())) {
+            return;
+        }
         background.execute(() -> {
             try {
-                run(job);
+                var _ = locks.runExclusively("regrade-" + job.id().value(), () -> run(job));
+            } catch (DataAccessException | TransactionException outage) {
+                LOG.warn("Regrade {} will continue when the database is available: {}", job.id(), outage.toString());
             } catch (RuntimeException | Error fault) {
-                LOG.error("Regrade {} stopped; it will resume when the server restarts", job.id(), fault);
-            } catch (InterruptedException goingDown) {
-                Thread.currentThread().interrupt();
+                LOG.error("Regrade {} stopped and will be retried", job.id(), fault);
+            } finally {
+                startedHere.remove(job.id());
             }
         });
     }
 
-    /// What a restart cut off.
-    void resume() {
+    /// Continues the regrades that no server is running.
+    @Override
+    public void runPeriodically() {
         tables.running().forEach(this::start);
     }
 
-    private void run(RegradeJob job) throws InterruptedException {
+    @Override
+    public boolean runsOnEveryServer() {
+        return true;
+    }
+
+    private void run(RegradeJob job) {
         var lab = labs.lab(job.lab().id(), job.lab().hash());
         try (var workers = Executors.newFixedThreadPool(
                 Runtime.getRuntime().availableProcessors(),
@@ -65,8 +89,10 @@ final class RegradeRunner {
             for (var pending = next(job); !pending.isEmpty(); pending = next(job)) {
                 tables.save(job.id(), judged(workers, pending, lab));
             }
+            tables.ready(job.id());
+        } catch (InterruptedException goingDown) {
+            Thread.currentThread().interrupt();
         }
-        tables.ready(job.id());
     }
 
     /// Nothing once the job has been discarded.
@@ -85,6 +111,9 @@ final class RegradeRunner {
             try {
                 all.put(attempts.get(i), done.get(i).get());
             } catch (ExecutionException fault) {
+                if (fault.getCause() instanceof DataAccessException outage) {
+                    throw outage; // says nothing about the attempt, which stays pending
+                }
                 LOG.warn("Attempt {} could not be replayed", attempts.get(i), fault);
                 all.put(
                         attempts.get(i),

@@ -94,17 +94,19 @@ public class Regrades {
             if (tables.of(id).stream().anyMatch(job -> job.state() == State.RUNNING || job.state() == State.READY)) {
                 return new RegradeResult.Refused("Another regrade is open. Publish or discard it first.");
             }
-            var handedIn = grades.of(own.assignment()).stream()
+            // Read again under the lock: another regrade may have just changed its revision.
+            var assignment = teaching.own(id, MANAGE).assignment();
+            var handedIn = grades.of(assignment).stream()
                     .filter(basis -> basis.standing().handedIn().isPresent())
                     .map(basis -> basis.attempt().id())
                     .toList();
-            var made = tables.add(own.assignment(), pinned, handedIn, current.require(), clock.instant());
+            var made = tables.add(assignment, pinned, handedIn, current.require(), clock.instant());
             audit.append(
                     own.course(),
                     new Note(
                             AuditKind.REGRADE_TRIED,
                             AuditSubject.of(id),
-                            "r" + own.assignment().lab().revision(),
+                            "r" + assignment.lab().revision(),
                             "r" + pinned.revision() + " on " + handedIn.size() + " attempts",
                             ""));
             return new RegradeResult.Begun(tables.find(made).orElseThrow());

@@ -41,6 +41,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// Opens a learner's attempts at an assignment.
 final class Starting {
@@ -51,11 +52,13 @@ final class Starting {
     private final Workbench workbench;
     private final ExamSchedules schedules;
     private final ExamTables exams;
+    private final TransactionOperations transactions;
     private final CurrentPerson current;
     private final RandomGenerator random;
     private final InstantSource clock;
 
-    /// Two clicks of one learner come one after the other, and those of others do not wait.
+    /// Two clicks of one learner come one after the other, and those of others do not wait. Between servers,
+    /// the unique attempt number decides: the loser rolls back and finds the attempt of the winner.
     private final List<Object> turns = Stream.generate(Object::new).limit(64).toList();
 
     Starting(
@@ -65,6 +68,7 @@ final class Starting {
             Workbench workbench,
             ExamSchedules schedules,
             ExamTables exams,
+            TransactionOperations transactions,
             CurrentPerson current,
             RandomGenerator random,
             InstantSource clock) {
@@ -74,6 +78,7 @@ final class Starting {
         this.workbench = workbench;
         this.schedules = schedules;
         this.exams = exams;
+        this.transactions = transactions;
         this.current = current;
         this.random = random;
         this.clock = clock;
@@ -180,16 +185,17 @@ final class Starting {
         if (end.filter(time -> !now.isBefore(time)).isPresent()) {
             return new StartResult.Closed(end.get());
         }
+        // In this order, an attempt that another server starts in between is not taken for a lost one.
+        var all = attempts.of(given.id(), learner);
         var tried = tried().getOrDefault(given.id(), List.of());
         var open =
                 tried.stream().filter(attempt -> attempt.handedIn().isEmpty()).findFirst();
         if (open.isPresent()) {
             return new StartResult.At(open.get().id(), open.get().number(), false);
         }
-        var all = attempts.of(given.id(), learner);
         var lost = all.stream().filter(attempt -> isLost(attempt, tried)).findFirst();
         if (lost.isPresent()) {
-            return goOn(lost.get());
+            return goOn(lost.get()).orElseGet(() -> start(given));
         }
         var closed = courseClass.closedAt();
         if (closed.isPresent()) {
@@ -209,10 +215,17 @@ final class Starting {
 
     /// The simulator has become another one, and an attempt cannot be gone on with. That is our doing: it
     /// goes on as a new one, in its place.
-    private StartResult goOn(AssignedAttempt lost) {
-        var again = workbench.goOnFrom(lost.id());
-        attempts.replace(lost.id(), again);
-        return new StartResult.At(again, lost.number(), false);
+    ///
+    /// @return empty if another server has just replaced it
+    private Optional<StartResult> goOn(AssignedAttempt lost) {
+        return Objects.requireNonNull(transactions.<Optional<StartResult>>execute(_ -> {
+            if (!attempts.lock(lost.id())) {
+                return Optional.empty();
+            }
+            var again = workbench.goOnFrom(lost.id());
+            attempts.replace(lost.id(), again);
+            return Optional.of(new StartResult.At(again, lost.number(), false));
+        }));
     }
 
     /// Where nothing late counts, nothing is begun that could only be late.

@@ -3,6 +3,7 @@ package io.faultline.course;
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Admission;
 import io.faultline.account.Person;
+import io.faultline.coordination.JobLocks;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
@@ -96,7 +97,8 @@ public final class CourseRoom {
         wiring.with(bench.labs, bench.standings, bench.regrader, bench.collector, bench.workbench, bench.drafts);
         wiring.with(bench.eviction);
         background = new ArrayList<>();
-        wiring.with(new RegradeRunner(wiring.get(RegradeTables.class), bench.regrader, bench.labs, background::add));
+        wiring.with(new RegradeRunner(
+                wiring.get(RegradeTables.class), bench.regrader, bench.labs, JobLocks.NONE, background::add));
         enrolments = wiring.get(EnrolmentTable.class);
         auditTables = wiring.get(AuditTables.class);
         audit = wiring.get(Audit.class);
@@ -130,8 +132,7 @@ public final class CourseRoom {
     /// As the first start leaves it, with the instructor at the desk.
     public CourseRoom started() {
         accounts.firstInstructor.run(new DefaultApplicationArguments());
-        new FirstClass(tables, accounts.firstInstructor, accounts.random, accounts.clock)
-                .run(new DefaultApplicationArguments());
+        get(FirstClass.class).run(new DefaultApplicationArguments());
         atTheDesk();
         return this;
     }

@@ -195,7 +195,7 @@ class CoursesTest {
     private String start() {
         return FirstStartLog.during(() -> {
             room.firstInstructor.run(new DefaultApplicationArguments());
-            new FirstClass(tables, room.firstInstructor, room.random, room.clock)
+            new FirstClass(tables, room.firstInstructor, room.database.transactions(), room.random, room.clock)
                     .run(new DefaultApplicationArguments());
         });
     }

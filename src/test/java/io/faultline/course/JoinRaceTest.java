@@ -64,7 +64,7 @@ class JoinRaceTest {
     private String firstCode() {
         var arguments = new DefaultApplicationArguments();
         room.firstInstructor.run(arguments);
-        new FirstClass(tables, room.firstInstructor, room.random, room.clock).run(arguments);
+        desk.get(FirstClass.class).run(arguments);
         return tables.classesTaughtBy(room.firstInstructor.id())
                 .getFirst()
                 .code()

@@ -116,7 +116,13 @@ class MethodRulesTest {
     }
 
     @Configuration
-    @ComponentScan({"io.faultline.account", "io.faultline.authoring", "io.faultline.course", "io.faultline.workbench"})
+    @ComponentScan({
+        "io.faultline.account",
+        "io.faultline.authoring",
+        "io.faultline.coordination",
+        "io.faultline.course",
+        "io.faultline.workbench"
+    })
     static class Rooms {
 
         @Bean

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.account.Admission;
+import io.faultline.coordination.JobLocks;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.audit.AuditCheck;
@@ -217,7 +218,8 @@ class RegradesTest {
     void aRestartGoesOnWhereItWasCutOff() {
         var job = begun();
         room.background.clear();
-        new RegradeRunner(room.regradeTables, room.bench.regrader, room.bench.labs, Runnable::run).resume();
+        new RegradeRunner(room.regradeTables, room.bench.regrader, room.bench.labs, JobLocks.NONE, Runnable::run)
+                .runPeriodically();
         assertThat(regrades.find(job.id()).state()).isEqualTo(RegradeJob.State.READY);
         assertThat(regrades.find(job.id()).judged()).isEqualTo(3);
     }

@@ -13,6 +13,7 @@ import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
 import io.faultline.course.store.AuditChain;
 import io.faultline.course.store.AuditTables;
+import io.faultline.course.store.StoredText;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -115,9 +116,9 @@ public final class Audit {
                     who.name(),
                     note.what(),
                     note.about(),
-                    cut(note.was()),
-                    cut(note.became()),
-                    note.reason(),
+                    StoredText.of(cut(note.was())),
+                    StoredText.of(cut(note.became())),
+                    StoredText.of(note.reason()),
                     "");
             before = AuditChain.hash(before, entry);
             entries.add(entry.withHash(before));

@@ -4,6 +4,7 @@ import io.faultline.account.CurrentPerson;
 import io.faultline.account.PersonId;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.UndoableAction;
+import io.faultline.course.store.StoredText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.InstantSource;
@@ -53,7 +54,7 @@ public final class UndoLog {
                 .param("kind", kind)
                 .param("subject", subjectId)
                 .param("learner", learner.map(PersonId::value).orElse(null))
-                .param("description", description)
+                .param("description", StoredText.of(description))
                 .param("detail", detail)
                 .param("by", current.require().name())
                 .param("now", clock.instant().atOffset(ZoneOffset.UTC))

@@ -42,6 +42,15 @@ public final class AssignedAttempts {
                 .update();
     }
 
+    /// Locks the row of an attempt until the transaction ends, and returns false if it has been replaced.
+    public boolean lock(AttemptId id) {
+        return sql.sql("select attempt_id from assigned_attempt where attempt_id = ? for update")
+                .param(id.value())
+                .query(Long.class)
+                .optional()
+                .isPresent();
+    }
+
     /// A lost attempt goes on as another one, in its place and with what people gave for it.
     public void replace(AttemptId lost, AttemptId by) {
         for (var table : List.of("assigned_attempt", "manual_mark", "grade_override")) {

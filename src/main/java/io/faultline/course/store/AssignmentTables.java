@@ -57,7 +57,7 @@ public final class AssignmentTables {
                         values (:class, :title, :lab, :revision, :hash, :possible, :mode, :opens, :due, :closes,
                         :attempts, :factors, :late, :seeds, :weight, '', :now)""")
                 .param("class", into.value())
-                .param("title", title)
+                .param("title", StoredText.of(title))
                 .param("lab", lab.id())
                 .param("revision", lab.revision())
                 .param("hash", lab.hash())
@@ -89,7 +89,7 @@ public final class AssignmentTables {
                         from assignment where id = :source""")
                 .param("source", source.value())
                 .param("class", into.value())
-                .param("title", title)
+                .param("title", StoredText.of(title))
                 .param("now", utc(now))
                 .update(keys, "id");
         var copy = new AssignmentId(Objects.requireNonNull(keys.getKey()).longValue());
@@ -153,7 +153,7 @@ public final class AssignmentTables {
                         update assignment set title = :title, attempts = :attempts, factors = :factors,
                         late_percent = :late where id = :id""")
                 .param("id", id.value())
-                .param("title", title)
+                .param("title", StoredText.of(title))
                 .param("attempts", terms.attempts().most())
                 .param("factors", factors(terms.attempts()))
                 .param("late", percent(terms.late()))
@@ -231,7 +231,7 @@ public final class AssignmentTables {
                 .param("learner", allowance.learner().value())
                 .param("minutes", allowance.extraMinutes())
                 .param("attempts", allowance.attempts().orElse(null))
-                .param("reason", allowance.reason())
+                .param("reason", StoredText.of(allowance.reason()))
                 .update();
     }
 

@@ -44,7 +44,7 @@ public final class AwardTable {
                 .param("assignment", assignment.value())
                 .param("learner", learner.value())
                 .param("points", award.points())
-                .param("reason", award.reason())
+                .param("reason", StoredText.of(award.reason()))
                 .param("grader", award.graderId().value())
                 .param("name", award.grader())
                 .param("at", award.at().atOffset(ZoneOffset.UTC))

@@ -75,11 +75,23 @@ public final class CourseTables {
                         .single());
     }
 
-    /// Returns the first course of an instructor, which is created if necessary.
+    /// Returns the first course of an instructor, which is created if necessary. Call this in a transaction.
     public Course ensureCourse(PersonId owner, Instant now) {
         return coursesOf(owner).stream()
                 .findFirst()
-                .orElseGet(() -> addCourse("High availability with Hyper-V", owner, now));
+                .or(() -> addFirstCourse(owner, now))
+                .orElseGet(() -> coursesOf(owner).getFirst());
+    }
+
+    /// Creates a course unless the instructor has one. Concurrent calls wait until the transaction ends.
+    public Optional<Course> addFirstCourse(PersonId owner, Instant now) {
+        // Unlike `for update`, this lets PostgreSQL insert rows that refer to the person in the meantime.
+        sql.sql("update person set created_at = created_at where id = ?")
+                .param(owner.value())
+                .update();
+        return coursesOf(owner).isEmpty()
+                ? Optional.of(addCourse("High availability with Hyper-V", owner, now))
+                : Optional.empty();
     }
 
     public Optional<CourseClass> findClass(ClassId id) {
@@ -200,10 +212,10 @@ public final class CourseTables {
                         select distinct e.person_id from enrolment e
                         join course_class c on c.id = e.class_id
                         join class_staff s on s.class_id = c.id
-                        where s.person_id = :owner and c.deleted_at is null and e.person_id in (:people)
+                        where s.person_id = :owner and c.deleted_at is null and e.person_id = any(:people)
                         and e.deleted_at is null""")
                 .param("owner", owner.value())
-                .param("people", people.stream().map(PersonId::value).toList())
+                .param("people", people.stream().map(PersonId::value).toArray(Long[]::new))
                 .query((row, number) -> new PersonId(row.getLong(1)))
                 .list();
     }

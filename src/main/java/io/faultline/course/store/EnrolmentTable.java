@@ -63,11 +63,11 @@ public final class EnrolmentTable {
                 .param("class", id.value())
                 .param("person", person.value())
                 .param("now", now.atOffset(ZoneOffset.UTC))
-                .param("studentId", identity.studentId())
-                .param("login", identity.login())
-                .param("email", identity.email())
-                .param("section", identity.section())
-                .param("canvas", identity.canvasId())
+                .param("studentId", StoredText.of(identity.studentId()))
+                .param("login", StoredText.of(identity.login()))
+                .param("email", StoredText.of(identity.email()))
+                .param("section", StoredText.of(identity.section()))
+                .param("canvas", StoredText.of(identity.canvasId()))
                 .update();
     }
 
@@ -91,11 +91,11 @@ public final class EnrolmentTable {
                         where class_id = :class and person_id = :person""")
                 .param("class", id.value())
                 .param("person", person.value())
-                .param("studentId", identity.studentId())
-                .param("login", identity.login())
-                .param("email", identity.email())
-                .param("section", identity.section())
-                .param("canvas", identity.canvasId())
+                .param("studentId", StoredText.of(identity.studentId()))
+                .param("login", StoredText.of(identity.login()))
+                .param("email", StoredText.of(identity.email()))
+                .param("section", StoredText.of(identity.section()))
+                .param("canvas", StoredText.of(identity.canvasId()))
                 .update();
     }
 

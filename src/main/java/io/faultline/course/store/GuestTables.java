@@ -47,6 +47,12 @@ public final class GuestTables {
                 .update();
     }
 
+    public int count() {
+        return sql.sql("select count(*) from person where role = 'GUEST'")
+                .query(Integer.class)
+                .single();
+    }
+
     public List<PersonId> all() {
         return sql.sql("select id from person where role = 'GUEST' order by id")
                 .query((row, _) -> new PersonId(row.getLong("id")))

@@ -125,7 +125,7 @@ public final class RegradeTables {
                 .param("kind", policy.kind().name())
                 .param("awarded", String.join(" ", policy.awarded()))
                 .param("excluded", String.join(" ", policy.excluded()))
-                .param("reason", reason)
+                .param("reason", StoredText.of(reason))
                 .param("now", now.atOffset(ZoneOffset.UTC))
                 .param("id", id.value())
                 .update();
@@ -139,10 +139,19 @@ public final class RegradeTables {
                 .list();
     }
 
-    /// In one batch: a commit a row would cost more than the replay.
+    /// Returns the number of attempts that running regrades have not replayed yet.
+    public int countPending() {
+        return sql.sql("""
+                        select count(*) from regrade_job j join regrade_row r on r.job_id = j.id
+                        where j.state = 'RUNNING' and r.state = 'PENDING'""").query(Integer.class).single();
+    }
+
+    /// In one batch: a commit a row would cost more than the replay. A result that is already stored is kept,
+    /// because an instructor may have reviewed it.
     public void save(RegradeId id, Map<AttemptId, Replayed> done) {
         batches.batchUpdate(
-                "update regrade_row set state = ?, why = ?, result = ? where job_id = ? and attempt_id = ?",
+                "update regrade_row set state = ?, why = ?, result = ? where job_id = ? and attempt_id = ?"
+                        + " and state = 'PENDING'",
                 done.entrySet().stream()
                         .map(entry -> row(id, entry.getKey(), entry.getValue()))
                         .toList());
@@ -165,7 +174,11 @@ public final class RegradeTables {
                 new Object[] {"JUDGED", "", ResultJson.write(result), id.value(), attempt.value()};
             case Replayed.Diverged(var why) ->
                 new Object[] {
-                    "DIVERGED", why.substring(0, Math.min(why.length(), 2_000)), "", id.value(), attempt.value()
+                    "DIVERGED",
+                    StoredText.of(why.substring(0, Math.min(why.length(), 2_000))),
+                    "",
+                    id.value(),
+                    attempt.value()
                 };
         };
     }
