@@ -19,14 +19,17 @@ import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryJson;
 import io.faultline.report.Report;
 import io.faultline.report.ReportJson;
+import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.Prepared;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.StorableText;
 import io.faultline.workshop.Workshop.FrozenDecision;
 import io.faultline.workshop.Workshop.InjectedFailure;
 import io.faultline.workshop.WorkshopRepository.Header;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.springframework.security.concurrent.DelegatingSecurityContextExecutor;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.stereotype.Service;
 
 /// What the facilitator of a workshop does. Every method refuses other callers as if the workshop did not exist,
@@ -50,14 +56,26 @@ public class Facilitation {
     static final int MAX_ACTIONS = 200;
     static final int MAX_DECISIONS = 100;
 
+    private static final int LONGEST_SCENARIO = 2_000_000;
+    private static final int LONGEST_CLUSTER_NAME = 2_000;
+    private static final int LONGEST_COMPONENT = 200;
+    private static final int LONGEST_DESIGN = 2_000;
+    private static final int LAST_YEAR = 9_999;
+
     private final WorkshopStore store;
     private final CurrentPerson current;
     private final Workbench workbench;
+    private final SecurityContextHolderStrategy contexts;
 
-    Facilitation(WorkshopStore store, CurrentPerson current, Workbench workbench) {
+    Facilitation(
+            WorkshopStore store,
+            CurrentPerson current,
+            Workbench workbench,
+            Optional<SecurityContextHolderStrategy> contexts) {
         this.store = store;
         this.current = current;
         this.workbench = workbench;
+        this.contexts = contexts.orElseGet(SecurityContextHolder::getContextHolderStrategy);
     }
 
     /// Creates a workshop that asks for live migration and failover, with an open invitation.
@@ -65,6 +83,11 @@ public class Facilitation {
     public WorkshopId create(String title) {
         store.requireAdvisor();
         Person owner = current.require();
+        return store.inTransaction(() -> create(owner, title));
+    }
+
+    private WorkshopId create(Person owner, String title) {
+        store.workshops().lockOwner(owner.id());
         int owned = store.workshops().list(Optional.of(owner.id()), "").size();
         if (owner.isGuest() && owned >= MAX_GUEST_WORKSHOPS) {
             throw new GuestLimitException(MAX_GUEST_WORKSHOPS, "workshops");
@@ -103,6 +126,7 @@ public class Facilitation {
 
     @ForSignedIn
     public void setOptions(WorkshopId id, EnvironmentOptions options) {
+        requireStorable("The cluster name", options.cluster(), LONGEST_CLUSTER_NAME);
         change(
                 id,
                 _ -> store.workshops()
@@ -118,6 +142,7 @@ public class Facilitation {
     private void edit(WorkshopId id, UnaryOperator<Scenario> edit) {
         var stored = store.workshops().inputs(id);
         String text = ScenarioText.of(edit.apply(Scenario.of("the scenario", stored.scenario())));
+        requireStorable("The scenario", text, LONGEST_SCENARIO);
         try {
             Scenario.of("the scenario", text);
         } catch (ProblemException invalid) {
@@ -131,21 +156,31 @@ public class Facilitation {
     /// Deletes the inventory and everything that holds a part of it: the VM names in tiers, records and sandboxes.
     @ForSignedIn
     public void deleteInventory(WorkshopId id) {
-        workbench.deleteSandboxes(sandboxes(id));
-        change(id, _ -> {
+        deleteWithSandboxes(id, () -> {
             store.workshops().deleteInventory(id);
             edit(id, Tiers::unassignAll);
             store.workshops().saveInputs(id, store.workshops().inputs(id).scenario(), EnvironmentOptions.DEFAULT);
             store.workshops().setFailure(id, Optional.empty());
         });
-        store.forget(id);
     }
 
     @ForSignedIn
     public void delete(WorkshopId id) {
+        deleteWithSandboxes(id, () -> store.workshops().delete(id));
+    }
+
+    /// The sandboxes go first, so that a crash leaves none behind. Those that were opened meanwhile follow.
+    private void deleteWithSandboxes(WorkshopId id, Runnable deletion) {
         workbench.deleteSandboxes(sandboxes(id));
-        change(id, _ -> store.workshops().delete(id));
+        var openedMeanwhile = new ArrayList<AttemptId>();
+        change(id, _ -> {
+            openedMeanwhile.addAll(store.workshops().sandboxes(id));
+            deletion.run();
+        });
         store.forget(id);
+        if (!openedMeanwhile.isEmpty()) {
+            workbench.deleteSandboxes(openedMeanwhile);
+        }
     }
 
     /// Returns the sandboxes that were opened from the workshop.
@@ -161,10 +196,26 @@ public class Facilitation {
     public CompletableFuture<AttemptId> openSandbox(WorkshopId id, Prepared prepared) {
         store.requireAdvisor();
         requireOwner(store.workshops().find(id).orElseThrow(WorkshopStore::noAccess));
-        return workbench.openLarge(prepared).thenApply(sandbox -> {
-            store.workshops().addSandbox(id, sandbox);
-            return sandbox;
+        var asFacilitator = new DelegatingSecurityContextExecutor(Runnable::run, contexts.getContext());
+        asFacilitator.setSecurityContextHolderStrategy(contexts);
+        return workbench.openLarge(prepared).thenApplyAsync(sandbox -> attach(id, sandbox), asFacilitator);
+    }
+
+    /// Opening can take a minute, in which another window may delete the inventory.
+    private AttemptId attach(WorkshopId id, AttemptId sandbox) {
+        boolean attached = store.inTransaction(() -> {
+            store.workshops().touch(id, store.now());
+            boolean exists = store.workshops().hasInventory(id);
+            if (exists) {
+                store.workshops().addSandbox(id, sandbox);
+            }
+            return exists;
         });
+        if (!attached) {
+            workbench.deleteSandboxes(List.of(sandbox));
+            throw ProblemException.of(Problem.at("the sandbox", 0, "", "The inventory was deleted."));
+        }
+        return sandbox;
     }
 
     /// Creates a new invitation link. The previous one stops working, and those who have joined stay.
@@ -208,11 +259,15 @@ public class Facilitation {
     /// Shows a failure to everyone; empty ends it.
     @ForSignedIn
     public void inject(WorkshopId id, Optional<SingleFailure> failure) {
+        failure.ifPresent(one -> requireStorable("The name of the component", one.component(), LONGEST_COMPONENT));
         change(id, _ -> store.workshops().setFailure(id, failure.map(one -> new InjectedFailure(one, store.now()))));
     }
 
     @ForSignedIn
     public void addAction(WorkshopId id, String text, String owner, Optional<LocalDate> due) {
+        if (due.filter(day -> day.getYear() < 1 || day.getYear() > LAST_YEAR).isPresent()) {
+            throw new WorkshopRefusedException("Enter a due date with a four-digit year.");
+        }
         change(id, _ -> {
             refuseAt(store.workshops().actions(id).size(), MAX_ACTIONS, "actions per workshop");
             store.workshops()
@@ -235,6 +290,7 @@ public class Facilitation {
     /// @return the version
     @ForSignedIn
     public int decide(WorkshopId id, int revision, String design, Report report) {
+        requireStorable("The name of the design", design, LONGEST_DESIGN);
         String content = StoredText.pack(ReportJson.write(report));
         var version = new AtomicInteger();
         change(id, workshop -> {
@@ -261,6 +317,12 @@ public class Facilitation {
         if (!workshop.owner().equals(current.require().id())) {
             throw WorkshopStore.noAccess();
         }
+    }
+
+    private static void requireStorable(String what, String text, int longest) {
+        StorableText.problem(text, longest).ifPresent(problem -> {
+            throw new WorkshopRefusedException(what + " " + problem + ".");
+        });
     }
 
     private static void refuseAt(int count, int limit, String what) {

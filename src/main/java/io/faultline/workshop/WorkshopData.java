@@ -2,8 +2,6 @@ package io.faultline.workshop;
 
 import java.util.List;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Supports the export and deletion of a facilitator's data. The caller has checked the right to do so.
 @Component
@@ -25,12 +23,7 @@ public final class WorkshopData {
     /// Drops the cached inputs of workshops and updates their open pages, once the transaction that deletes them
     /// has committed.
     public void evict(List<WorkshopId> ids) {
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCommit() {
-                ids.forEach(store::forget);
-                ids.forEach(changes::publish);
-            }
-        });
+        WorkshopChanges.afterCommit(() -> ids.forEach(store::forget));
+        ids.forEach(changes::publish);
     }
 }

@@ -45,6 +45,13 @@ final class WorkshopRepository {
         this.sql = sql;
     }
 
+    /// Makes others who create a workshop for this person wait until the transaction ends.
+    void lockOwner(PersonId owner) {
+        sql.sql("update person set role = role where id = ?")
+                .param(owner.value())
+                .update();
+    }
+
     WorkshopId add(PersonId owner, String title, String scenario, String invitation, Instant now) {
         var key = new GeneratedKeyHolder();
         sql.sql("""
@@ -115,7 +122,12 @@ final class WorkshopRepository {
                 .list();
     }
 
+    /// Returns the inputs of a workshop that the caller has locked.
     StoredInputs inputs(WorkshopId id) {
+        return findInputs(id).orElseThrow();
+    }
+
+    Optional<StoredInputs> findInputs(WorkshopId id) {
         return sql.sql("""
                         select w.revision, w.scenario, w.cluster_name, w.include_powered_off, i.content
                         from workshop w left join workshop_inventory i on i.workshop_id = w.id where w.id = ?""")
@@ -125,7 +137,15 @@ final class WorkshopRepository {
                         row.getString("scenario"),
                         new EnvironmentOptions(row.getString("cluster_name"), row.getBoolean("include_powered_off")),
                         Optional.ofNullable(row.getString("content"))))
-                .single();
+                .optional();
+    }
+
+    boolean hasInventory(WorkshopId id) {
+        return sql.sql("select 1 from workshop_inventory where workshop_id = ?")
+                .param(id.value())
+                .query(Integer.class)
+                .optional()
+                .isPresent();
     }
 
     /// Starts a new revision, which ends an injected failure.

@@ -1,15 +1,14 @@
 package io.faultline.workshop;
 
-import io.faultline.advisor.Scenario;
-import io.faultline.inventory.InventoryJson;
+import io.faultline.coordination.ChangeFeed;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workshop.WorkshopRepository.Header;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.stereotype.Component;
@@ -20,20 +19,19 @@ import org.springframework.transaction.support.TransactionOperations;
 @Component
 final class WorkshopStore {
 
-    private static final int CACHED_INPUTS = 12;
-
     private final WorkshopRepository workshops;
     private final ParticipantRepository participants;
     private final TransactionOperations transactions;
     private final WorkshopChanges changes;
     private final InstantSource clock;
     private final Workbench workbench;
-    private final SequencedMap<WorkshopId, WorkshopInputs> inputs = new LinkedHashMap<>(16, 0.75f, true);
+    private final WorkshopInputsCache inputs;
 
     WorkshopStore(
             JdbcClient sql,
             TransactionOperations transactions,
             WorkshopChanges changes,
+            ChangeFeed feed,
             InstantSource clock,
             Workbench workbench) {
         this.workbench = workbench;
@@ -42,6 +40,8 @@ final class WorkshopStore {
         this.transactions = transactions;
         this.changes = changes;
         this.clock = clock;
+        inputs = new WorkshopInputsCache(workshops, changes);
+        feed.subscribe(WorkshopChanges.TOPIC, inputs);
     }
 
     /// Refuses a caller who is sitting an exam that closes the advisor.
@@ -67,35 +67,22 @@ final class WorkshopStore {
         transactions.executeWithoutResult(_ -> {
             workshops.touch(id, now());
             work.accept(workshops.find(id).orElseThrow(WorkshopStore::noAccess));
+            changes.publish(id);
         });
-        changes.publish(id);
+    }
+
+    /// Runs work in a transaction. Unlike [#change], it locks nothing and tells nobody.
+    <T> T inTransaction(Supplier<T> work) {
+        return Objects.requireNonNull(transactions.execute(_ -> work.get()));
     }
 
     /// Returns the inputs at the given revision or a later one.
     WorkshopInputs inputs(Header workshop) {
-        synchronized (inputs) {
-            WorkshopInputs cached = inputs.get(workshop.id());
-            if (cached != null && cached.revision() >= workshop.revision()) {
-                return cached;
-            }
-            var stored = workshops.inputs(workshop.id());
-            var loaded = WorkshopInputs.of(
-                    stored.revision(),
-                    Scenario.of("the scenario", stored.scenario()),
-                    stored.options(),
-                    stored.inventory().map(StoredText::unpack).map(InventoryJson::read));
-            inputs.put(workshop.id(), loaded);
-            if (inputs.size() > CACHED_INPUTS) {
-                inputs.pollFirstEntry();
-            }
-            return loaded;
-        }
+        return inputs.get(workshop);
     }
 
     void forget(WorkshopId id) {
-        synchronized (inputs) {
-            inputs.remove(id);
-        }
+        inputs.forget(id);
     }
 
     static AccessDeniedException noAccess() {

@@ -42,9 +42,7 @@ public class Workshops {
                         header.revision(),
                         header.invitation().filter(_ -> facilitates(header)),
                         header.revealed(),
-                        store.participants().list(id, browser).stream()
-                                .map(one -> header.revealed() || one.own() ? one : withoutPosition(one))
-                                .toList(),
+                        participants(header, browser),
                         header.failure(),
                         store.workshops().actions(id),
                         store.workshops().decisions(id)));
@@ -65,6 +63,16 @@ public class Workshops {
                 .flatMap(_ -> store.workshops().report(id, version))
                 .map(StoredText::unpack)
                 .map(ReportJson::read);
+    }
+
+    private List<Participant> participants(Header workshop, BrowserToken browser) {
+        List<Participant> all = store.participants().list(workshop.id(), browser);
+        // A new round may have begun since the header was read, and its positions are hidden.
+        boolean revealed = workshop.revealed()
+                && store.workshops().find(workshop.id()).filter(Header::revealed).isPresent();
+        return all.stream()
+                .map(one -> revealed || one.own() ? one : withoutPosition(one))
+                .toList();
     }
 
     private Optional<Header> accessible(WorkshopId id, BrowserToken browser) {

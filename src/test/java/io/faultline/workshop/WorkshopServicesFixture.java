@@ -5,6 +5,7 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
+import io.faultline.coordination.ChangeFeed;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.Report;
@@ -15,16 +16,21 @@ import java.util.Optional;
 /// The workshop services on the database of a course fixture.
 public final class WorkshopServicesFixture {
 
-    public final WorkshopChanges changes = new WorkshopChanges();
+    public final WorkshopChanges changes;
     public final Workshops workshops;
     public final Facilitation facilitation;
     public final Participation participation;
 
     public WorkshopServicesFixture(AccountRoom accounts, Workbench workbench) {
+        this(accounts, workbench, ChangeFeed.NONE);
+    }
+
+    WorkshopServicesFixture(AccountRoom accounts, Workbench workbench, ChangeFeed feed) {
+        changes = new WorkshopChanges(feed);
         var store = new WorkshopStore(
-                accounts.database.sql(), accounts.database.transactions(), changes, accounts.clock, workbench);
+                accounts.database.sql(), accounts.database.transactions(), changes, feed, accounts.clock, workbench);
         workshops = new Workshops(store, accounts.current);
-        facilitation = new Facilitation(store, accounts.current, workbench);
+        facilitation = new Facilitation(store, accounts.current, workbench, Optional.empty());
         participation = new Participation(store);
     }
 

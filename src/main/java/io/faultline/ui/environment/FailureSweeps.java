@@ -138,7 +138,8 @@ public final class FailureSweeps {
         return subscription;
     }
 
-    /// Returns when the playback of a failure starts for all viewers, which is what the first of them proposes.
+    /// Returns when the playback of a failure starts for all viewers on this server, which is what the first
+    /// of them proposes. With a start shared by all servers, viewers on a slower one would miss the beginning.
     synchronized Instant playbackStart(Instant injectedAt, Instant proposed) {
         Instant start = playbackStarts.computeIfAbsent(injectedAt, _ -> proposed);
         if (playbackStarts.size() > MOST_PLAYBACKS) {

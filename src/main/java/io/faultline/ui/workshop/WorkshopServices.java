@@ -25,6 +25,10 @@ record WorkshopServices(
         FailureSweeps sweeps,
         InstantSource clock) {
 
+    WorkshopServices {
+        changes.onInventoryDeleted(sweeps::forget);
+    }
+
     /// Calculates the designs off the session's thread, which takes seconds for a large inventory.
     CompletableFuture<WorkshopDesigns> designs(WorkshopInputs inputs) {
         Advisor advisor = advisors.current();

@@ -1,0 +1,82 @@
+package io.faultline.workshop;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.coordination.ChangeFeed;
+import io.faultline.inventory.InventoryJson;
+import io.faultline.workshop.WorkshopRepository.Header;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/// The parsed inputs of recently used workshops.
+///
+/// Every read names the revision in the database, so no result depends on a notification. Notifications only take
+/// the data that another server has deleted out of memory.
+final class WorkshopInputsCache implements ChangeFeed.Listener {
+
+    private static final int CAPACITY = 12;
+
+    private final WorkshopRepository workshops;
+    private final WorkshopChanges changes;
+    private final SequencedMap<WorkshopId, WorkshopInputs> inputs = new LinkedHashMap<>(16, 0.75f, true);
+
+    WorkshopInputsCache(WorkshopRepository workshops, WorkshopChanges changes) {
+        this.workshops = workshops;
+        this.changes = changes;
+    }
+
+    /// Returns the inputs at the revision of the header or a later one.
+    synchronized WorkshopInputs get(Header workshop) {
+        WorkshopInputs cached = inputs.get(workshop.id());
+        if (cached != null && cached.revision() == workshop.revision()) {
+            return cached;
+        }
+        var stored = workshops.findInputs(workshop.id()).orElseThrow(WorkshopStore::noAccess);
+        if (cached != null && cached.revision() == stored.revision()) {
+            return cached;
+        }
+        if (stored.inventory().isEmpty()) {
+            forget(workshop.id());
+        }
+        var loaded = WorkshopInputs.of(
+                stored.revision(),
+                Scenario.of("the scenario", stored.scenario()),
+                stored.options(),
+                stored.inventory().map(StoredText::unpack).map(InventoryJson::read));
+        inputs.put(workshop.id(), loaded);
+        if (inputs.size() > CAPACITY) {
+            inputs.pollFirstEntry();
+        }
+        return loaded;
+    }
+
+    /// Drops the inputs of a workshop that has been deleted, or whose inventory has.
+    synchronized void forget(WorkshopId id) {
+        Optional.ofNullable(inputs.remove(id)).flatMap(WorkshopInputs::inventory).ifPresent(changes::inventoryDeleted);
+    }
+
+    @Override
+    public void changed(String key) {
+        WorkshopId.parse(key).ifPresent(id -> WorkshopChanges.runInBackground(() -> forgetIfDeleted(id)));
+    }
+
+    @Override
+    public void catchUp() {
+        WorkshopChanges.runInBackground(() -> cachedIds().forEach(this::forgetIfDeleted));
+    }
+
+    private synchronized List<WorkshopId> cachedIds() {
+        return List.copyOf(inputs.keySet());
+    }
+
+    private synchronized void forgetIfDeleted(WorkshopId id) {
+        WorkshopInputs cached = inputs.get(id);
+        if (cached != null
+                && (cached.inventory().isPresent()
+                        ? !workshops.hasInventory(id)
+                        : workshops.find(id).isEmpty())) {
+            forget(id);
+        }
+    }
+}
