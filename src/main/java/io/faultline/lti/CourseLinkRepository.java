@@ -9,7 +9,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -18,9 +17,11 @@ import org.springframework.stereotype.Component;
 final class CourseLinkRepository {
 
     private final JdbcClient sql;
+    private final PlatformRepository platforms;
 
-    CourseLinkRepository(JdbcClient sql) {
+    CourseLinkRepository(JdbcClient sql, PlatformRepository platforms) {
         this.sql = sql;
+        this.platforms = platforms;
     }
 
     List<CourseLink> findByPlatform(long platformId) {
@@ -44,21 +45,23 @@ final class CourseLinkRepository {
                 .optional();
     }
 
-    /// Links a course and a class.
+    /// Links a course and a class, in a transaction that holds the lock of the class's course.
     ///
-    /// @throws LtiException if one of them is linked already; the transaction must be rolled back then
+    /// @throws LtiException if the platform has been removed, or one of them is linked already
     CourseLink insert(ClassId classId, PlatformCourse course) {
-        try {
-            sql.sql("""
-                    insert into lti_course (platform_id, deployment_id, context_id, class_id, title, members_url,
-                        line_items_url, grade_scopes)
-                    values (?, ?, ?, ?, ?, ?, ?, ?)""")
-                    .params(course.platformId(), course.deploymentId(), course.contextId(), classId.value())
-                    .params(details(course))
-                    .update();
-        } catch (DuplicateKeyException linked) {
+        if (platforms.lock(course.platformId()).isEmpty()) {
+            throw new LtiException("The learning platform has been removed.");
+        }
+        if (findByCourse(course).isPresent() || findByClass(classId).isPresent()) {
             throw new LtiException("The course or the class has been linked in the meantime.");
         }
+        sql.sql("""
+                insert into lti_course (platform_id, deployment_id, context_id, class_id, title, members_url,
+                    line_items_url, grade_scopes)
+                values (?, ?, ?, ?, ?, ?, ?, ?)""")
+                .params(course.platformId(), course.deploymentId(), course.contextId(), classId.value())
+                .params(details(course))
+                .update();
         return findByClass(classId).orElseThrow();
     }
 

@@ -23,7 +23,6 @@ final class CourseUnlinking implements UndoHandler {
     /// The detail of the undoable action.
     record Removed(PlatformCourse course, List<LineItems.LineItem> lineItems) {}
 
-    private final PlatformRepository platforms;
     private final CourseLinkRepository links;
     private final LineItems lineItems;
     private final ExternalClasses classes;
@@ -31,13 +30,7 @@ final class CourseUnlinking implements UndoHandler {
     private final Audit audit;
 
     CourseUnlinking(
-            PlatformRepository platforms,
-            CourseLinkRepository links,
-            LineItems lineItems,
-            ExternalClasses classes,
-            UndoLog undoLog,
-            Audit audit) {
-        this.platforms = platforms;
+            CourseLinkRepository links, LineItems lineItems, ExternalClasses classes, UndoLog undoLog, Audit audit) {
         this.links = links;
         this.lineItems = lineItems;
         this.classes = classes;
@@ -78,9 +71,6 @@ final class CourseUnlinking implements UndoHandler {
     @Override
     public Optional<String> undo(CourseClass courseClass, UndoableAction action) {
         Removed removed = PlatformJson.MAPPER.readValue(action.detail(), Removed.class);
-        if (platforms.find(removed.course().platformId()).isEmpty()) {
-            return Optional.of("The learning platform has been removed.");
-        }
         try {
             CourseLink link = links.insert(courseClass.id(), removed.course());
             List<AssignmentId> existing = classes.assignmentsOf(courseClass.id()).stream()
@@ -89,8 +79,8 @@ final class CourseUnlinking implements UndoHandler {
             removed.lineItems().stream()
                     .filter(item -> existing.contains(item.assignment()))
                     .forEach(item -> lineItems.remember(link, item.assignment(), item.url()));
-        } catch (LtiException linkedAgain) {
-            return Optional.of(linkedAgain.getMessage());
+        } catch (LtiException refused) {
+            return Optional.of(refused.getMessage());
         }
         audit.append(
                 courseClass,

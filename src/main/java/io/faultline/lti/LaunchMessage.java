@@ -56,7 +56,7 @@ record LaunchMessage(
     private static PlatformCourse course(long platformId, JsonNode claims) {
         JsonNode context = claims.path(LtiNames.CONTEXT);
         String id = PlatformJson.text(context.path("id"));
-        if (id.isBlank() || id.length() > MAX_CONTEXT_ID_LENGTH) {
+        if (id.isBlank() || !PlatformJson.isStorable(id, MAX_CONTEXT_ID_LENGTH)) {
             throw new LtiException("The launch does not name a course. Open Faultline from inside a course.");
         }
         String title = Stream.of(PlatformJson.text(context.path("title")), PlatformJson.text(context.path("label")))
@@ -93,6 +93,6 @@ record LaunchMessage(
 
     private static String url(JsonNode node) {
         String url = PlatformJson.text(node);
-        return url.length() <= PlatformUrls.MAX_LENGTH ? url : "";
+        return PlatformJson.isStorable(url, PlatformUrls.MAX_LENGTH) ? url : "";
     }
 }

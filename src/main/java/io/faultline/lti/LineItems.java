@@ -112,6 +112,9 @@ final class LineItems {
                     .filter(item -> resourceIds.contains(PlatformJson.text(item.path("resourceId"))))
                     .forEach(found::add);
         });
+        if (findCurrent(link, assignment.id()).isPresent()) {
+            return; // A launch or another server was quicker.
+        }
         if (found.isEmpty() && !mayCreate) {
             throw new PlatformException(
                     Kind.PERMANENT,
@@ -136,7 +139,8 @@ final class LineItems {
 
     private JsonNode create(Platform platform, PlatformCourse course, Assignment assignment) {
         var service = new PlatformClient.Service(LtiNames.LINE_ITEM_SCOPE, ITEM_TYPE);
-        return PlatformClient.parse(client.post(platform, service, course.lineItemsUrl(), describe(assignment)));
+        return PlatformClient.parse(
+                client.post(platform, service, course.lineItemsUrl(), describe(assignment), () -> {}));
     }
 
     private static String resourceId(AssignmentId id) {

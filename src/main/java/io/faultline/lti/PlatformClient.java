@@ -62,16 +62,18 @@ final class PlatformClient {
                 throw new PlatformException(
                         Kind.UNAVAILABLE, "The platform took more than 2 minutes to send the list.");
             }
-            var response = send(platform, service, HttpMethod.GET, url, "");
+            var response = send(platform, service, HttpMethod.GET, url, "", () -> {});
             pages.accept(parse(response.body()));
             next = nextLink(response.headers()).map(target -> resolve(url, target));
         }
     }
 
     /// Returns the body of the response.
-    String post(Platform platform, Service service, String url, Map<String, ?> content) {
-        return send(platform, service, HttpMethod.POST, url, PlatformJson.MAPPER.writeValueAsString(content))
-                .body();
+    ///
+    /// @param precondition runs immediately before each request, and throws to prevent it
+    String post(Platform platform, Service service, String url, Map<String, ?> content, Runnable precondition) {
+        String body = PlatformJson.MAPPER.writeValueAsString(content);
+        return send(platform, service, HttpMethod.POST, url, body, precondition).body();
     }
 
     static JsonNode parse(String body) {
@@ -94,16 +96,21 @@ final class PlatformClient {
         }
     }
 
-    private PlatformHttp.Response send(Platform platform, Service service, HttpMethod method, String url, String body) {
+    private PlatformHttp.Response send(
+            Platform platform, Service service, HttpMethod method, String url, String body, Runnable precondition) {
         requireOwnUrl(platform, url);
-        Function<String, PlatformHttp.Response> request = token -> http.send(
-                method,
-                url,
-                headers -> {
-                    headers.setBearerAuth(token);
-                    headers.set(body.isEmpty() ? HttpHeaders.ACCEPT : HttpHeaders.CONTENT_TYPE, service.mediaType());
-                },
-                body);
+        Function<String, PlatformHttp.Response> request = token -> {
+            precondition.run();
+            return http.send(
+                    method,
+                    url,
+                    headers -> {
+                        headers.setBearerAuth(token);
+                        headers.set(
+                                body.isEmpty() ? HttpHeaders.ACCEPT : HttpHeaders.CONTENT_TYPE, service.mediaType());
+                    },
+                    body);
+        };
         var response = request.apply(tokens.get(platform, service.scope()));
         if (response.status().value() == 401) {
             response = request.apply(tokens.renew(platform, service.scope()));

@@ -17,10 +17,12 @@ import io.faultline.course.classes.Member;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// What the staff of a class does with its course in a learning platform. A refusal is an [LtiException].
 @Service
@@ -36,6 +38,7 @@ public class PlatformCourses {
     private final ScoreReconciler reconciler;
     private final ScoreQueue queue;
     private final ScoreJob job;
+    private final TransactionOperations transactions;
 
     PlatformCourses(
             Teaching teaching,
@@ -47,7 +50,8 @@ public class PlatformCourses {
             CourseUnlinking unlinking,
             ScoreReconciler reconciler,
             ScoreQueue queue,
-            ScoreJob job) {
+            ScoreJob job,
+            TransactionOperations transactions) {
         this.teaching = teaching;
         this.platforms = platforms;
         this.links = links;
@@ -58,6 +62,7 @@ public class PlatformCourses {
         this.reconciler = reconciler;
         this.queue = queue;
         this.job = job;
+        this.transactions = transactions;
     }
 
     /// Returns the link of a class and the state of its grades; empty if it is not linked.
@@ -94,7 +99,7 @@ public class PlatformCourses {
         teaching.own(id, MANAGE);
         CourseLink link = requireLink(id);
         reconciler.reconcile(platforms.requireEnabled(link.course().platformId()), link);
-        int scores = queue.retry(link);
+        int scores = Objects.requireNonNull(transactions.execute(_ -> links.lock(link.id()) ? queue.retry(link) : 0));
         job.start();
         return scores;
     }

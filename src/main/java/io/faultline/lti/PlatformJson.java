@@ -20,9 +20,16 @@ final class PlatformJson {
         return array.valueStream().map(PlatformJson::text).toList();
     }
 
+    /// Returns whether every database stores a text unchanged. PostgreSQL rejects the NUL character, and its driver
+    /// replaces unpaired surrogates.
+    static boolean isStorable(String text, int maxLength) {
+        return text.length() <= maxLength
+                && text.codePoints().noneMatch(c -> c == 0 || Character.getType(c) == Character.SURROGATE);
+    }
+
     /// Returns text for display, on one line and with at most the given number of UTF-16 characters.
     static String shorten(String text, int maxLength) {
-        String line = text.replaceAll("[\\p{Cc}\\s]+", " ").strip();
+        String line = text.replaceAll("[\\p{Cc}\\p{Cs}\\s]+", " ").strip();
         if (line.length() <= maxLength) {
             return line;
         }

@@ -66,10 +66,16 @@ final class PlatformRepository {
                 .single();
     }
 
-    boolean deleteIfUnused(long id) {
-        return sql.sql("""
-                delete from lti_platform
-                where id = ? and not exists (select 1 from lti_course where platform_id = ?)""").params(id, id).update() > 0;
+    /// Locks a platform until the transaction ends, during which nobody else can link a class to it.
+    Optional<Platform> lock(long id) {
+        return sql.sql("select * from lti_platform where id = ? for update")
+                .param(id)
+                .query(PlatformRepository::platform)
+                .optional();
+    }
+
+    void delete(long id) {
+        sql.sql("delete from lti_platform where id = ?").param(id).update();
     }
 
     private static List<String> columns(PlatformSettings settings) {

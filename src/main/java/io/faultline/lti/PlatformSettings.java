@@ -64,7 +64,7 @@ public record PlatformSettings(
 
     Map<Field, String> validate() {
         var errors = new EnumMap<Field, String>(Field.class);
-        if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
+        if (name.isEmpty() || !PlatformJson.isStorable(name, MAX_NAME_LENGTH)) {
             errors.put(Field.NAME, "Enter a name of 1 to " + MAX_NAME_LENGTH + " characters.");
         }
         if (!isUrl(issuer) || issuer.length() > ExternalIdentity.MAX_ISSUER_LENGTH) {

@@ -16,7 +16,7 @@ record PlatformUser(String subject, PlatformRole role, String name, String stude
     /// A person without a name is labeled with their student ID, or else with the platform's user ID.
     static PlatformUser of(JsonNode person, JsonNode subject, JsonNode roles, JsonNode studentId) {
         String id = PlatformJson.text(subject);
-        if (id.isBlank() || id.length() > ExternalIdentity.MAX_SUBJECT_LENGTH) {
+        if (id.isBlank() || !PlatformJson.isStorable(id, ExternalIdentity.MAX_SUBJECT_LENGTH)) {
             throw new LtiException("The platform sent a user without a valid ID. Anonymous access is not supported.");
         }
         String name = PlatformJson.text(person.path("name"));

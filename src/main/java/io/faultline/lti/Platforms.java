@@ -4,9 +4,12 @@ import io.faultline.account.ForAdministrator;
 import io.faultline.lti.PlatformSettings.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// Registers the learning platforms that may launch Faultline.
 @Service
@@ -16,9 +19,11 @@ public class Platforms {
     public record Registration(Platform platform, int linkedClasses) {}
 
     private final PlatformRepository platforms;
+    private final TransactionOperations transactions;
 
-    Platforms(PlatformRepository platforms) {
+    Platforms(PlatformRepository platforms, TransactionOperations transactions) {
         this.platforms = platforms;
+        this.transactions = transactions;
     }
 
     @ForAdministrator
@@ -31,13 +36,17 @@ public class Platforms {
     /// Registers a platform, and returns the errors; none on success.
     @ForAdministrator
     public Map<Field, String> register(PlatformSettings settings) {
-        return save(settings, () -> platforms.insert(settings));
+        return change(() -> save(settings, () -> platforms.insert(settings)));
     }
 
     /// Changes a registration, and returns the errors; none on success.
     @ForAdministrator
     public Map<Field, String> update(long id, PlatformSettings settings) {
-        Optional<Platform> before = platforms.find(id);
+        return change(() -> updateLocked(id, settings));
+    }
+
+    private Map<Field, String> updateLocked(long id, PlatformSettings settings) {
+        Optional<Platform> before = platforms.lock(id);
         if (before.isEmpty()) {
             return Map.of(Field.NAME, "This platform has been removed.");
         }
@@ -57,17 +66,27 @@ public class Platforms {
     /// Removes a platform unless a class is linked to it, and returns whether it was removed.
     @ForAdministrator
     public boolean remove(long id) {
-        return platforms.deleteIfUnused(id);
+        return Objects.requireNonNull(transactions.execute(_ -> {
+            boolean unused = platforms.lock(id).isPresent() && platforms.countLinkedClasses(id) == 0;
+            if (unused) {
+                platforms.delete(id);
+            }
+            return unused;
+        }));
+    }
+
+    private Map<Field, String> change(Supplier<Map<Field, String>> work) {
+        try {
+            return Objects.requireNonNull(transactions.execute(_ -> work.get()));
+        } catch (DuplicateKeyException registered) {
+            return Map.of(Field.CLIENT_ID, "A platform with this issuer and client ID is already registered.");
+        }
     }
 
     private static Map<Field, String> save(PlatformSettings settings, Runnable write) {
         Map<Field, String> errors = settings.validate();
         if (errors.isEmpty()) {
-            try {
-                write.run();
-            } catch (DuplicateKeyException registered) {
-                return Map.of(Field.CLIENT_ID, "A platform with this issuer and client ID is already registered.");
-            }
+            write.run();
         }
         return errors;
     }

@@ -24,4 +24,22 @@ record QueuedScore(
         int failures,
         String reason,
         Instant nextAttemptAt,
-        Optional<Instant> lastAttemptAt) {}
+        Optional<Instant> lastAttemptAt) {
+
+    /// Returns the row as a claim leaves it.
+    QueuedScore claimed(Instant timestamp, Instant until) {
+        return new QueuedScore(
+                id,
+                assignment,
+                learner,
+                subject,
+                points,
+                possible,
+                state,
+                version + 1,
+                failures,
+                reason,
+                until,
+                Optional.of(timestamp));
+    }
+}

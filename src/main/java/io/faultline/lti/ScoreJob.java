@@ -1,5 +1,6 @@
 package io.faultline.lti;
 
+import io.faultline.coordination.JobLocks;
 import io.faultline.course.access.PeriodicJob;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -12,15 +13,18 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.CannotCreateTransactionException;
 
 /// Runs the [ScorePublisher] on a thread of its own, so that a slow platform does not delay other periodic jobs.
+/// That thread takes a lock of its own, so one server at a time sends grades.
 @Component
 final class ScoreJob implements PeriodicJob, DisposableBean {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScoreJob.class);
+    private static final String LOCK = "lti-grades";
     private static final long SHUTDOWN_SECONDS = 2;
 
     private final PlatformRepository platforms;
     private final LaunchRepository launches;
     private final ScorePublisher publisher;
+    private final JobLocks locks;
 
     /// One run at a time and at most one waiting. The thread exists only while there is work.
     private final ThreadPoolExecutor worker = new ThreadPoolExecutor(
@@ -32,10 +36,11 @@ final class ScoreJob implements PeriodicJob, DisposableBean {
             Thread.ofPlatform().daemon().name("lti-grades").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    ScoreJob(PlatformRepository platforms, LaunchRepository launches, ScorePublisher publisher) {
+    ScoreJob(PlatformRepository platforms, LaunchRepository launches, ScorePublisher publisher, JobLocks locks) {
         this.platforms = platforms;
         this.launches = launches;
         this.publisher = publisher;
+        this.locks = locks;
     }
 
     @Override
@@ -63,7 +68,7 @@ final class ScoreJob implements PeriodicJob, DisposableBean {
 
     private void publish() {
         try {
-            publisher.publish();
+            locks.runExclusively(LOCK, publisher::publish);
         } catch (DataAccessException | CannotCreateTransactionException outage) {
             LOG.debug("Grades will be sent when the database is available", outage);
         }

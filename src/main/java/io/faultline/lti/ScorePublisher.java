@@ -117,6 +117,9 @@ final class ScorePublisher {
             if (stopped) {
                 return false;
             }
+            if (!platforms.find(platform.id()).equals(Optional.of(platform))) {
+                return true; // The next round has its new settings.
+            }
             if (!grades.isReleased(score.assignment(), score.learner())) {
                 withhold(link, score);
                 continue;
@@ -165,20 +168,33 @@ final class ScorePublisher {
         QueuedScore score = claimed.get();
         try {
             PlatformClient.requireOwnUrl(platform, column);
-            client.post(platform, SCORES, PlatformUrls.appendPath(column, "scores"), content(score, timestamp));
-            queue.markSent(score);
+            String url = PlatformUrls.appendPath(column, "scores");
+            client.post(platform, SCORES, url, content(score, timestamp), () -> requireCurrent(score));
+            if (!queue.markSent(score)) {
+                queue.release(score, true);
+            }
             return true;
         } catch (PlatformException failure) {
             if (failure.kind() == Kind.NOT_FOUND && score.failures() == 0 && lostColumns.add(column)) {
                 lineItems.forget(link, score.assignment(), column);
+                queue.release(score, false);
                 return false;
             }
-            fail(score, failure);
+            if (!fail(score, failure)) {
+                queue.release(score, failure.kind() == Kind.UNAVAILABLE);
+            }
             if (failure.kind() == Kind.UNAVAILABLE) {
                 failDue(link, failure, _ -> true);
                 return false;
             }
             return true;
+        }
+    }
+
+    /// Obtaining a token takes time, in which the score may change or another server may take it over.
+    private void requireCurrent(QueuedScore score) {
+        if (!queue.isCurrent(score)) {
+            throw new PlatformException(Kind.TEMPORARY, "The grade changed before it was sent.");
         }
     }
 
@@ -191,11 +207,11 @@ final class ScorePublisher {
         });
     }
 
-    private void fail(QueuedScore score, PlatformException failure) {
-        switch (failure.kind()) {
+    private boolean fail(QueuedScore score, PlatformException failure) {
+        return switch (failure.kind()) {
             case UNAVAILABLE, TEMPORARY -> queue.postpone(score, failure.getMessage());
             case NOT_FOUND, PERMANENT -> queue.markFailed(score, failure.getMessage());
-        }
+        };
     }
 
     /// Moodle compares whole seconds, and answers 409 to a score that is not later than the one that it has.

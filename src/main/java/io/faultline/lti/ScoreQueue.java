@@ -17,6 +17,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// The table `lti_score`. A sender claims a row for a limited time, so a score is sent again if its sender dies.
+///
+/// A score that changes while it is claimed waits for the request, and then gets a later timestamp. A claim is
+/// known by its timestamp, which is how a sender that was frozen finds out that it has been overtaken.
 @Component
 final class ScoreQueue {
 
@@ -50,8 +53,9 @@ final class ScoreQueue {
     List<QueuedScore> findDue(CourseLink link, int limit) {
         return sql.sql("""
                 select * from lti_score where link_id = ? and state = 'PENDING' and next_attempt_at <= ?
+                    and (claimed_until is null or claimed_until <= ?)
                 order by failures, id fetch first ? rows only""")
-                .params(link.id(), now(), limit)
+                .params(link.id(), now(), now(), limit)
                 .query(ScoreQueue::score)
                 .list();
     }
@@ -76,10 +80,12 @@ final class ScoreQueue {
                 .update();
     }
 
-    void withhold(QueuedScore score) {
-        sql.sql("update lti_score set state = 'WITHHELD', version = version + 1 where id = ? and state <> 'SENT'")
-                .param(score.id())
-                .update();
+    /// Withholds a score that is not sent yet, and returns false if it has changed since it was read.
+    boolean withhold(QueuedScore score) {
+        int rows = sql.sql("""
+                update lti_score set state = 'WITHHELD', version = version + 1
+                where id = ? and version = ?""").params(score.id(), score.version()).update();
+        return rows > 0;
     }
 
     /// Queues the scores of an assignment again, including those that were sent.
@@ -101,41 +107,65 @@ final class ScoreQueue {
 
     /// Reserves a score for sending with the given timestamp; empty if it has changed or another server has it.
     Optional<QueuedScore> claim(QueuedScore score, Instant timestamp) {
+        OffsetDateTime until = now().plus(CLAIM_PERIOD);
         int rows = sql.sql("""
-                update lti_score set version = version + 1, next_attempt_at = ?, last_attempt_at = ?
+                update lti_score set version = version + 1, next_attempt_at = ?, claimed_until = ?, last_attempt_at = ?
                 where id = ? and version = ?""")
-                .params(now().plus(CLAIM_PERIOD), timestamp.atOffset(ZoneOffset.UTC), score.id(), score.version())
+                .params(until, until, timestamp.atOffset(ZoneOffset.UTC), score.id(), score.version())
                 .update();
-        return rows == 0
-                ? Optional.empty()
-                : sql.sql("select * from lti_score where id = ? and version = ?")
-                        .params(score.id(), score.version() + 1)
-                        .query(ScoreQueue::score)
-                        .optional();
+        return rows == 0 ? Optional.empty() : Optional.of(score.claimed(timestamp, until.toInstant()));
     }
 
-    void markSent(QueuedScore score) {
-        finish(score, ScoreState.SENT, 0, "", Duration.ZERO);
+    /// Returns whether a score has neither changed nor been claimed since it was read.
+    boolean isCurrent(QueuedScore score) {
+        return sql.sql("select 1 from lti_score where id = ? and version = ?")
+                .params(score.id(), score.version())
+                .query(Integer.class)
+                .optional()
+                .isPresent();
     }
 
-    void markFailed(QueuedScore score, String reason) {
-        finish(score, ScoreState.FAILED, score.failures() + 1, reason, Duration.ZERO);
+    /// Ends a claim whose result could not be recorded, because the score has changed since.
+    ///
+    /// @param mayHaveArrived whether the platform may have stored the claimed score. If another server has sent the
+    ///     score since, the order of arrival is unknown, so the current one is sent once more.
+    void release(QueuedScore claimed, boolean mayHaveArrived) {
+        int rows = sql.sql("update lti_score set claimed_until = null where id = ? and last_attempt_at = ?")
+                .params(claimed.id(), claimed.lastAttemptAt().orElseThrow().atOffset(ZoneOffset.UTC))
+                .update();
+        if (rows == 0 && mayHaveArrived) {
+            sql.sql(REQUEUE + "where id = :id and state <> 'WITHHELD'")
+                    .param("now", now())
+                    .param("id", claimed.id())
+                    .update();
+        }
+    }
+
+    /// Returns false, like [#markFailed] and [#postpone], if the score has changed and nothing was recorded.
+    boolean markSent(QueuedScore score) {
+        return finish(score, ScoreState.SENT, 0, "", Duration.ZERO);
+    }
+
+    boolean markFailed(QueuedScore score, String reason) {
+        return finish(score, ScoreState.FAILED, score.failures() + 1, reason, Duration.ZERO);
     }
 
     /// Schedules another attempt, after a delay that doubles with each failure.
-    void postpone(QueuedScore score, String reason) {
+    boolean postpone(QueuedScore score, String reason) {
         int failures = score.failures() + 1;
         Duration doubled = FIRST_DELAY.multipliedBy(1L << Math.min(score.failures(), 20));
         ScoreState state = failures < MAX_FAILURES ? ScoreState.PENDING : ScoreState.FAILED;
-        finish(score, state, failures, reason, doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY);
+        return finish(score, state, failures, reason, doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY);
     }
 
-    private void finish(QueuedScore score, ScoreState state, int failures, String reason, Duration delay) {
-        sql.sql("""
-                update lti_score set state = ?, failures = ?, reason = ?, next_attempt_at = ?, version = version + 1
+    private boolean finish(QueuedScore score, ScoreState state, int failures, String reason, Duration delay) {
+        int rows = sql.sql("""
+                update lti_score set state = ?, failures = ?, reason = ?, next_attempt_at = ?, claimed_until = null,
+                    version = version + 1
                 where id = ? and version = ?""")
                 .params(state.name(), failures, reason, now().plus(delay), score.id(), score.version())
                 .update();
+        return rows > 0;
     }
 
     private OffsetDateTime now() {

@@ -50,8 +50,8 @@ final class ScoreReconciler {
         }
         transactions.executeWithoutResult(_ -> {
             if (links.lock(link.id())) {
-                update(link, released(platform, link));
-                links.setGradeRevision(link.id(), revision);
+                boolean complete = update(link, released(platform, link));
+                links.setGradeRevision(link.id(), complete ? revision : "");
             }
         });
     }
@@ -71,14 +71,16 @@ final class ScoreReconciler {
         return released;
     }
 
-    private void update(CourseLink link, Map<Key, ReleasedGrades.Grade> released) {
+    /// Returns false if a sender has claimed a score in the meantime, so that it must be compared again.
+    private boolean update(CourseLink link, Map<Key, ReleasedGrades.Grade> released) {
+        boolean complete = true;
         for (QueuedScore score : queue.findAll(link)) {
             ReleasedGrades.Grade grade = released.remove(new Key(score.assignment(), score.subject()));
             // A grade that never left Faultline needs no clearing, which could erase one entered in the platform.
             if (grade == null
                     || (grade.points().isEmpty() && score.lastAttemptAt().isEmpty())) {
                 if (score.state() == ScoreState.PENDING || score.state() == ScoreState.FAILED) {
-                    queue.withhold(score);
+                    complete &= queue.withhold(score);
                 }
             } else if (score.state() == ScoreState.WITHHELD || differs(score, grade)) {
                 queue.replace(score, grade);
@@ -89,6 +91,7 @@ final class ScoreReconciler {
                 queue.insert(link, key.subject(), grade);
             }
         });
+        return complete;
     }
 
     private static boolean differs(QueuedScore score, ReleasedGrades.Grade grade) {
