@@ -6,6 +6,7 @@ import io.faultline.course.access.PeriodicJob;
 import io.faultline.course.classes.UndoableAction;
 import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
+import io.faultline.workbench.model.StorableText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -59,6 +60,9 @@ final class AuthoredLabTables implements PeriodicJob {
     }
 
     Optional<AuthoredLab> findVisible(PersonId person, String id) {
+        if (!AuthoredLabIds.matches(id)) {
+            return Optional.empty();
+        }
         return sql.sql(VISIBLE + "and l.id = :id")
                 .param("person", person.value())
                 .param("id", id)
@@ -79,8 +83,17 @@ final class AuthoredLabTables implements PeriodicJob {
 
     /// Makes other changes to the lab wait until the transaction ends.
     void lock(String id) {
-        sql.sql("update authored_lab set revision = revision where id = ?")
-                .param(id)
+        if (AuthoredLabIds.matches(id)) {
+            sql.sql("update authored_lab set revision = revision where id = ?")
+                    .param(id)
+                    .update();
+        }
+    }
+
+    /// Makes others who create a lab for this person wait until the transaction ends.
+    void lockOwner(PersonId owner) {
+        sql.sql("update person set role = role where id = ?")
+                .param(owner.value())
                 .update();
     }
 
@@ -106,11 +119,15 @@ final class AuthoredLabTables implements PeriodicJob {
     }
 
     DraftFile findFile(String id, String path) {
+        var missing = new DraftFile(path, "", DraftFile.MISSING);
+        if (StorableText.problem(path, Integer.MAX_VALUE).isPresent()) {
+            return missing;
+        }
         return sql.sql("select content, version from authored_lab_file where lab_id = ? and path = ?")
                 .params(id, path)
                 .query((row, _) -> new DraftFile(path, row.getString("content"), row.getLong("version")))
                 .optional()
-                .orElse(new DraftFile(path, "", DraftFile.MISSING));
+                .orElse(missing);
     }
 
     /// Makes these the files of a draft. Those that do not change keep their version.

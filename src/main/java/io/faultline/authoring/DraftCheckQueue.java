@@ -19,12 +19,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Queues the checks of drafts in the table `authored_lab_check`, and runs them. Any server may take a queued
-/// check. It touches the row while it runs, so that a check whose server has stopped is queued again.
+/// check. It touches the row while it runs, so that a check whose server has stopped is queued again. Each
+/// run has a number, so a server that was frozen cannot overwrite the run that took over.
 @Component
 final class DraftCheckQueue implements PeriodicJob {
     private static final Logger LOG = LoggerFactory.getLogger(DraftCheckQueue.class);
     private static final Duration ABANDONED_AFTER = Duration.ofMinutes(1);
-    private static final String OF_JOB = " where lab_id = ? and kind = ? and draft_version = ? and state = ?";
+    private static final String OF_JOB = " where lab_id = ? and kind = ? and run_no = ? and state = 'RUNNING'";
 
     private final JdbcClient sql;
     private final AuthoredLabTables tables;
@@ -32,7 +33,7 @@ final class DraftCheckQueue implements PeriodicJob {
     private final InstantSource clock;
     private final Set<Job> running = ConcurrentHashMap.newKeySet();
 
-    private record Job(String lab, CheckKind kind, long draftVersion) {}
+    private record Job(String lab, CheckKind kind, long run) {}
 
     DraftCheckQueue(JdbcClient sql, AuthoredLabTables tables, DraftLinter linter, InstantSource clock) {
         this.sql = sql;
@@ -82,9 +83,14 @@ final class DraftCheckQueue implements PeriodicJob {
         }
     }
 
+    /// Each server touches the checks that it runs itself, and takes its share of the queue.
+    public boolean runsOnEveryServer() {
+        return true;
+    }
+
     @Override
     public void runPeriodically() {
-        running.forEach(job -> update(job, State.RUNNING, "touched_at", now()));
+        running.forEach(job -> update(job, "touched_at", now()));
         sql.sql(
                         "update authored_lab_check set state = 'QUEUED', progress = 0 where state = 'RUNNING' and touched_at < ?")
                 .param(now().minus(ABANDONED_AFTER))
@@ -95,7 +101,7 @@ final class DraftCheckQueue implements PeriodicJob {
     private void runQueued(CheckKind kind) {
         try {
             for (var next = findNext(kind); next.isPresent(); next = findNext(kind)) {
-                if (update(next.get(), State.QUEUED, "state = 'RUNNING', touched_at", now())) {
+                if (claim(next.get())) {
                     run(next.get());
                 }
             }
@@ -109,7 +115,7 @@ final class DraftCheckQueue implements PeriodicJob {
     private void run(Job job) {
         running.add(job);
         try {
-            update(job, State.RUNNING, "state = 'DONE', report", LintWorker.JSON.writeValueAsString(check(job)));
+            update(job, "state = 'DONE', report", LintWorker.JSON.writeValueAsString(check(job)));
         } finally {
             running.remove(job);
         }
@@ -119,7 +125,7 @@ final class DraftCheckQueue implements PeriodicJob {
     private LintReport check(Job job) {
         try {
             return linter.check(job.kind(), tables.findTexts(job.lab()), percent -> {
-                if (!update(job, State.RUNNING, "progress", percent)) {
+                if (!update(job, "progress", percent)) {
                     throw new CancellationException("Another check has replaced it.");
                 }
             });
@@ -129,19 +135,30 @@ final class DraftCheckQueue implements PeriodicJob {
         }
     }
 
+    /// Returns the next run of the check that has waited longest.
     private Optional<Job> findNext(CheckKind kind) {
         return sql.sql("""
-                        select lab_id, draft_version from authored_lab_check where state = 'QUEUED' and kind = ?
+                        select lab_id, run_no from authored_lab_check where state = 'QUEUED' and kind = ?
                         order by touched_at fetch first 1 rows only""")
                 .param(kind.name())
-                .query((row, _) -> new Job(row.getString("lab_id"), kind, row.getLong("draft_version")))
+                .query((row, _) -> new Job(row.getString("lab_id"), kind, row.getLong("run_no") + 1))
                 .optional();
     }
 
-    /// Returns whether the job was still in that state.
-    private boolean update(Job job, State expected, String assignments, Object value) {
+    /// Returns false if another server was quicker.
+    private boolean claim(Job job) {
+        int rows = sql.sql("""
+                        update authored_lab_check set state = 'RUNNING', run_no = run_no + 1, touched_at = ?
+                        where lab_id = ? and kind = ? and run_no = ? and state = 'QUEUED'""")
+                .params(now(), job.lab(), job.kind().name(), job.run() - 1)
+                .update();
+        return rows > 0;
+    }
+
+    /// Returns false if the run has been replaced or taken over.
+    private boolean update(Job job, String assignments, Object value) {
         return sql.sql("update authored_lab_check set " + assignments + " = ?" + OF_JOB)
-                        .params(value, job.lab(), job.kind().name(), job.draftVersion(), expected.name())
+                        .params(value, job.lab(), job.kind().name(), job.run())
                         .update()
                 > 0;
     }

@@ -242,6 +242,7 @@ public class LabDrafts {
 
     private String create(Map<String, String> files, String fallbackTitle) {
         PersonId owner = access.requireAuthor();
+        tables.lockOwner(owner);
         long own = tables.findVisible(owner).stream()
                 .filter(lab -> lab.access() == Access.OWN)
                 .count();
