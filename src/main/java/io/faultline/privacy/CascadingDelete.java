@@ -33,8 +33,9 @@ final class CascadingDelete {
         }
     }
 
+    /// Locks the rows, so that another server cannot add a dependent row after those have been deleted.
     private List<?> select(String table, String key, String column, List<?> values) {
-        return sql.sql("select " + key + " from " + table + " where " + column + " in (:values)")
+        return sql.sql("select " + key + " from " + table + " where " + column + " in (:values) for update")
                 .param("values", values)
                 .query()
                 .singleColumn();

@@ -74,17 +74,22 @@ public class LearnerData {
     @ForInstructors
     public LearnerExport export(ClassId classId, PersonId id) {
         CourseClass own = teaching.own(classId, ClassPermission.ADMINISTER);
-        var learner = repository
-                .findLearner(classId, id)
-                .filter(found -> !found.hidden())
-                .orElseThrow(() -> Teaching.noSuch("learner"));
+        var learner = requirePresent(classId, id);
         List<String> unreleased = repository.unreleased(repository.accountsOf(id));
         LearnerExport export = archive.write(own, learner, unreleased);
         return audit.change(own.course(), () -> {
+            requirePresent(classId, id); // A deletion in the meantime could have left the export incomplete.
             String detail = unreleased.isEmpty() ? "" : "with unreleased grades";
             audit.append(own, new Audit.Note(AuditKind.LEARNER_DATA_EXPORTED, AuditSubject.of(id), "", detail, ""));
             return export;
         });
+    }
+
+    private PrivacyRepository.Learner requirePresent(ClassId classId, PersonId id) {
+        return repository
+                .findLearner(classId, id)
+                .filter(found -> !found.hidden())
+                .orElseThrow(() -> Teaching.noSuch("learner"));
     }
 
     /// Signs the learner out and hides them. They are erased after a day, unless this is undone.

@@ -31,12 +31,15 @@ import io.faultline.workshop.WorkshopServicesFixture;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// What people do with a class, one thing after the other, drawn by chance: each of them leaves rows of another
 /// kind.
@@ -63,6 +66,7 @@ public final class SchoolDay {
         new AuthoringRoom(room).publishSmallLab();
         exam();
         staff();
+        coordination();
     }
 
     /// And again.
@@ -129,6 +133,20 @@ public final class SchoolDay {
         room.get(ServerHeartbeat.class).beat();
         room.accounts.clock.pass(Duration.ofMinutes(1));
         room.get(ServerHeartbeat.class).beat();
+    }
+
+    /// Only servers on PostgreSQL write these two tables. The rows are as a server that has stopped leaves them.
+    private void coordination() {
+        JdbcClient sql = room.accounts.database.sql();
+        OffsetDateTime now = room.accounts.clock.instant().atOffset(ZoneOffset.UTC);
+        long attempt = handedIn.getFirst().value();
+        sql.sql("delete from attempt_lease where attempt_id = ?").param(attempt).update();
+        sql.sql("insert into attempt_lease (attempt_id, token, expires_at, owner_since) values (?, 1, ?, ?)")
+                .params(attempt, now, now)
+                .update();
+        sql.sql("insert into shedlock (name, lock_until, locked_at, locked_by) values (?, ?, ?, 'stopped')")
+                .params("job " + attempt, now.toLocalDateTime(), now.toLocalDateTime())
+                .update();
     }
 
     private void staff() {
