@@ -1,4 +1,12 @@
 package io.faultline.account;
 
 /// A person with what only this room may see.
-record Account(Person person, NameScope scope, String nameKey, String secretHash, boolean mustChangePassword) {}
+///
+/// @param revocations how often the person's sessions have been ended
+record Account(
+        Person person,
+        NameScope scope,
+        String nameKey,
+        String secretHash,
+        boolean mustChangePassword,
+        long revocations) {}

@@ -1,9 +1,12 @@
 package io.faultline.account;
 
+import io.faultline.coordination.ChangeFeed;
+import io.faultline.coordination.Deployment;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
+import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -40,13 +43,23 @@ class AccountConfiguration {
     }
 
     @Bean
-    Guesses guesses() {
-        return new Guesses(System::nanoTime);
+    RateLimitTable rateLimitTable(DataSource database, InstantSource clock) {
+        return new RateLimitTable(database, clock);
     }
 
     @Bean
-    People people(JdbcClient sql) {
-        return new People(sql);
+    Guesses guesses(RateLimitTable table, Deployment deployment) {
+        return new Guesses(deployment.shared() ? table : new BufferedTryCounter(table, System::nanoTime));
+    }
+
+    @Bean
+    AccountTransactions accountTransactions(DataSource database) {
+        return new AccountTransactions(database);
+    }
+
+    @Bean
+    People people(JdbcClient sql, AccountTransactions transactions) {
+        return new People(sql, transactions);
     }
 
     @Bean
@@ -60,13 +73,18 @@ class AccountConfiguration {
     }
 
     @Bean
-    Visits visits(JdbcClient sql, InstantSource clock) {
-        return new Visits(Thread::startVirtualThread, new StoredSignIns(sql, clock));
+    Visits visits(JdbcClient sql, InstantSource clock, AccountTransactions transactions, ChangeFeed feed) {
+        return Visits.following(feed, Thread::startVirtualThread, new StoredSignIns(sql, clock), transactions);
     }
 
     @Bean
-    Secrets secrets(People people, Computers computers, Visits visits, PasswordEncoder hashes) {
-        return new Secrets(people, computers, visits, hashes);
+    Secrets secrets(
+            People people,
+            Computers computers,
+            Visits visits,
+            PasswordEncoder hashes,
+            AccountTransactions transactions) {
+        return new Secrets(people, computers, visits, hashes, transactions);
     }
 
     @Bean

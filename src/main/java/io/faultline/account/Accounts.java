@@ -88,13 +88,12 @@ public class Accounts {
         return switch (NameCheck.of(typedName)) {
             case NameCheck.Bad(var reason) -> Optional.of(reason);
             case NameCheck.Good(var name) -> {
-                boolean taken = people.find(account.scope(), name.key())
-                        .filter(other -> !other.person().id().equals(learner))
-                        .isPresent();
-                if (!taken) {
+                try {
                     people.rename(learner, name);
+                    yield Optional.empty();
+                } catch (DuplicateKeyException taken) {
+                    yield Optional.of("This name is already used in the class.");
                 }
-                yield taken ? Optional.of("This name is already used in the class.") : Optional.empty();
             }
         };
     }
@@ -138,7 +137,9 @@ public class Accounts {
     }
 
     private PasswordResult replacePassword(Account account, String password) {
-        secrets.replace(account.person().id(), password, false, current.visit());
+        if (!secrets.replace(account, password, false, current.visit())) {
+            return new PasswordResult.WrongCurrent();
+        }
         return new PasswordResult.Changed(
                 Admission.of(people.find(account.person().id()).orElseThrow()));
     }

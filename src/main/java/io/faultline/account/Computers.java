@@ -21,21 +21,22 @@ final class Computers {
     }
 
     /// @param usedAt when the current token was issued
-    record Computer(String series, PersonId person, String tokenHash, String previousHash, Instant usedAt) {}
+    /// @param delivered whether the browser is known to have received the current token
+    record Computer(
+            String series, PersonId person, String tokenHash, String previousHash, Instant usedAt, boolean delivered) {}
 
-    void add(Computer computer) {
+    /// Adds nothing if the person's sessions have been ended since the admission.
+    void add(String series, String tokenHash, Admission admission, Instant now) {
+        long person = admission.person().id().value();
         sql.sql("""
-                        insert into remembered_computer (series, person_id, token_hash, previous_hash, used_at)
-                        values (:series, :person, :token, :previous, :now)""")
-                .param("series", computer.series())
-                .param("person", computer.person().value())
-                .param("token", computer.tokenHash())
-                .param("previous", computer.previousHash())
-                .param("now", computer.usedAt().atOffset(ZoneOffset.UTC))
+                        insert into remembered_computer (series, token_hash, used_at, previous_hash, person_id)
+                        select cast(? as varchar), cast(? as varchar), cast(? as timestamp with time zone), '', id
+                        from person where id = ? and revocations = ? for update""")
+                .params(series, tokenHash, now.atOffset(ZoneOffset.UTC), person, admission.revocations())
                 .update();
         sql
                 .sql("select series from remembered_computer where person_id = :person order by used_at desc, series")
-                .param("person", computer.person().value())
+                .param("person", person)
                 .query(String.class)
                 .list()
                 .stream()
@@ -45,21 +46,29 @@ final class Computers {
 
     Optional<Computer> find(String series) {
         return sql.sql("""
-                        select series, person_id, token_hash, previous_hash, used_at
+                        select series, person_id, token_hash, previous_hash, used_at, delivered
                         from remembered_computer where series = :series""").param("series", series).query(Computers::computer).optional();
     }
 
     /// @return false when another request of the same computer was quicker
-    boolean rotate(Computer from, String tokenHash, Instant now) {
+    boolean rotate(Computer from, String shownHash, String tokenHash, Instant now) {
         return sql.sql("""
-                        update remembered_computer set token_hash = :token, previous_hash = :from, used_at = :now
+                        update remembered_computer
+                        set token_hash = :token, previous_hash = :shown, used_at = :now, delivered = false
                         where series = :series and token_hash = :from""")
                         .param("token", tokenHash)
+                        .param("shown", shownHash)
                         .param("from", from.tokenHash())
                         .param("now", now.atOffset(ZoneOffset.UTC))
                         .param("series", from.series())
                         .update()
                 == 1;
+    }
+
+    void markDelivered(String series, String tokenHash) {
+        sql.sql("update remembered_computer set delivered = true where series = ? and token_hash = ? and not delivered")
+                .params(series, tokenHash)
+                .update();
     }
 
     int count(PersonId person, Instant usedSince) {
@@ -88,6 +97,7 @@ final class Computers {
                 new PersonId(row.getLong("person_id")),
                 row.getString("token_hash"),
                 row.getString("previous_hash"),
-                row.getObject("used_at", OffsetDateTime.class).toInstant());
+                row.getObject("used_at", OffsetDateTime.class).toInstant(),
+                row.getBoolean("delivered"));
     }
 }

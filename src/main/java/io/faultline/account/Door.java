@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.account.StoredSignIns.SignIn;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -39,15 +40,25 @@ public final class Door {
         this.remembrance = remembrance;
     }
 
+    /// Signs the person in, unless their sessions have been ended since the admission.
     public void enter(Admission admission, HttpServletRequest request, HttpServletResponse response) {
+        enter(admission, Optional.empty(), request, response);
+    }
+
+    private void enter(
+            Admission admission, Optional<SignIn> resumed, HttpServletRequest request, HttpServletResponse response) {
         if (request.getSession(false) == null) {
             request.getSession(true);
         } else {
             request.changeSessionId();
         }
         var person = admission.person();
-        var visit = visits.begin(
-                person.id(), Duration.ofSeconds(request.getSession().getMaxInactiveInterval()));
+        var idleTimeout = Duration.ofSeconds(request.getSession().getMaxInactiveInterval());
+        var begun = visits.begin(admission, resumed, ComputerCookie.SIGN_IN.read(request), idleTimeout);
+        if (begun.isEmpty()) {
+            return;
+        }
+        var visit = begun.get();
         ComputerCookie.SIGN_IN.write(visit.token(), request, response);
         request.getSession().setAttribute(VISIT, visit);
         var context = contexts.createEmptyContext();
@@ -65,7 +76,7 @@ public final class Door {
     public void remember(Admission admission, HttpServletRequest request, HttpServletResponse response) {
         if (!admission.mustChangePassword()) {
             forgetComputer(request, response);
-            ComputerCookie.TOKEN.write(remembrance.begin(admission.person().id()), request, response);
+            ComputerCookie.TOKEN.write(remembrance.begin(admission), request, response);
         }
     }
 
@@ -85,21 +96,35 @@ public final class Door {
         return new RememberedVisitors(this, contexts);
     }
 
-    /// Removes the cookies that would sign this browser in again.
+    /// Removes the cookies that would sign this browser in again, and ends its sessions on other servers.
     public void signOut(HttpServletRequest request, HttpServletResponse response) {
-        forgetComputer(request, response);
+        Optional<String> remembered = ComputerCookie.TOKEN.read(request);
+        visits.signOut(new CurrentPerson(contexts).visit(), () -> remembered.ifPresent(remembrance::forget));
+        remembered.ifPresent(_ -> ComputerCookie.TOKEN.clear(request, response));
         ComputerCookie.SIGN_IN.clear(request, response);
     }
 
-    /// Lets in whoever was signed in when the server stopped, or sits at a remembered computer.
+    /// Notes that the browser has received the cookies of its session.
+    void confirm(HttpServletRequest request) {
+        new CurrentPerson(contexts).visit().ifPresent(visit -> {
+            Optional<String> remembered = ComputerCookie.TOKEN.read(request);
+            ComputerCookie.SIGN_IN
+                    .read(request)
+                    .ifPresent(shown -> visits.confirm(visit, shown, () -> remembered.ifPresent(remembrance::confirm)));
+        });
+    }
+
+    /// Lets in whoever was signed in on another server or before a restart, or sits at a remembered computer.
     void open(HttpServletRequest request, HttpServletResponse response) {
-        ComputerCookie.SIGN_IN
-                .read(request)
-                .flatMap(visits::resume)
-                .flatMap(people::find)
-                .ifPresentOrElse(
-                        account -> enter(Admission.of(account), request, response),
-                        () -> openRemembered(request, response));
+        Optional<String> token = ComputerCookie.SIGN_IN.read(request);
+        Optional<Account> account = token.flatMap(visits::find).flatMap(signIn -> people.find(signIn.person()));
+        // Read again: a later revocation voids the admission, and an earlier one has deleted the sign-in.
+        Optional<SignIn> resumed = account.flatMap(_ -> token).flatMap(visits::find);
+        if (resumed.isPresent()) {
+            enter(Admission.of(account.orElseThrow()), resumed, request, response);
+        } else {
+            openRemembered(request, response);
+        }
     }
 
     private void openRemembered(HttpServletRequest request, HttpServletResponse response) {

@@ -4,6 +4,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -62,16 +63,24 @@ public final class ExternalAccounts {
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
         String base = NameCheck.of(shortened) instanceof NameCheck.Good(var good) ? good.shown() : "Unnamed";
-        PersonName unused = IntStream.rangeClosed(1, MAX_NAMESAKES)
+        Account account = IntStream.rangeClosed(1, MAX_NAMESAKES)
                 .mapToObj(number -> PersonName.of(number == 1 ? base : base + " (" + number + ")"))
                 // The administrator is recognized by name, and is created only after the server accepts requests.
                 .filter(candidate -> role != Role.INSTRUCTOR || !candidate.key().equals(FirstInstructor.NAME))
                 .filter(candidate -> people.find(scope, candidate.key()).isEmpty())
+                .flatMap(unused -> add(scope, unused, role).stream())
                 .findFirst()
                 .orElseThrow();
-        Account account = people.add(scope, unused, role, "", false, clock.instant());
         insert(identity, account);
         return Admission.of(account);
+    }
+
+    private Optional<Account> add(NameScope scope, PersonName name, Role role) {
+        try {
+            return Optional.of(people.add(scope, name, role, "", false, clock.instant()));
+        } catch (DuplicateKeyException takenMeanwhile) {
+            return Optional.empty();
+        }
     }
 
     /// Lets an identity sign in to an existing account.

@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.coordination.Deployment;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -8,11 +9,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.core.annotation.Order;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 
 /// Appoints the instructor on first start and prints the one-time password. Until they have chosen their own, each
 /// start draws a new one: a password lost with its log costs a restart, and an old log opens nothing.
 /// A one-time password from [LostPassword] is kept, because somebody is about to use it.
+///
+/// On a shared database only the server that creates the account prints a password, and no start replaces it.
+/// Otherwise every log but one would show a password that does not work.
 @Component
 @Order(10)
 public final class FirstInstructor implements ApplicationRunner {
@@ -25,12 +30,15 @@ public final class FirstInstructor implements ApplicationRunner {
     private final Secrets secrets;
     private final RandomGenerator random;
     private final InstantSource clock;
+    private final Deployment deployment;
 
-    FirstInstructor(People people, Secrets secrets, RandomGenerator random, InstantSource clock) {
+    FirstInstructor(
+            People people, Secrets secrets, RandomGenerator random, InstantSource clock, Deployment deployment) {
         this.people = people;
         this.secrets = secrets;
         this.random = random;
         this.clock = clock;
+        this.deployment = deployment;
     }
 
     @Override
@@ -44,9 +52,23 @@ public final class FirstInstructor implements ApplicationRunner {
             return;
         }
         var password = OneTimePassword.draw(random);
-        if (known.isPresent()) {
-            secrets.replace(known.get().person().id(), password, true, Optional.empty());
+        boolean isSet = known.map(account ->
+                        !deployment.shared() && secrets.replace(account, password, true, Optional.empty()))
+                .orElseGet(() -> create(password));
+        if (isSet) {
+            LOG.info("Sign in as {} with the one-time password {}", NAME, password);
         } else {
+            LOG.info(
+                    "Sign in as {} with the password in the log of the server that started first. "
+                            + "If it is lost, run `faultline password {} --database URL`",
+                    NAME,
+                    NAME);
+        }
+    }
+
+    /// Returns false if another server was quicker.
+    private boolean create(String password) {
+        try {
             people.add(
                     NameScope.STAFF,
                     PersonName.of(NAME),
@@ -54,8 +76,10 @@ public final class FirstInstructor implements ApplicationRunner {
                     secrets.hash(password),
                     true,
                     clock.instant());
+            return true;
+        } catch (DuplicateKeyException createdMeanwhile) {
+            return false;
         }
-        LOG.info("Sign in as {} with the one-time password {}", NAME, password);
     }
 
     /// Who owns what the first start makes.

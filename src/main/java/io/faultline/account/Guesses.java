@@ -1,10 +1,7 @@
 package io.faultline.account;
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.function.LongSupplier;
 
 /// Slows guessing, and shuts nobody else out. A wrong key counts against its account alone; an address answers only
 /// for class codes and names that do not exist. So whoever shares a school's one address comes in, however often
@@ -17,24 +14,13 @@ import java.util.function.LongSupplier;
 ///
 /// A try counts as wrong from its first moment and is given back when it turns out right, so that a burst in parallel
 /// cannot slip through. One made too soon is refused at once with the seconds left: no thread sleeps, and the wait
-/// does not grow. Kept in memory: a restart forgets, which costs a guesser more than it gives.
+/// does not grow. The counts are shared by all servers and survive a restart.
 public final class Guesses {
 
-    private static final int MOST_TARGETS = 20_000;
+    private final TryCounter counter;
 
-    private final LongSupplier nanos;
-
-    /// When each target has all its tries again; whatever lies in the past says nothing.
-    private final Map<Target, Long> whole = new LinkedHashMap<>(64, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Target, Long> eldest) {
-            return size() > MOST_TARGETS;
-        }
-    };
-
-    /// @param nanos a time that only passes, such as [System#nanoTime]: the clock on the wall may be set
-    public Guesses(LongSupplier nanos) {
-        this.nanos = nanos;
+    Guesses(TryCounter counter) {
+        this.counter = counter;
     }
 
     /// What is being guessed, or from where: so many tries at once, and one more after each such time.
@@ -50,30 +36,24 @@ public final class Guesses {
     }
 
     /// Counts a try, or says how many seconds are left until the next one is taken.
-    public synchronized OptionalInt begin(Target target) {
-        long now = nanos.getAsLong();
-        long each = target.oneMoreAfter().toNanos();
-        long left = left(target, now) + each - target.atOnce() * each;
-        if (left > 0) {
-            return OptionalInt.of((int) Duration.ofNanos(left).plusMillis(999).toSeconds());
-        }
-        whole.put(target, now + left(target, now) + each);
-        return OptionalInt.empty();
+    public OptionalInt begin(Target target) {
+        Duration wait = counter.take(target);
+        return wait.isZero()
+                ? OptionalInt.empty()
+                : OptionalInt.of((int) Math.max(1, wait.plusMillis(999).toSeconds()));
     }
 
     /// The try was right. An account's slate is wiped; an address gets back this try only, or one right guess would
     /// buy thousands of wrong ones.
-    public synchronized void right(Target target) {
+    public void right(Target target) {
         if (target.kind().equals("account")) {
-            whole.remove(target);
+            counter.reset(target);
         } else {
-            whole.computeIfPresent(target, (_, at) -> at - target.oneMoreAfter().toNanos());
+            counter.refund(target);
         }
     }
 
-    /// Compared by difference, as the origin of such a time is anywhere.
-    private long left(Target target, long now) {
-        Long at = whole.get(target);
-        return at == null ? 0 : Math.max(0, at - now);
+    TryCounter counter() {
+        return counter;
     }
 }

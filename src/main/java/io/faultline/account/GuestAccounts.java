@@ -37,6 +37,7 @@ public final class GuestAccounts {
 
     /// Signs out and deletes a guest who owns no attempts.
     public void delete(PersonId guest) {
+        current.visit().filter(visit -> visit.belongsTo(guest)).ifPresent(Visits.Visit::beginSwitchingAccount);
         signOut(guest);
         people.delete(guest);
     }

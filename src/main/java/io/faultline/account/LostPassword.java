@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.coordination.ChangeFeed;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,19 +25,18 @@ public final class LostPassword {
         this.random = random;
     }
 
-    /// Without the server.
+    /// Without the server. Servers that run on the same database end the old sessions at their next periodic check.
     public static LostPassword in(DataSource source) {
         var sql = JdbcClient.create(source);
-        var people = new People(sql);
+        var clock = InstantSource.system();
+        var transactions = new AccountTransactions(source);
+        var people = new People(sql, transactions);
+        var visits = Visits.following(ChangeFeed.NONE, Runnable::run, new StoredSignIns(sql, clock), transactions);
         var hashes = PasswordEncoderFactories.createDelegatingPasswordEncoder();
         return new LostPassword(
                 people,
-                new Secrets(
-                        people,
-                        new Computers(sql),
-                        new Visits(Runnable::run, new StoredSignIns(sql, InstantSource.system())),
-                        hashes),
-                new Guesses(System::nanoTime),
+                new Secrets(people, new Computers(sql), visits, hashes, transactions),
+                new Guesses(new RateLimitTable(source, clock)),
                 new SecureRandom());
     }
 
@@ -46,8 +46,7 @@ public final class LostPassword {
     public Optional<String> replace(String name) {
         return people.find(NameScope.STAFF, PersonName.keyOf(name)).map(account -> {
             var password = OneTimePassword.draw(random);
-            secrets.replace(account.person().id(), password, true, Optional.empty());
-            people.markPasswordReset(account.person().id());
+            secrets.reset(account.person().id(), password);
             guesses.right(Guesses.Target.account(account.scope(), account.nameKey()));
             return password;
         });

@@ -15,12 +15,14 @@ import org.springframework.jdbc.support.GeneratedKeyHolder;
 final class People {
 
     private static final String COLUMNS =
-            "select id, scope, name, name_key, role, secret_hash, must_change_password from person";
+            "select id, scope, name, name_key, role, secret_hash, must_change_password, revocations from person";
 
     private final JdbcClient sql;
+    private final AccountTransactions transactions;
 
-    People(JdbcClient sql) {
+    People(JdbcClient sql, AccountTransactions transactions) {
         this.sql = sql;
+        this.transactions = transactions;
     }
 
     Optional<Account> find(NameScope scope, String nameKey) {
@@ -96,10 +98,11 @@ final class People {
                 .list();
     }
 
-    /// Throws Spring's `DuplicateKeyException` when somebody else was quicker with the same name.
+    /// Throws Spring's `DuplicateKeyException` when somebody else was quicker with the same name. The caller's
+    /// transaction can go on.
     Account add(NameScope scope, PersonName name, Role role, String secretHash, boolean mustChange, Instant now) {
         var keys = new GeneratedKeyHolder();
-        sql.sql("""
+        transactions.recoverable(() -> sql.sql("""
                         insert into person (scope, name, name_key, role, secret_hash, must_change_password, created_at)
                         values (:scope, :name, :key, :role, :hash, :mustChange, :now)""")
                 .param("scope", scope.value())
@@ -109,18 +112,18 @@ final class People {
                 .param("hash", secretHash)
                 .param("mustChange", mustChange)
                 .param("now", now.atOffset(ZoneOffset.UTC))
-                .update(keys, "id");
+                .update(keys, "id"));
         var id = new PersonId(Objects.requireNonNull(keys.getKey()).longValue());
-        return new Account(new Person(id, name.shown(), role), scope, name.key(), secretHash, mustChange);
+        return new Account(new Person(id, name.shown(), role), scope, name.key(), secretHash, mustChange, 0);
     }
 
-    /// Throws Spring's `DuplicateKeyException` when somebody else has that name.
+    /// Throws Spring's `DuplicateKeyException` when somebody else has that name. The caller's transaction can go on.
     void rename(PersonId id, PersonName name) {
-        sql.sql("update person set name = :name, name_key = :key where id = :id")
+        transactions.recoverable(() -> sql.sql("update person set name = :name, name_key = :key where id = :id")
                 .param("name", name.shown())
                 .param("key", name.key())
                 .param("id", id.value())
-                .update();
+                .update());
     }
 
     void delete(PersonId id) {
@@ -135,6 +138,14 @@ final class People {
                 .param("mustChange", mustChange)
                 .param("id", id.value())
                 .update();
+    }
+
+    /// Locks a person until the transaction ends, and returns false if the secret is no longer this one.
+    boolean lockIfSecretIs(PersonId id, String secretHash) {
+        return sql.sql("update person set secret_hash = secret_hash where id = ? and secret_hash = ?")
+                        .params(id.value(), secretHash)
+                        .update()
+                == 1;
     }
 
     /// Records that the current password comes from [LostPassword]. The next new secret clears the mark.
@@ -158,6 +169,7 @@ final class People {
                 new NameScope(row.getString("scope")),
                 row.getString("name_key"),
                 row.getString("secret_hash"),
-                row.getBoolean("must_change_password"));
+                row.getBoolean("must_change_password"),
+                row.getLong("revocations"));
     }
 }

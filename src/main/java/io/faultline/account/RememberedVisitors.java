@@ -25,6 +25,7 @@ final class RememberedVisitors extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain rest)
             throws ServletException, IOException {
+        door.confirm(request);
         if (isPage(request) && contexts.getContext().getAuthentication() == null) {
             try {
                 door.open(request, response);

@@ -16,6 +16,9 @@ import java.util.random.RandomGenerator;
 ///
 /// A browser that opens its tabs again shows one token many times at once, so the previous token counts for [#GRACE].
 /// Any other token for a known series is a copy: that computer is forgotten. So is one whose token has expired.
+///
+/// A server can fail before its response arrives, so the previous token also counts until the browser has shown the
+/// new one.
 final class Remembrance {
 
     /// How long a token is valid. Each return issues a new one.
@@ -38,10 +41,10 @@ final class Remembrance {
     /// @param next what the computer holds from now on; empty when it goes on with what it has
     record Return(Admission admission, Optional<String> next) {}
 
-    String begin(PersonId person) {
+    String begin(Admission admission) {
         var series = draw();
         var token = draw();
-        computers.add(new Computer(series, person, hash(token), "", clock.instant()));
+        computers.add(series, hash(token), admission, clock.instant());
         return series + "." + token;
     }
 
@@ -50,8 +53,10 @@ final class Remembrance {
         if (dot < 0 || held.length() > 100) {
             return Optional.empty();
         }
-        var known = computers.find(held.substring(0, dot));
-        var person = known.flatMap(computer -> people.find(computer.person()));
+        var series = held.substring(0, dot);
+        var person = computers.find(series).flatMap(computer -> people.find(computer.person()));
+        // Read again: a later revocation voids the admission, and an earlier one has deleted the computer.
+        var known = computers.find(series);
         if (known.isEmpty() || person.isEmpty()) {
             return Optional.empty();
         }
@@ -59,13 +64,24 @@ final class Remembrance {
         var admission = Admission.of(person.get());
         var age = Duration.between(known.get().usedAt(), clock.instant());
         if (same(shown, known.get().tokenHash()) && age.compareTo(MAXIMUM_AGE) <= 0) {
-            return Optional.of(new Return(admission, rotated(known.get())));
+            return Optional.of(new Return(admission, rotated(known.get(), shown)));
         }
         if (same(shown, known.get().previousHash()) && age.compareTo(GRACE) <= 0) {
             return Optional.of(new Return(admission, Optional.empty()));
         }
-        computers.forget(known.get().series());
+        if (same(shown, known.get().previousHash()) && !known.get().delivered() && age.compareTo(MAXIMUM_AGE) <= 0) {
+            return Optional.of(new Return(admission, rotated(known.get(), shown)));
+        }
+        computers.forget(series);
         return Optional.empty();
+    }
+
+    /// Records that the browser has received this token.
+    void confirm(String held) {
+        int dot = held.indexOf('.');
+        if (dot > 0 && held.length() <= 100) {
+            computers.markDelivered(held.substring(0, dot), hash(held.substring(dot + 1)));
+        }
     }
 
     void forget(String held) {
@@ -75,9 +91,9 @@ final class Remembrance {
         }
     }
 
-    private Optional<String> rotated(Computer computer) {
+    private Optional<String> rotated(Computer computer, String shownHash) {
         var token = draw();
-        return computers.rotate(computer, hash(token), clock.instant())
+        return computers.rotate(computer, shownHash, hash(token), clock.instant())
                 ? Optional.of(computer.series() + "." + token)
                 : Optional.empty();
     }

@@ -46,8 +46,7 @@ public final class RosterAccounts {
     public SignInCode issueCode(PersonId learner) {
         requireLearner(learner);
         var code = SignInCode.draw(random);
-        people.setSignInCode(learner, code.hash());
-        secrets.endAll(learner, Optional.empty());
+        secrets.replaceWithCode(learner, code);
         return code;
     }
 
@@ -98,8 +97,12 @@ public final class RosterAccounts {
         if (people.find(account.scope(), name.key()).isPresent()) {
             return false;
         }
-        people.rename(learner, name);
-        return true;
+        try {
+            people.rename(learner, name);
+            return true;
+        } catch (DuplicateKeyException takenMeanwhile) {
+            return false;
+        }
     }
 
     private Account requireLearner(PersonId id) {

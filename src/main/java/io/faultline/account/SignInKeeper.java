@@ -1,36 +1,54 @@
 package io.faultline.account;
 
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionOperations;
 
-/// Extends the stored sign-ins of open sessions once a minute. It stops before the web server does, whose sessions
-/// then end without ending their sign-ins.
+/// Keeps this server's sessions and rate limits in step with the database. It stops before the web server does,
+/// whose sessions then end without ending their sign-ins.
 @Component
 final class SignInKeeper implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(SignInKeeper.class);
+    private static final Duration OFTEN = Duration.ofSeconds(5);
+    private static final Duration SELDOM = Duration.ofMinutes(1);
 
     private final Visits visits;
-    private final TransactionOperations transactions;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("sign-ins").factory());
+    private final TryCounter tries;
+    private final RateLimitTable limits;
+    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
+            2, Thread.ofPlatform().daemon().name("sign-ins").factory());
     private volatile boolean running;
 
-    SignInKeeper(Visits visits, TransactionOperations transactions) {
+    SignInKeeper(Visits visits, Guesses guesses, RateLimitTable limits) {
         this.visits = visits;
-        this.transactions = transactions;
+        this.tries = guesses.counter();
+        this.limits = limits;
     }
 
     @Override
     public void start() {
         running = true;
-        var _ = timer.scheduleWithFixedDelay(this::extend, 1, 1, TimeUnit.MINUTES);
+        repeat(OFTEN, visits::synchronize);
+        repeat(OFTEN, tries::save);
+        repeat(SELDOM, visits::extendStoredSignIns);
+        repeat(SELDOM, limits::deleteExpired);
+    }
+
+    /// Other listeners may close sessions before any bean is stopped.
+    @EventListener(ContextClosedEvent.class)
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    void keepSignIns() {
+        visits.keepStoredSignIns();
     }
 
     @Override
@@ -38,6 +56,8 @@ final class SignInKeeper implements SmartLifecycle {
         running = false;
         visits.keepStoredSignIns();
         timer.shutdown();
+        attempt(visits::completePendingWrites);
+        attempt(tries::save);
     }
 
     @Override
@@ -45,11 +65,16 @@ final class SignInKeeper implements SmartLifecycle {
         return running;
     }
 
-    private void extend() {
+    private void repeat(Duration period, Runnable job) {
+        var _ = timer.scheduleWithFixedDelay(
+                () -> attempt(job), period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static void attempt(Runnable job) {
         try {
-            transactions.executeWithoutResult(_ -> visits.extendStoredSignIns());
+            job.run();
         } catch (RuntimeException failure) {
-            LOG.debug("Stored sign-ins were not extended; retrying in a minute", failure);
+            LOG.debug("Sign-ins or rate limits were not updated; the next run tries again", failure);
         }
     }
 }

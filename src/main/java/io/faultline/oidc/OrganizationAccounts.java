@@ -22,6 +22,7 @@ import java.util.Optional;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// Finds, creates and links the accounts of people whom the provider has verified.
 ///
@@ -45,6 +46,7 @@ public class OrganizationAccounts {
     private final Accounts accounts;
     private final Guesses rateLimiter;
     private final CurrentPerson current;
+    private final TransactionOperations transactions;
 
     OrganizationAccounts(
             OidcSettings settings,
@@ -52,13 +54,15 @@ public class OrganizationAccounts {
             ExternalEnrollment enrollment,
             Accounts accounts,
             Guesses rateLimiter,
-            CurrentPerson current) {
+            CurrentPerson current,
+            TransactionOperations transactions) {
         this.settings = settings;
         this.external = external;
         this.enrollment = enrollment;
         this.accounts = accounts;
         this.rateLimiter = rateLimiter;
         this.current = current;
+        this.transactions = transactions;
     }
 
     /// Returns the text of the sign-in button.
@@ -172,8 +176,10 @@ public class OrganizationAccounts {
             return false;
         }
         PersonId caller = current.require().id();
-        linkedIdentities(caller).forEach(identity -> external.unlink(identity, caller));
-        accounts.signOutElsewhere();
+        transactions.executeWithoutResult(_ -> {
+            linkedIdentities(caller).forEach(identity -> external.unlink(identity, caller));
+            accounts.signOutElsewhere();
+        });
         return true;
     }
 

@@ -10,7 +10,10 @@ public enum SignInFailure {
             "Organization sign-in is unavailable",
             "This server cannot use your organization’s sign-in service at the moment. Try again in a minute. "
                     + "If the problem continues, contact the server administrator."),
-    EXPIRED("The sign-in has expired", "It took too long, was already used, or was started in another browser or tab."),
+    EXPIRED(
+            "The sign-in has expired",
+            "It took too long, was already used, or was started in another browser or tab, or on a server that is "
+                    + "no longer available."),
     DENIED(
             "The sign-in was not completed",
             "You canceled it, or your organization has not given you access to Faultline."),

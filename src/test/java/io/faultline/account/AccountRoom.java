@@ -1,13 +1,17 @@
 package io.faultline.account;
 
+import io.faultline.coordination.ChangeFeed;
+import io.faultline.coordination.Deployment;
 import io.faultline.testing.Wiring;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.security.crypto.password.DelegatingPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.security.web.context.HttpSessionSecurityContextRepository;
 
 /// This room wired by hand on an empty database, with a clock that stands still and bcrypt at its lowest cost.
 /// Method rules are not in force here: [ServiceRolesTest] proves those.
@@ -16,15 +20,17 @@ public final class AccountRoom {
     public final Database database;
     public final TestClock clock = new TestClock();
     public final Random random = new Random(7);
-    public final Guesses guesses = new Guesses(clock::nanos);
+    public final Guesses guesses;
     public final CurrentPerson current = new CurrentPerson(SecurityContextHolder.getContextHolderStrategy());
     final PasswordEncoder hashes =
             new DelegatingPasswordEncoder("bcrypt", Map.of("bcrypt", new BCryptPasswordEncoder(4)));
+    final RateLimitTable limits;
     final People people;
     final Computers computers;
     final Visits visits;
     final Secrets secrets;
     final Remembrance remembrance;
+    final Door door;
     public final Accounts accounts;
     public final GuestAccounts guests;
     public final FirstInstructor firstInstructor;
@@ -34,15 +40,29 @@ public final class AccountRoom {
     }
 
     public AccountRoom(Database database) {
+        this(database, Deployment.SINGLE, ChangeFeed.NONE);
+    }
+
+    /// Wires one of several servers if the deployment is shared.
+    public AccountRoom(Database database, Deployment deployment, ChangeFeed feed) {
         this.database = database;
-        people = new People(database.sql());
+        var transactions = new AccountTransactions(database.source());
+        limits = new RateLimitTable(database.source(), clock);
+        guesses = new Guesses(deployment.shared() ? limits : new BufferedTryCounter(limits, clock::nanos));
+        people = new People(database.sql(), transactions);
         computers = new Computers(database.sql());
-        visits = new Visits(Runnable::run, new StoredSignIns(database.sql(), clock));
-        secrets = new Secrets(people, computers, visits, hashes);
+        visits = Visits.following(feed, Runnable::run, new StoredSignIns(database.sql(), clock), transactions);
+        secrets = new Secrets(people, computers, visits, hashes, transactions);
         remembrance = new Remembrance(computers, people, random, clock);
         accounts = new Accounts(people, secrets, computers, guesses, current, random, clock);
         guests = new GuestAccounts(people, secrets, current, clock);
-        firstInstructor = new FirstInstructor(people, secrets, random, clock);
+        firstInstructor = new FirstInstructor(people, secrets, random, clock, deployment);
+        door = new Door(
+                SecurityContextHolder.getContextHolderStrategy(),
+                new HttpSessionSecurityContextRepository(),
+                visits,
+                people,
+                remembrance);
     }
 
     /// Returns a new wiring that knows the objects of this module and the database.
@@ -65,8 +85,15 @@ public final class AccountRoom {
 
     /// The learner's computer need not ask again.
     public void remember(Person person) {
-        remembrance.begin(person.id());
-        visits.begin(person.id(), Duration.ofHours(1));
+        var admission = Admission.of(people.find(person.id()).orElseThrow());
+        remembrance.begin(admission);
+        visits.begin(admission, Optional.empty(), Optional.empty(), Duration.ofHours(1));
+    }
+
+    /// Somebody enters a wrong class code, and the count is stored.
+    public void storeWrongTry() {
+        guesses.begin(Guesses.Target.address("192.0.2.1"));
+        guesses.counter().save();
     }
 
     /// An instructor who has chosen a password, signed in on this thread.
@@ -86,7 +113,7 @@ public final class AccountRoom {
     public Person firstInstructor() {
         var account = people.find(firstInstructor.id()).orElseThrow();
         actAs(Admission.of(
-                new Account(account.person(), account.scope(), account.nameKey(), account.secretHash(), false)));
+                new Account(account.person(), account.scope(), account.nameKey(), account.secretHash(), false, account.revocations())));
         return account.person();
     }
 }

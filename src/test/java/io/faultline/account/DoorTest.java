@@ -20,8 +20,7 @@ class DoorTest {
 
     private final AccountRoom room = new AccountRoom();
     private final HttpSessionSecurityContextRepository sessions = new HttpSessionSecurityContextRepository();
-    private final Door door = new Door(
-            SecurityContextHolder.getContextHolderStrategy(), sessions, room.visits, room.people, room.remembrance);
+    private final Door door = room.door;
     private final MockHttpServletRequest request = new MockHttpServletRequest();
     private final EnrolResult.Enrolled zoe =
             (EnrolResult.Enrolled) room.accounts.enrol(NameScope.of("class", 1), "Zoë");
@@ -78,6 +77,7 @@ class DoorTest {
     void thePreviousTokenCountsForAMinuteOnly() {
         var first = remembered();
         var second = Objects.requireNonNull(visit(first).getCookie(TOKEN));
+        room.remembrance.confirm(second.getValue());
         room.clock.pass(Duration.ofSeconds(61));
 
         visit(first);

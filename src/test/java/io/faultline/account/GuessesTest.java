@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Test;
 
 class GuessesTest {
 
-    private final TestClock clock = new TestClock();
-    private final Guesses guesses = new Guesses(clock::nanos);
+    private final AccountRoom room = new AccountRoom();
+    private final TestClock clock = room.clock;
+    private final Guesses guesses = room.guesses;
     private final Target zoe = Target.account(NameScope.of("class", 1), "zoe");
     private final Target hall = Target.address("10.0.0.1");
 
@@ -69,6 +70,23 @@ class GuessesTest {
             assertThat(guesses.begin(hall)).isEmpty();
             guesses.right(hall);
         }
+    }
+
+    @Test
+    void wrongTriesSurviveARestartAndRightOnesAreNeverWritten() {
+        fail(hall, 1);
+        guesses.right(hall);
+        fail(zoe, 5);
+        guesses.counter().save();
+        assertThat(room.limits.readAll()).hasSize(1);
+
+        var restarted = new AccountRoom(room.database);
+        restarted.clock.pass(Duration.ofSeconds(20));
+        assertThat(restarted.guesses.begin(zoe)).hasValue(40);
+
+        restarted.guesses.right(zoe);
+        restarted.guesses.counter().save();
+        assertThat(room.limits.readAll()).isEmpty();
     }
 
     private int triesInADay(Target target) {
