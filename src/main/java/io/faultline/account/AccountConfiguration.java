@@ -104,13 +104,15 @@ class AccountConfiguration {
             Computers computers,
             People people,
             RandomGenerator random,
-            InstantSource clock) {
+            InstantSource clock,
+            Deployment deployment) {
         return new Door(
                 strategy(contexts),
                 new HttpSessionSecurityContextRepository(),
                 visits,
                 people,
-                new Remembrance(computers, people, random, clock));
+                new Remembrance(computers, people, random, clock),
+                deployment);
     }
 
     private static SecurityContextHolderStrategy strategy(ObjectProvider<SecurityContextHolderStrategy> contexts) {

@@ -1,6 +1,7 @@
 package io.faultline.account;
 
 import io.faultline.account.StoredSignIns.SignIn;
+import io.faultline.coordination.Deployment;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -26,18 +27,21 @@ public final class Door {
     private final Visits visits;
     private final People people;
     private final Remembrance remembrance;
+    private final Deployment deployment;
 
     Door(
             SecurityContextHolderStrategy contexts,
             SecurityContextRepository sessions,
             Visits visits,
             People people,
-            Remembrance remembrance) {
+            Remembrance remembrance,
+            Deployment deployment) {
         this.contexts = contexts;
         this.sessions = sessions;
         this.visits = visits;
         this.people = people;
         this.remembrance = remembrance;
+        this.deployment = deployment;
     }
 
     /// Signs the person in, unless their sessions have been ended since the admission.
@@ -93,7 +97,7 @@ public final class Door {
 
     /// For the chain of the security configuration, after the session is known.
     public Filter rememberedVisitors() {
-        return new RememberedVisitors(this, contexts);
+        return new RememberedVisitors(this, contexts, deployment);
     }
 
     /// Removes the cookies that would sign this browser in again, and ends its sessions on other servers.

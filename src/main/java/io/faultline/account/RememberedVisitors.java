@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.coordination.Deployment;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -16,10 +17,12 @@ final class RememberedVisitors extends OncePerRequestFilter {
 
     private final Door door;
     private final SecurityContextHolderStrategy contexts;
+    private final Deployment deployment;
 
-    RememberedVisitors(Door door, SecurityContextHolderStrategy contexts) {
+    RememberedVisitors(Door door, SecurityContextHolderStrategy contexts, Deployment deployment) {
         this.door = door;
         this.contexts = contexts;
+        this.deployment = deployment;
     }
 
     @Override
@@ -31,6 +34,10 @@ final class RememberedVisitors extends OncePerRequestFilter {
                 door.open(request, response);
             } catch (DataAccessException unavailable) {
                 // The cookie stays, so the visitor is recognized once the database is back.
+                if (deployment.shared()) {
+                    // The outage page keeps the address. Going on would lead to the sign-in page.
+                    throw unavailable;
+                }
                 logger.warn("Automatic sign-in failed: " + unavailable.getMessage());
             }
         }

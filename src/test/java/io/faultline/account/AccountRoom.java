@@ -62,7 +62,8 @@ public final class AccountRoom {
                 new HttpSessionSecurityContextRepository(),
                 visits,
                 people,
-                remembrance);
+                remembrance,
+                deployment);
     }
 
     /// Returns a new wiring that knows the objects of this module and the database.

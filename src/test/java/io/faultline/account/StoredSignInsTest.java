@@ -179,7 +179,7 @@ class StoredSignInsTest {
         servers.firstFeed.reconnect();
         leaving.send(first, first.door::signOut);
         leaving.session(first).invalidate();
-        assertThat(browser.send(second, (_, _) -> {})).isEmpty();
+        assertThatThrownBy(() -> browser.load(second)).isInstanceOf(DataAccessException.class);
         servers.outage = false;
 
         first.visits.synchronize();
