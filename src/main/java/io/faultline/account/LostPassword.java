@@ -25,7 +25,7 @@ public final class LostPassword {
         this.random = random;
     }
 
-    /// Without the server. Servers that run on the same database end the old sessions at their next periodic check.
+    /// Without the server. Servers on the same database end the old sessions at their next periodic check.
     public static LostPassword in(DataSource source) {
         var sql = JdbcClient.create(source);
         var clock = InstantSource.system();

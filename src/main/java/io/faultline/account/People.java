@@ -117,7 +117,8 @@ final class People {
         return new Account(new Person(id, name.shown(), role), scope, name.key(), secretHash, mustChange, 0);
     }
 
-    /// Throws Spring's `DuplicateKeyException` when somebody else has that name. The caller's transaction can go on.
+    /// Throws Spring's `DuplicateKeyException` when somebody else has that name. The caller's transaction
+    /// can go on.
     void rename(PersonId id, PersonName name) {
         transactions.recoverable(() -> sql.sql("update person set name = :name, name_key = :key where id = :id")
                 .param("name", name.shown())

@@ -16,8 +16,8 @@ import javax.sql.DataSource;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `rate_limit`, in which several servers count together. Each change is one conditional statement, so
-/// parallel tries cannot exceed a limit and a frozen server holds no lock.
+/// The table `rate_limit`, in which several servers count together. Each change is one conditional statement,
+/// so parallel tries cannot exceed a limit and a frozen server holds no lock.
 ///
 /// A target is stored as a keyed hash, because it is a client address, or a typed name that may be a password.
 final class RateLimitTable implements TryCounter {

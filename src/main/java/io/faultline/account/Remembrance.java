@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
 /// A browser that opens its tabs again shows one token many times at once, so the previous token counts for [#GRACE].
 /// Any other token for a known series is a copy: that computer is forgotten. So is one whose token has expired.
 ///
-/// A server can fail before its response arrives, so the previous token also counts until the browser has shown the
-/// new one.
+/// A server can fail before its response arrives, so the previous token also counts until the browser has shown
+/// the new one.
 final class Remembrance {
 
     /// How long a token is valid. Each return issues a new one.

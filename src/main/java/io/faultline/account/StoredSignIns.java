@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Gatherers;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `sign_in`, from which a browser's sign-in is resumed after a restart or on another server. Each row
-/// belongs to one session, which [Visits] ends when the row is deleted or replaced.
+/// The table `sign_in`, from which a browser's sign-in is resumed after a restart or on another server. Each
+/// row belongs to one session, which [Visits] ends when the row is deleted or replaced.
 ///
 /// ```
 /// add --> current --the browser shows its successor--> replaced --GRACE--> expired --KEPT--> deleted
@@ -52,8 +52,8 @@ final class StoredSignIns {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /// Stores a sign-in, and returns false if the person's sessions have been ended since the admission. The row
-    /// lock waits for a revocation that is under way.
+    /// Stores a sign-in, and returns false if the person's sessions have been ended since the admission. The
+    /// row lock waits for a revocation that is under way.
     boolean add(String token, String browser, Admission admission, Duration validity) {
         return sql.sql("""
                         insert into sign_in (token_hash, browser_id, expires_at, person_id)

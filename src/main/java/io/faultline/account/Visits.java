@@ -87,8 +87,8 @@ final class Visits {
         return stored.find(token);
     }
 
-    /// Replaces the previous token once the browser shows the new one. Doing so earlier would sign out a browser
-    /// whose response was lost, or whose abandoned request is served by a server that was frozen.
+    /// Replaces the previous token once the browser shows the new one. Doing so earlier would sign out a
+    /// browser whose response was lost, or whose abandoned request is served by a server that was frozen.
     ///
     /// @param alsoOnce another write that waits for the same proof
     void confirm(Visit visit, String shownToken, Runnable alsoOnce) {

@@ -16,7 +16,7 @@ import org.springframework.mock.web.MockHttpSession;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.web.context.HttpSessionSecurityContextRepository;
 
-/// A browser that keeps its cookies. It has a session on each server that it has used, until that is invalidated.
+/// A browser that keeps its cookies. It has a session on each server that it has used, until that ends.
 final class CookieBrowser {
 
     static final int IDLE_SECONDS = 3_600;
