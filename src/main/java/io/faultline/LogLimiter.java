@@ -66,6 +66,8 @@ final class LogLimiter extends Filter<ILoggingEvent> {
         }
         if (starting
                 && (event.getThrowableProxy() != null || event.getLoggerName().startsWith("org.springframework."))) {
+            // The JSON log names the caller, which can be found only now.
+            StackTraceElement[] _ = event.getCallerData();
             heldBack.add(event);
             return FilterReply.DENY;
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
@@ -54,6 +55,7 @@ class LogLimiterTest {
 
     private boolean passes(String logger, Level level, long millis) {
         var event = new LoggingEvent();
+        event.setLoggerContext((LoggerContext) LoggerFactory.getILoggerFactory());
         event.setLoggerName(logger);
         event.setLevel(level);
         event.setTimeStamp(millis);

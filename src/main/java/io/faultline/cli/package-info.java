@@ -6,6 +6,7 @@
             "coordination",
             "upkeep",
             "oidc",
+            "monitoring",
             "database",
             "rehearsal",
             "proof",

@@ -14,8 +14,9 @@ import java.util.Map;
 /// runtime for the platform of the build.
 final class Distribution {
     /// `jdk.charsets` reads files in legacy encodings, and `jdk.localedata` formats dates for the visitor's locale.
+    /// `jdk.httpserver` serves the management port.
     private static final String MODULES =
-            "java.se,jdk.charsets,jdk.localedata,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs";
+            "java.se,jdk.charsets,jdk.httpserver,jdk.localedata,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs";
 
     private final Project project;
     private final Progress progress = new Progress();

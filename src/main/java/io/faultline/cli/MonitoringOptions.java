@@ -1,0 +1,91 @@
+package io.faultline.cli;
+
+import io.faultline.coordination.Deployment;
+import io.faultline.database.DiskErrors;
+import io.faultline.monitoring.ManagementServer;
+import io.faultline.monitoring.Monitoring;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options of `run` for metrics and the log format.
+final class MonitoringOptions {
+
+    private static final String PORT = "--management-port";
+    private static final String HOST = "--management-host";
+    private static final String PORT_HINT = "Use a port such as " + PORT + " 9464.";
+
+    @Option(
+            names = PORT,
+            paramLabel = "N",
+            description = "serve Prometheus metrics and health on this port; see monitoring.md in the manual; "
+                    + "default: off")
+    private @Nullable Integer port;
+
+    @Option(
+            names = HOST,
+            paramLabel = "ADDRESS",
+            description = "the address of the management port, independent of --host; default: localhost")
+    private @Nullable String host;
+
+    @Option(
+            names = "--log-format",
+            paramLabel = "FORMAT",
+            description = "plain, or json for one object per line without personal data; default: plain")
+    private String logFormat = "plain";
+
+    /// Checks the options, and opens the management port if there is one.
+    ///
+    /// @throws ProblemException if an option is invalid or the port cannot be used
+    Monitoring open(Deployment deployment, int applicationPort) {
+        boolean json = logFormat.equalsIgnoreCase("json");
+        if (!json && !logFormat.equalsIgnoreCase("plain")) {
+            throw problem("--log-format", "The format '" + logFormat + "' is not known.", "Use plain or json.");
+        }
+        if (port == null) {
+            if (host != null) {
+                throw problem(HOST, "This option needs " + PORT + ".", PORT_HINT);
+            }
+            return new Monitoring(deployment, json, Optional.empty());
+        }
+        if (port < 0 || port > 65_535) {
+            throw problem(PORT, port + " is not a valid port number.", PORT_HINT);
+        }
+        if (port != 0 && port == applicationPort) {
+            throw problem(PORT, "Port " + port + " is the port of the application.", "Use a port other than --port.");
+        }
+        return new Monitoring(
+                deployment, json, Optional.of(listen(Objects.requireNonNullElse(host, "localhost"), port)));
+    }
+
+    private static ManagementServer listen(String host, int port) {
+        try {
+            return ManagementServer.open(host, port);
+        } catch (UnknownHostException unknown) {
+            throw problem(
+                    HOST,
+                    "The host name '" + host + "' cannot be resolved.",
+                    "Use an address of this computer that only your monitoring system can reach.");
+        } catch (IOException refused) {
+            String reason = DiskErrors.describe(refused);
+            throw reason.contains("in use")
+                    ? problem(
+                            PORT,
+                            "Port " + port + " on " + host + " is in use.",
+                            "Check whether Faultline is already running, or use another port.")
+                    : problem(
+                            PORT,
+                            "Cannot listen on port " + port + " of " + host + ": " + reason + ".",
+                            "Check that the address belongs to this computer and that the port is not reserved.");
+        }
+    }
+
+    private static ProblemException problem(String option, String message, String hint) {
+        return ProblemException.of(Problem.at(option, 0, "", message).maybe(hint));
+    }
+}

@@ -1,0 +1,59 @@
+package io.faultline.monitoring;
+
+import io.faultline.coordination.Deployment;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.boot.SpringApplication;
+
+/// The log format and the management port of a process. They outlast the application context, which `restore`
+/// replaces.
+public final class Monitoring {
+
+    private final Optional<JsonLogFormatter> json;
+    private final Optional<ManagementServer> management;
+    private final String serverId;
+
+    /// Creates the settings of one server.
+    ///
+    /// @param management empty if there are no metrics
+    public Monitoring(Deployment deployment, boolean jsonLog, Optional<ManagementServer> management) {
+        this.serverId = deployment.serverId();
+        this.json = jsonLog ? Optional.of(new JsonLogFormatter(serverId)) : Optional.empty();
+        this.management = management;
+    }
+
+    /// Applies the settings to an application that is about to run.
+    public void configure(SpringApplication application) {
+        management.ifPresent(server -> application.addListeners(new ManagementListener(server)));
+        if (json.isPresent()) {
+            application.setDefaultProperties(Map.of(
+                    "logging.structured.format.console",
+                    JsonLogFormatter.Console.class.getName(),
+                    JsonLogFormatter.Console.SERVER_ID,
+                    serverId));
+            // By default, the JVM prints the exception with its message.
+            Thread.setDefaultUncaughtExceptionHandler((_, failure) ->
+                    LoggerFactory.getLogger(Monitoring.class).error("A thread ended with an error", failure));
+        }
+    }
+
+    /// Prints the addresses of the server.
+    public void reportReady(String address) {
+        management.ifPresent(server -> print(Level.INFO, "Metrics are at " + server.metricsAddress()));
+        print(Level.INFO, "Faultline is ready: " + address);
+    }
+
+    /// Prints how many messages of a logger were dropped.
+    public void reportSuppressed(String logger, long count) {
+        print(Level.WARN, count + " further log messages from " + logger + " were suppressed.");
+    }
+
+    /// Bypasses the loggers, because an appender ignores what is logged while it filters.
+    private void print(Level level, String message) {
+        System.out.print(
+                json.map(format -> format.formatNotice(level, message)).orElse(message + System.lineSeparator()));
+        System.out.flush();
+    }
+}

@@ -1,0 +1,85 @@
+package io.faultline.monitoring;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/// Reports the lengths of the queues that are database tables, which are the same on every server.
+///
+/// A scrape starts the count and waits for it briefly; without a result, the lengths are NaN. At most one count runs
+/// at a time, so a database that does not answer holds one thread.
+final class StoredQueueMeters implements MeterBinder {
+
+    static final Duration MAX_AGE = Duration.ofSeconds(5);
+    static final Duration MAX_WAIT = Duration.ofSeconds(1);
+    private static final Map<String, String> QUERIES = Map.of(
+            "grade_return",
+            "select count(*) from lti_score where state = 'PENDING'",
+            "lab_checks",
+            "select count(*) from authored_lab_check where state in ('QUEUED', 'RUNNING')",
+            "regrades",
+            """
+            select count(*) from regrade_job j join regrade_row r on r.job_id = j.id
+            where j.state = 'RUNNING' and r.state = 'PENDING'""");
+
+    private record Count(long startNanos, CompletableFuture<Map<String, Double>> lengths) {}
+
+    private final JdbcTemplate sql;
+    private final LongSupplier nanoTime;
+    private @Nullable Count latest;
+
+    StoredQueueMeters(DataSource database, LongSupplier nanoTime) {
+        this.sql = new JdbcTemplate(database);
+        this.nanoTime = nanoTime;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        for (String queue : QUERIES.keySet()) {
+            Gauge.builder("faultline.queue.length", () -> length(queue))
+                    .tag("queue", queue)
+                    .description("Items that wait in a queue")
+                    .register(registry);
+        }
+    }
+
+    private double length(String queue) {
+        Count count = currentCount();
+        long remaining = count.startNanos() + MAX_WAIT.toNanos() - nanoTime.getAsLong();
+        return count.lengths()
+                .exceptionally(_ -> Map.of())
+                .completeOnTimeout(Map.of(), Math.max(0, remaining), TimeUnit.NANOSECONDS)
+                .join()
+                .getOrDefault(queue, Double.NaN);
+    }
+
+    private synchronized Count currentCount() {
+        long now = nanoTime.getAsLong();
+        Count count = latest;
+        if (count == null || (count.lengths().isDone() && now - count.startNanos() >= MAX_AGE.toNanos())) {
+            count = new Count(
+                    now,
+                    CompletableFuture.supplyAsync(
+                            this::query, Thread.ofPlatform().daemon().name("queue-lengths")::start));
+            latest = count;
+        }
+        return count;
+    }
+
+    private Map<String, Double> query() {
+        var lengths = new HashMap<String, Double>();
+        QUERIES.forEach((queue, query) -> sql.query(query, row -> {
+            lengths.put(queue, row.getDouble(1));
+        }));
+        return lengths;
+    }
+}
