@@ -310,8 +310,13 @@
                   <reportNameSuffix>postgresql</reportNameSuffix>
                   <includes>
                     <include>io/faultline/account/AccountsTest.java</include>
+                    <include>io/faultline/account/SharedAccountsTest.java</include>
+                    <include>io/faultline/account/StoredSignInsTest.java</include>
                     <include>io/faultline/course/**/*Test.java</include>
                     <include>io/faultline/workshop/*Test.java</include>
+                    <include>io/faultline/lti/LtiOnTwoServersTest.java</include>
+                    <include>io/faultline/authoring/AuthoringOnTwoServersTest.java</include>
+                    <include>io/faultline/privacy/DeletionOnTwoServersTest.java</include>
                     <include>io/faultline/workbench/AcknowledgementTest.java</include>
                     <include>io/faultline/workbench/ComingBackTest.java</include>
                     <include>io/faultline/workbench/HandInTest.java</include>
@@ -319,6 +324,7 @@
                   </includes>
                   <excludes>
                     <exclude>**/MethodRulesTest.java</exclude>
+                    <exclude>**/WorkshopChangesTest.java</exclude>
                   </excludes>
                   <systemPropertyVariables>
                     <faultline.database>postgresql</faultline.database>

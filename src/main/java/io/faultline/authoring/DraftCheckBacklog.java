@@ -1,11 +1,12 @@
 package io.faultline.authoring;
 
+import io.faultline.coordination.StoredQueue;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Counts the unfinished checks of drafts, for all servers.
 @Component
-public final class DraftCheckBacklog {
+public final class DraftCheckBacklog implements StoredQueue {
 
     private final JdbcClient sql;
 
@@ -13,8 +14,13 @@ public final class DraftCheckBacklog {
         this.sql = sql;
     }
 
-    /// Returns the number of checks that are queued or running.
-    public long countPending() {
+    @Override
+    public String name() {
+        return "lab_checks";
+    }
+
+    @Override
+    public long length() {
         return sql.sql("select count(*) from authored_lab_check where state in ('QUEUED', 'RUNNING')")
                 .query(Long.class)
                 .single();

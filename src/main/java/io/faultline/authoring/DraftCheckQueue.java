@@ -84,6 +84,7 @@ final class DraftCheckQueue implements PeriodicJob {
     }
 
     /// Each server touches the checks that it runs itself, and takes its share of the queue.
+    @Override
     public boolean runsOnEveryServer() {
         return true;
     }

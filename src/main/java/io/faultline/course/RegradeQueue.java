@@ -1,19 +1,25 @@
 package io.faultline.course;
 
+import io.faultline.coordination.StoredQueue;
 import io.faultline.course.store.RegradeTables;
 import org.springframework.stereotype.Component;
 
-/// Reports the backlog of regrades to monitoring. Nobody needs to be signed in.
+/// Counts the attempts that running regrades have not replayed yet.
 @Component
-public final class RegradeQueue {
+public final class RegradeQueue implements StoredQueue {
     private final RegradeTables tables;
 
     RegradeQueue(RegradeTables tables) {
         this.tables = tables;
     }
 
-    /// Returns the number of attempts that running regrades have not replayed yet, on all servers together.
-    public int waitingAttempts() {
+    @Override
+    public String name() {
+        return "regrades";
+    }
+
+    @Override
+    public long length() {
         return tables.countPending();
     }
 }

@@ -1,11 +1,12 @@
 package io.faultline.lti;
 
+import io.faultline.coordination.StoredQueue;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Counts the grades that have not reached their platform, in all classes and for all servers.
 @Component
-public final class ScoreBacklog {
+public final class ScoreBacklog implements StoredQueue {
 
     private final JdbcClient sql;
 
@@ -13,19 +14,15 @@ public final class ScoreBacklog {
         this.sql = sql;
     }
 
-    /// Returns the number of grades that are being sent, or wait for their first or next attempt.
-    public long countPending() {
-        return count(ScoreState.PENDING);
+    @Override
+    public String name() {
+        return "grade_return";
     }
 
-    /// Returns the number of grades that are no longer retried.
-    public long countFailed() {
-        return count(ScoreState.FAILED);
-    }
-
-    private long count(ScoreState state) {
+    @Override
+    public long length() {
         return sql.sql("select count(*) from lti_score where state = ?")
-                .param(state.name())
+                .param(ScoreState.PENDING.name())
                 .query(Long.class)
                 .single();
     }

@@ -1,5 +1,6 @@
 package io.faultline.monitoring;
 
+import io.faultline.coordination.StoredQueue;
 import io.faultline.database.ServerDatabase;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ final class ManagementListener implements ApplicationListener<ApplicationEvent> 
     private void connect(ApplicationContext context) {
         var created = new ServerMetrics(
                 context.getBean(ServerDatabase.class),
+                context.getBeanProvider(StoredQueue.class).orderedStream().toList(),
                 context.getBeanProvider(MeterBinder.class).orderedStream().toList());
         metrics = created;
         var health = context.getBean(HealthEndpoint.class);

@@ -1,5 +1,6 @@
 package io.faultline.monitoring;
 
+import io.faultline.coordination.StoredQueue;
 import io.faultline.database.ServerDatabase;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -28,7 +29,7 @@ final class ServerMetrics implements AutoCloseable {
     /// A counter refers to its object weakly.
     private final ProcessHandle process = ProcessHandle.current();
 
-    ServerMetrics(ServerDatabase database, List<MeterBinder> application) {
+    ServerMetrics(ServerDatabase database, List<StoredQueue> queues, List<MeterBinder> application) {
         // Two of Micrometer's names break the naming rules that `promtool check metrics` enforces.
         registry.config()
                 .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
@@ -56,7 +57,7 @@ final class ServerMetrics implements AutoCloseable {
                         new FileDescriptorMetrics(),
                         new UptimeMetrics(),
                         new DatabaseMeters(database),
-                        new StoredQueueMeters(database, System::nanoTime))
+                        new StoredQueueMeters(queues, System::nanoTime))
                 .forEach(binder -> binder.bindTo(registry));
         application.forEach(binder -> binder.bindTo(registry));
     }

@@ -1,17 +1,17 @@
 package io.faultline.monitoring;
 
+import io.faultline.coordination.StoredQueue;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import javax.sql.DataSource;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /// Reports the lengths of the queues that are database tables, which are the same on every server.
 ///
@@ -21,32 +21,22 @@ final class StoredQueueMeters implements MeterBinder {
 
     static final Duration MAX_AGE = Duration.ofSeconds(5);
     static final Duration MAX_WAIT = Duration.ofSeconds(1);
-    private static final Map<String, String> QUERIES = Map.of(
-            "grade_return",
-            "select count(*) from lti_score where state = 'PENDING'",
-            "lab_checks",
-            "select count(*) from authored_lab_check where state in ('QUEUED', 'RUNNING')",
-            "regrades",
-            """
-            select count(*) from regrade_job j join regrade_row r on r.job_id = j.id
-            where j.state = 'RUNNING' and r.state = 'PENDING'""");
-
     private record Count(long startNanos, CompletableFuture<Map<String, Double>> lengths) {}
 
-    private final JdbcTemplate sql;
+    private final List<StoredQueue> queues;
     private final LongSupplier nanoTime;
     private @Nullable Count latest;
 
-    StoredQueueMeters(DataSource database, LongSupplier nanoTime) {
-        this.sql = new JdbcTemplate(database);
+    StoredQueueMeters(List<StoredQueue> queues, LongSupplier nanoTime) {
+        this.queues = List.copyOf(queues);
         this.nanoTime = nanoTime;
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        for (String queue : QUERIES.keySet()) {
-            Gauge.builder("faultline.queue.length", () -> length(queue))
-                    .tag("queue", queue)
+        for (StoredQueue queue : queues) {
+            Gauge.builder("faultline.queue.length", () -> length(queue.name()))
+                    .tag("queue", queue.name())
                     .description("Items that wait in a queue")
                     .register(registry);
         }
@@ -76,10 +66,6 @@ final class StoredQueueMeters implements MeterBinder {
     }
 
     private Map<String, Double> query() {
-        var lengths = new HashMap<String, Double>();
-        QUERIES.forEach((queue, query) -> sql.query(query, row -> {
-            lengths.put(queue, row.getDouble(1));
-        }));
-        return lengths;
+        return queues.stream().collect(Collectors.toMap(StoredQueue::name, queue -> (double) queue.length()));
     }
 }

@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 final class AccessMonitor {
 
     private static final String OUTAGE =
-            "The exam is paused because the server cannot reach its database. You lose no time.";
+            "The exam is paused because the server cannot reach its database. You lose no time while the"
+                    + " database is down.";
 
     private final AttemptPolicy policy;
     private final Wall wall;

@@ -262,12 +262,12 @@ public class Workbench {
         return rows(around.attempts().of(current.require().id()));
     }
 
-    /// Who is in which attempt, or was within the last day; those who are there now come first.
+    /// Which of these people is in which attempt, or was within the last day; those who are there now come first.
     @ForInstructors
-    public List<Sitting> sittings() {
+    public List<Sitting> sittings(Collection<PersonId> owners) {
         Person caller = current.require();
         List<Opening> lately =
-                around.attempts().seenSince(around.wall().instant().minus(LATELY));
+                around.attempts().seenSince(owners, around.wall().instant().minus(LATELY));
         Set<PersonId> seen = oversight.seenBy(
                 caller, lately.stream().map(Opening::owner).distinct().toList());
         List<AttemptRow> rows = rows(lately.stream()

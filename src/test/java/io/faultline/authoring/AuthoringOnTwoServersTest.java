@@ -49,7 +49,7 @@ class AuthoringOnTwoServersTest {
 
         quicker.join();
         assertThat(runs).hasValue(1);
-        assertThat(first.room.get(DraftCheckBacklog.class).countPending()).isZero();
+        assertThat(first.room.get(DraftCheckBacklog.class).length()).isZero();
     }
 
     @Test
@@ -66,7 +66,7 @@ class AuthoringOnTwoServersTest {
 
         assertThat(run.state()).isEqualTo(DraftChecks.State.RUNNING);
         assertThat(run.report()).isEqualTo(LintReport.EMPTY);
-        assertThat(first.room.get(DraftCheckBacklog.class).countPending()).isOne();
+        assertThat(first.room.get(DraftCheckBacklog.class).length()).isOne();
     }
 
     @Test

@@ -80,7 +80,7 @@ class GuestAccessTest {
         AttemptId attempt = work();
         room.atTheDesk();
         assertThat(room.courses.roster(room.theClass().id())).isEmpty();
-        assertThat(room.bench.workbench.sittings()).isEmpty();
+        assertThat(room.bench.workbench.sittings(List.of(guest.person().id()))).isEmpty();
         Admission learner = room.learner("Ada");
         assertThat(guests.expiry()).isEmpty();
 

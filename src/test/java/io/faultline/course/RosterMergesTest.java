@@ -244,7 +244,8 @@ class RosterMergesTest {
                         "external_identity",
                         "undoable_action")
                 .flatMap(table -> sql().sql("select * from " + table).query().listOfRows().stream()
-                        .map(row -> table + row))
+                        // A merge and its undo both sign the learner out, which is counted.
+                        .map(row -> (table + row).replaceFirst("(?i), revocations=\\d+", "")))
                 .collect(Collectors.toSet());
     }
 

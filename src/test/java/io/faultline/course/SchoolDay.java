@@ -59,6 +59,7 @@ public final class SchoolDay {
         assignment = room.assign(taught.plan(Mode.ASSISTED, room));
         work(TaughtLab.ALL);
         LtiRows.fill(room, assignment);
+        room.accounts.storeWrongTry();
         room.bench.offer(taught.revised());
         retry();
         workshop();

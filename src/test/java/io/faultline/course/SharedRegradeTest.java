@@ -42,7 +42,7 @@ class SharedRegradeTest {
         RegradeId id = beginRegrade();
         servers.freezeFirstBefore("update regrade_row", () -> {
             runner(second).runPeriodically();
-            assertThat(second.get(RegradeQueue.class).waitingAttempts()).isOne();
+            assertThat(second.get(RegradeQueue.class).length()).isOne();
 
             held.clear(); // the lock expires
             runner(second).runPeriodically();
@@ -56,7 +56,7 @@ class SharedRegradeTest {
         assertThat(first.regrades.find(id).state()).isEqualTo(RegradeJob.State.PUBLISHED);
         assertThat(servers.count("regrade_row where why = 'second server'")).isOne();
         assertThat(first.regrades.publish(id, RegradePolicy.EXACT, "Again")).isInstanceOf(RegradeResult.Refused.class);
-        assertThat(first.get(RegradeQueue.class).waitingAttempts()).isZero();
+        assertThat(first.get(RegradeQueue.class).length()).isZero();
     }
 
     @Test

@@ -63,11 +63,11 @@ class LtiOnTwoServersTest {
         });
         publish(slow);
         change.join();
-        assertThat(room.get(ScoreBacklog.class).countPending()).isOne();
+        assertThat(room.get(ScoreBacklog.class).length()).isOne();
         publish(room);
 
         assertThat(received()).containsExactly(1, 2);
-        assertThat(room.get(ScoreBacklog.class).countPending()).isZero();
+        assertThat(room.get(ScoreBacklog.class).length()).isZero();
     }
 
     @Test
@@ -97,7 +97,7 @@ class LtiOnTwoServersTest {
         lti.services.intercept(_ -> false);
         publish(room);
         assertThat(received()).as("a platform that accepts it is corrected").containsExactly(2, 4, 6, 6);
-        assertThat(room.get(ScoreBacklog.class).countFailed()).isZero();
+        assertThat(room.get(JdbcClient.class).sql("select count(*) from lti_score where state = 'FAILED'").query(Long.class).single()).isZero();
     }
 
     @Test

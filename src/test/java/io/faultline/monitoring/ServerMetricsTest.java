@@ -2,14 +2,17 @@ package io.faultline.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.authoring.DraftCheckBacklog;
+import io.faultline.coordination.StoredQueue;
+import io.faultline.course.RegradeQueue;
 import io.faultline.database.DataFolder;
 import io.faultline.database.RecoveringDataSource;
+import io.faultline.lti.ScoreBacklog;
+import io.faultline.testing.Wiring;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,8 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 class ServerMetricsTest {
 
@@ -30,8 +34,11 @@ class ServerMetricsTest {
                 .tag("queue", "journal")
                 .description("Another description")
                 .register(registry);
+        var wiring = new Wiring().with(database, JdbcClient.create(database), new JdbcTemplate(database));
+        List<StoredQueue> queues = List.of(
+                wiring.get(ScoreBacklog.class), wiring.get(DraftCheckBacklog.class), wiring.get(RegradeQueue.class));
         try (database;
-                var metrics = new ServerMetrics(database, List.of(journal))) {
+                var metrics = new ServerMetrics(database, queues, List.of(journal))) {
             new JdbcTemplate(database).execute("""
                     set referential_integrity false;
                     insert into lti_score (link_id, assignment_id, learner_id, subject, possible, state, next_attempt_at)
@@ -57,7 +64,7 @@ class ServerMetricsTest {
                             "jvm_memory_used_bytes{",
                             "process_cpu_seconds_total ");
         }
-        try (var metrics = new ServerMetrics(database, List.of())) {
+        try (var metrics = new ServerMetrics(database, queues, List.of())) {
             assertThat(metrics.scrape())
                     .contains("faultline_database_available 0.0", "faultline_queue_length{queue=\"regrades\"} NaN");
         }
@@ -68,22 +75,26 @@ class ServerMetricsTest {
         var asked = new CompletableFuture<Boolean>();
         var released = new CompletableFuture<Boolean>();
         var connections = new AtomicInteger();
-        var silent = new DriverManagerDataSource() {
+        var silent = new StoredQueue() {
             @Override
-            public Connection getConnection() throws SQLException {
+            public String name() {
+                return "silent";
+            }
+
+            @Override
+            public long length() {
                 connections.incrementAndGet();
                 asked.complete(true);
                 released.join();
-                throw new SQLException("Connection refused");
+                throw new DataAccessResourceFailureException("Connection refused");
             }
         };
         var registry = new SimpleMeterRegistry();
         var nanos = new AtomicLong();
-        new StoredQueueMeters(silent, () -> nanos.addAndGet(StoredQueueMeters.MAX_AGE.toNanos())).bindTo(registry);
+        new StoredQueueMeters(List.of(silent), () -> nanos.addAndGet(StoredQueueMeters.MAX_AGE.toNanos())).bindTo(registry);
 
-        assertThat(registry.get("faultline.queue.length").gauges())
-                .hasSize(3)
-                .allMatch(gauge -> Double.isNaN(gauge.value()));
+        assertThat(registry.get("faultline.queue.length").gauge().value()).isNaN();
+        assertThat(registry.get("faultline.queue.length").gauge().value()).isNaN();
         asked.join();
         assertThat(connections).hasValue(1);
         released.complete(true);

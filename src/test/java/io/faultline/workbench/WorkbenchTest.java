@@ -128,7 +128,7 @@ class WorkbenchTest {
                 .isInstanceOf(AccessDeniedException.class)
                 .hasMessage("The attempt was not found, or you do not have access to it.");
         assertThatThrownBy(() -> workbench.goOnFrom(id)).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(workbench::sittings).isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> workbench.sittings(List.of())).isInstanceOf(AccessDeniedException.class);
         assertThat(workbench.mine()).isEmpty();
     }
 
@@ -137,8 +137,10 @@ class WorkbenchTest {
         learner("Zoë");
         AttemptId id = workbench.open(new Task.FreeBench("four-nodes-san"));
         Subscription subscription = workbench.enter(id).subscribe(view -> {});
+        var owners = List.of(workbench.mine().getFirst().owner());
         instructor();
-        assertThat(workbench.sittings()).singleElement().satisfies(sitting -> {
+        assertThat(workbench.sittings(List.of())).isEmpty();
+        assertThat(workbench.sittings(owners)).singleElement().satisfies(sitting -> {
             assertThat(sitting.who().name()).isEqualTo("Zoë");
             assertThat(sitting.attempt().id()).isEqualTo(id);
             assertThat(sitting.attempt().present()).isTrue();
@@ -161,8 +163,9 @@ class WorkbenchTest {
         var deleted = new CountDownLatch(1);
         workbench.enter(id).subscribe(_ -> {}, deleted::countDown);
 
+        var owners = List.of(workbench.mine().getFirst().owner());
         instructor();
-        assertThat(workbench.sittings()).isEmpty();
+        assertThat(workbench.sittings(owners)).isEmpty();
         assertThatThrownBy(() -> workbench.enter(id)).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> workbench.sandboxFile(id)).isInstanceOf(AccessDeniedException.class);
         assertThat(workbench.deleteSandboxes(List.of(id))).isEmpty();
@@ -200,7 +203,7 @@ class WorkbenchTest {
     }
 
     @Configuration
-    @ComponentScan({"io.faultline.account", "io.faultline.course", "io.faultline.workbench"})
+    @ComponentScan({"io.faultline.account", "io.faultline.coordination", "io.faultline.course", "io.faultline.workbench"})
     static class Rooms {
 
         @Bean

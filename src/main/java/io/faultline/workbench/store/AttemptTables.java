@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -112,8 +113,10 @@ public final class AttemptTables {
                 .list();
     }
 
-    public List<Opening> seenSince(Instant time) {
-        return sql.sql(COLUMNS + " where last_seen_at >= :time and " + LISTED + " order by last_seen_at desc, id desc")
+    public List<Opening> seenSince(Collection<PersonId> owners, Instant time) {
+        return sql.sql(COLUMNS + " where owner_id = any(:owners) and last_seen_at >= :time and " + LISTED
+                        + " order by last_seen_at desc, id desc")
+                .param("owners", owners.stream().map(PersonId::value).toArray(Long[]::new))
                 .param("time", utc(time))
                 .query(AttemptTables::opening)
                 .list();
