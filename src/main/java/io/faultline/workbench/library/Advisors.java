@@ -24,6 +24,7 @@ public final class Advisors extends BeforeVisitors {
     private static final int DEPTH = 2;
 
     private final Optional<Path> folder;
+    private final boolean watched;
     private final Executor worker;
     private final InstantSource clock;
     private volatile Advisor current = Advisor.shipped();
@@ -33,9 +34,19 @@ public final class Advisors extends BeforeVisitors {
     private record Read(RuleProof.Phase phase, List<RuleFinding> findings, Optional<Instant> at) {}
 
     public Advisors(Optional<Path> folder, Executor worker, InstantSource clock) {
+        this(folder, Optional.empty(), worker, clock);
+    }
+
+    /// Creates advisors that watch the folder, unless its rules were read once at the start.
+    public Advisors(Optional<Path> folder, Optional<FixedContent> fixed, Executor worker, InstantSource clock) {
         this.folder = folder;
+        this.watched = fixed.isEmpty();
         this.worker = worker;
         this.clock = clock;
+        if (fixed.isPresent()) {
+            current = fixed.get().advisor();
+            last = new Read(RuleProof.Phase.IN_FORCE, List.of(), Optional.of(clock.instant()));
+        }
     }
 
     /// Compiled, and safe for many threads.
@@ -59,7 +70,7 @@ public final class Advisors extends BeforeVisitors {
 
     /// To be called now and then, from one thread: reads the folder again if it has changed.
     public void look() {
-        folder.ifPresent(own -> {
+        folder.filter(_ -> watched).ifPresent(own -> {
             List<String> now = FolderStamps.of(own, DEPTH);
             if (!now.equals(seen)) {
                 seen = now;

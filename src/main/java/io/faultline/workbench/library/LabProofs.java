@@ -43,6 +43,12 @@ public final class LabProofs {
         return labs.library().ids().stream().map(this::proof).toList();
     }
 
+    /// Returns whether a changed lab is offered once it has passed. It is not on servers that share a
+    /// database.
+    public boolean reloadsLabs() {
+        return !labs.isFixed();
+    }
+
     /// Proves a lab again; [#all] tells when it is done.
     public void check(String id) {
         proved.merge(id, Proved.NOT_YET.checking(), (before, now) -> before.checking());

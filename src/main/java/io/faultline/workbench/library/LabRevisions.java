@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -47,6 +48,18 @@ public final class LabRevisions {
         StorableText.require(lab.id(), "The lab ID", lab.id(), AttemptTables.LONGEST_ID);
         lab.checks()
                 .forEach(check -> StorableText.require(lab.id(), "A check ID", check.id(), AttemptTables.LONGEST_ID));
+        // Revisions are ordered by this time, and the clock of the server that stored the last one may be ahead.
+        Instant addedAt = of(lab.id()).stream()
+                .findFirst()
+                .map(Row::addedAt)
+                .filter(now::isBefore)
+                .map(latest -> latest.plusMillis(1))
+                .orElse(now);
+        // On PostgreSQL, a duplicate key would abort the caller's transaction.
+        boolean inTransaction = TransactionSynchronizationManager.isActualTransactionActive();
+        if (inTransaction) {
+            sql.sql("savepoint keep_revision").update();
+        }
         try {
             sql.sql("""
                             insert into lab_revision (hash, lab_id, revision, title, files, added_at)
@@ -56,10 +69,12 @@ public final class LabRevisions {
                     .param("revision", lab.revision())
                     .param("title", StorableText.clean(lab.title(), AttemptTables.LONGEST_TITLE))
                     .param("files", files)
-                    .param("now", now.atOffset(ZoneOffset.UTC))
+                    .param("now", addedAt.atOffset(ZoneOffset.UTC))
                     .update();
         } catch (DuplicateKeyException somebodyWasQuicker) {
-            // it is kept, which is all that is wanted
+            if (inTransaction) {
+                sql.sql("rollback to savepoint keep_revision").update();
+            }
         }
     }
 
@@ -70,10 +85,6 @@ public final class LabRevisions {
                 .query((row, number) ->
                         LabLibrary.kept(row.getString("lab_id"), JSON.readValue(row.getString("files"), FILES)))
                 .optional();
-    }
-
-    Optional<Lab> newest(String lab) {
-        return of(lab).stream().findFirst().flatMap(row -> find(row.hash()));
     }
 
     /// The newest first.

@@ -27,6 +27,9 @@ public final class LabWatch {
 
     /// To be called now and then, from one thread.
     public void look() {
+        if (labs.isFixed()) {
+            return;
+        }
         List<String> now = FolderStamps.of(folder, 1);
         if (!now.equals(catalogue)) {
             catalogue = now;

@@ -26,6 +26,7 @@ public final class Labs extends BeforeVisitors implements LabFinder {
     private static final int MAX_CACHED_REVISIONS = 500;
 
     private volatile LabLibrary library;
+    private final Optional<FixedContent> fixed;
     private final PublishedLabs published;
     private final LabRevisions revisions;
     private final InstantSource clock;
@@ -37,6 +38,21 @@ public final class Labs extends BeforeVisitors implements LabFinder {
     }
 
     public Labs(LabLibrary library, LabRevisions revisions, PublishedLabs published, InstantSource clock) {
+        this(library, Optional.empty(), revisions, published, clock);
+    }
+
+    /// Creates the labs of a server that shares its database. Changes on disk are never offered.
+    public Labs(FixedContent content, LabRevisions revisions, PublishedLabs published, InstantSource clock) {
+        this(content.library(), Optional.of(content), revisions, published, clock);
+    }
+
+    private Labs(
+            LabLibrary library,
+            Optional<FixedContent> fixed,
+            LabRevisions revisions,
+            PublishedLabs published,
+            InstantSource clock) {
+        this.fixed = fixed;
         this.published = published;
         this.library = library;
         this.revisions = revisions;
@@ -132,10 +148,16 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         if (AuthoredLabIds.matches(id)) {
             return forNewAttempt(id, "");
         }
-        return current.computeIfAbsent(
-                id,
-                wanted -> (DecisionLab.is(wanted) ? revisions.newest(wanted) : Optional.<Lab>empty())
-                        .orElseGet(() -> library.lab(wanted)));
+        // Another server may have stored a newer revision, so only the content of each is cached.
+        List<LabRevisions.Row> stored = DecisionLab.is(id) ? revisions.of(id) : List.of();
+        return stored.isEmpty()
+                ? current.computeIfAbsent(id, fixed.isPresent() ? fixed.get()::lab : library::lab)
+                : lab(id, stored.getFirst().hash());
+    }
+
+    /// Returns whether the labs were read once at the start, and changes on disk are ignored.
+    boolean isFixed() {
+        return fixed.isPresent();
     }
 
     /// As it was in a revision.
@@ -212,6 +234,9 @@ public final class Labs extends BeforeVisitors implements LabFinder {
 
     /// A revision that has passed is offered from now on.
     public void offer(Lab passed) {
+        if (isFixed()) {
+            return;
+        }
         current.put(passed.id(), passed);
         revisions.keep(passed, clock.instant());
     }
