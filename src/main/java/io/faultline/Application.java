@@ -9,18 +9,24 @@ import io.faultline.database.PostgresDatabase;
 import io.faultline.database.PostgresSettings;
 import io.faultline.database.RecoveringDataSource;
 import io.faultline.database.ServerDatabase;
+import io.faultline.database.ServerVersion;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.oidc.OidcSettings;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.upkeep.Restart;
+import io.faultline.workbench.library.FixedContent;
+import io.faultline.workbench.model.ModelVersion;
+import java.nio.file.Files;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.function.SingletonSupplier;
 
 /// The server: Spring finds the modules below this package. The command line starts it by [#start].
 @SpringBootApplication(
@@ -40,6 +46,8 @@ public class Application {
     /// @throws RuntimeException with a [io.faultline.source.ProblemException] among its causes, if the data or the
     ///     labs cannot be used
     public static String start(ServerSettings settings) {
+        // A wrong URL or password is reported before the slow part of the start.
+        settings.postgres().ifPresent(PostgresDatabase::verify);
         if (settings.labs().isEmpty()) {
             Thread.ofPlatform().daemon().name("labs").start(() -> {
                 LabLibrary shipped = LabLibrary.shipped();
@@ -67,8 +75,10 @@ public class Application {
             }
             context.setResourceLoader(new ComponentIndex());
             // These log, so they start only now that logging is configured.
+            Supplier<FixedContent> content =
+                    SingletonSupplier.of(() -> FixedContent.read(settings.labs(), settings.rules()));
             var database = CompletableFuture.supplyAsync(
-                    () -> openDatabase(settings),
+                    () -> openDatabase(settings, content),
                     Thread.ofPlatform().daemon().name("database")::start);
             Thread.ofPlatform()
                     .daemon()
@@ -77,6 +87,7 @@ public class Application {
             context.registerBean("dataSource", ServerDatabase.class, database::join);
             context.registerBean(Deployment.class, settings::deployment);
             settings.postgres().ifPresent(postgres -> context.registerBean(PostgresSettings.class, () -> postgres));
+            settings.postgres().ifPresent(_ -> context.registerBean(FixedContent.class, content));
             context.registerBean(DataFolder.class, settings::data);
             settings.oidc().ifPresent(oidc -> context.registerBean(OidcSettings.class, () -> oidc));
             context.registerBean(Restart.class, () -> meanwhile -> {
@@ -95,10 +106,20 @@ public class Application {
         return port;
     }
 
-    private static ServerDatabase openDatabase(ServerSettings settings) {
-        return settings.postgres().isPresent()
-                ? PostgresDatabase.open(settings.postgres().get(), settings.deployment())
-                : RecoveringDataSource.open(settings.data()).monitored();
+    private static ServerDatabase openDatabase(ServerSettings settings, Supplier<FixedContent> content) {
+        if (settings.postgres().isEmpty()) {
+            return RecoveringDataSource.open(settings.data()).monitored();
+        }
+        var version = new ServerVersion(
+                ModelVersion.CURRENT, content.get().labsHash(), content.get().rulesHash());
+        var database = PostgresDatabase.open(settings.postgres().get(), settings.deployment(), version);
+        if (database.wasEmpty() && Files.exists(settings.data().database())) {
+            LOG.warn(
+                    "The PostgreSQL database was empty, and the H2 database in {} is not used. To keep its data, stop "
+                            + "this server and run the command move-to-postgresql with a new, empty database.",
+                    settings.data().path());
+        }
+        return database;
     }
 
     /// If the server does not come back, the process ends with a failure code, so that a service manager notices.

@@ -14,6 +14,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +51,9 @@ final class Run implements Callable<Integer> {
             names = "--lease",
             paramLabel = "TIME",
             converter = SimulateCommand.Length.class,
-            description = "with --database: how long a server may be silent before others take over its work; "
-                    + "default: 10s")
-    private Duration lease = Deployment.DEFAULT_LEASE;
+            description = "with --database: how long a server may be silent before others take over its work, "
+                    + "from 3s to 5m; default: 10s")
+    private @Nullable Duration lease;
 
     @Option(
             names = "--backups",
@@ -72,14 +73,14 @@ final class Run implements Callable<Integer> {
             names = "--labs",
             paramLabel = "DIR",
             description = "folder of labs under development; each is validated when it changes and made "
-                    + "available if it passes; default: the built-in labs")
+                    + "available if it passes (with --database: read once, at startup); default: the built-in labs")
     private @Nullable Path labs;
 
     @Option(
             names = "--rules",
             paramLabel = "DIR",
             description = "folder of custom rules, reloaded on each change if they compile and their test "
-                    + "suites pass; see rules/README.md")
+                    + "suites pass (with --database: read once, at startup); see rules/README.md")
     private @Nullable Path rules;
 
     @Option(
@@ -127,12 +128,14 @@ final class Run implements Callable<Integer> {
             return 2;
         }
         var oidcSettings = oidc.settings(System.getenv());
-        var postgres = database.settings();
+        // The launcher's training run must not use the installation's database, which the environment may name.
+        var postgres = once ? database.settings(Map.of()) : database.settings();
+        var deployment = deployment(postgres.isPresent());
         requireFreePort();
         var address = Application.start(new ServerSettings(
                 backups == null ? new DataFolder(data.path()) : new DataFolder(data.path(), backups),
                 postgres,
-                postgres.isPresent() ? Deployment.shared(lease) : Deployment.SINGLE,
+                deployment,
                 host,
                 port,
                 Optional.ofNullable(labs),
@@ -146,6 +149,24 @@ final class Run implements Callable<Integer> {
             System.exit(0);
         }
         return 0;
+    }
+
+    private Deployment deployment(boolean shared) {
+        if (lease == null) {
+            return shared ? Deployment.shared(Deployment.DEFAULT_LEASE) : Deployment.SINGLE;
+        }
+        if (lease.compareTo(Deployment.MIN_LEASE) < 0
+                || lease.compareTo(Deployment.MAX_LEASE) > 0
+                || lease.toNanosPart() != 0) {
+            throw ProblemException.of(
+                    Problem.at("--lease", 0, "", "The lease must be from 3 seconds to 5 minutes, in whole seconds.")
+                            .maybe("Use a value such as --lease 10s."));
+        }
+        if (!shared) {
+            throw ProblemException.of(Problem.at("--lease", 0, "", "This option needs a PostgreSQL database.")
+                    .maybe("Add --database URL, or remove --lease."));
+        }
+        return Deployment.shared(lease);
     }
 
     private static boolean isAddress(String proxy) {
