@@ -67,8 +67,8 @@ public final class FaultyTcpProxy implements AutoCloseable {
         cutConnections();
     }
 
-    /// Forwards nothing and closes nothing, like a network partition. The connections that exist before [#restore]
-    /// stay silent for ever, at both ends.
+    /// Forwards nothing and closes nothing, like a network partition. The connections that exist before
+    /// [#restore] stay silent for ever, at both ends.
     public synchronized void goSilent() {
         mode = Mode.SILENT;
         links.forEach(link -> link.silent = true);

@@ -31,11 +31,12 @@ class LtiErrorPages {
 
     @ExceptionHandler
     void failed(RuntimeException failure, HttpServletResponse response) throws IOException {
-        if (DatabaseUnavailableException.caused(failure)) {
+        var outage = DatabaseUnavailableException.notice(failure);
+        if (outage.isPresent()) {
             show(
                     response,
                     HttpServletResponse.SC_SERVICE_UNAVAILABLE,
-                    "The server cannot save or load data at the moment.");
+                    outage.get().title() + ". " + outage.get().text());
             return;
         }
         LOG.error("Unhandled error in an LTI request", failure);

@@ -52,8 +52,9 @@ final class Faults implements ErrorHandler {
             show("error", GuestLimitException.TITLE, String.valueOf(limit.getMessage()));
             return;
         }
-        if (DatabaseUnavailableException.caused(event.getThrowable())) {
-            show("error", Trouble.UNAVAILABLE_TITLE, Trouble.UNAVAILABLE_TEXT);
+        var outage = DatabaseUnavailableException.notice(event.getThrowable());
+        if (outage.isPresent()) {
+            show("error", outage.get().title(), outage.get().text());
             return;
         }
         var where = event.getComponent()
