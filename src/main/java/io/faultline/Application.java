@@ -61,10 +61,9 @@ public class Application {
     }
 
     private static int serve(ServerSettings settings) {
-        // An appender ignores what is logged while it filters, so the count goes to the console directly.
-        var limiter = new LogLimiter((logger, count) ->
-                System.out.println(count + " further log messages from " + logger + " were suppressed."));
+        var limiter = new LogLimiter(settings.monitoring()::reportSuppressed);
         var application = new SpringApplication(Application.class);
+        settings.monitoring().configure(application);
         application.addInitializers((GenericApplicationContext context) -> {
             if (!Boolean.getBoolean("faultline.debug")) {
                 limiter.install();

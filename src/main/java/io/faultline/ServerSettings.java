@@ -3,6 +3,7 @@ package io.faultline;
 import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
 import io.faultline.database.PostgresSettings;
+import io.faultline.monitoring.Monitoring;
 import io.faultline.oidc.OidcSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,10 +28,12 @@ public record ServerSettings(
         Optional<Path> rules,
         Optional<String> proxy,
         Duration idleTimeout,
-        Optional<OidcSettings> oidc) {
+        Optional<OidcSettings> oidc,
+        Monitoring monitoring) {
 
     ServerSettings withPort(int other) {
-        return new ServerSettings(data, postgres, deployment, host, other, labs, rules, proxy, idleTimeout, oidc);
+        return new ServerSettings(
+                data, postgres, deployment, host, other, labs, rules, proxy, idleTimeout, oidc, monitoring);
     }
 
     /// Returns the settings as Spring Boot arguments.

@@ -64,6 +64,9 @@ public final class Main {
                 .toList();
         var line = new CommandLine(new Main());
         (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
+        var usage = line.getParameterExceptionHandler();
+        line.setParameterExceptionHandler(
+                (failure, given) -> usage.handleParseException(DatabaseOption.withoutPassword(failure, given), given));
         return line.setExecutionExceptionHandler((failure, _, _) -> FailureReport.print(failure))
                 .execute(args);
     }

@@ -93,6 +93,9 @@ final class Run implements Callable<Integer> {
     @Mixin
     private OidcOptions oidc = new OidcOptions();
 
+    @Mixin
+    private MonitoringOptions monitoringOptions = new MonitoringOptions();
+
     /// Starts, shows the first pages to nobody and ends: the launcher's way to fill the JVM's start-up cache.
     @Option(names = "--once", hidden = true)
     private boolean once;
@@ -132,6 +135,7 @@ final class Run implements Callable<Integer> {
         var postgres = once ? database.settings(Map.of()) : database.settings();
         var deployment = deployment(postgres.isPresent());
         requireFreePort();
+        var monitoring = monitoringOptions.open(deployment, port);
         var address = Application.start(new ServerSettings(
                 backups == null ? new DataFolder(data.path()) : new DataFolder(data.path(), backups),
                 postgres,
@@ -142,8 +146,9 @@ final class Run implements Callable<Integer> {
                 Optional.ofNullable(rules),
                 Optional.ofNullable(proxy),
                 idleTimeout,
-                oidcSettings));
-        System.out.printf("Faultline is ready: %s%n", address);
+                oidcSettings,
+                monitoring));
+        monitoring.reportReady(address);
         if (once) {
             FirstVisit.to(address);
             System.exit(0);

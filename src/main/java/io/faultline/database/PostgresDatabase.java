@@ -1,5 +1,6 @@
 package io.faultline.database;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.faultline.coordination.Deployment;
 import io.faultline.source.ProblemException;
 import java.sql.Connection;
@@ -153,6 +154,12 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
             case Available available -> available.pool();
             case Unavailable outage -> throw new DatabaseUnavailableException(outage.reason(), outage.notice());
         };
+    }
+
+    /// Gives access to the pool, for its statistics.
+    @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        return type == HikariDataSource.class ? type.cast(pool().hikari()) : super.unwrap(type);
     }
 
     @Override

@@ -47,6 +47,10 @@ final class PostgresPool {
         return pool.getConnection();
     }
 
+    HikariDataSource hikari() {
+        return pool;
+    }
+
     /// Closes every connection at once, including those in use, whose callers get an exception.
     synchronized void abort() {
         closed = true;

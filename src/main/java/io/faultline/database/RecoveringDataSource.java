@@ -156,6 +156,13 @@ public final class RecoveringDataSource extends AbstractDataSource implements Se
         return current.pool().getConnection();
     }
 
+    /// Gives access to the current pool, for its statistics.
+    @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        Opened current = opened;
+        return current != null && type == HikariDataSource.class ? type.cast(current.pool()) : super.unwrap(type);
+    }
+
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
         return getConnection();

@@ -3,6 +3,9 @@ package io.faultline.workbench;
 import io.faultline.workbench.live.Overload;
 import io.faultline.workbench.live.Slots;
 import io.faultline.workbench.model.Wall;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /// Long work that somebody waits for, done in short steps on one thread: of several errands each has its turn. After a
 /// step the thread rests for as long as the step took, and while benches come late it does nothing at all; so a class
 /// does not notice.
-public final class Errands {
+public final class Errands implements MeterBinder {
     private static final Logger LOG = LoggerFactory.getLogger(Errands.class);
     private static final int MOST = 40;
     private static final long LATER = Slots.SECOND / 2;
@@ -85,6 +88,18 @@ public final class Errands {
         Errand errand = new Errand(steps);
         worker.after(0, errand::turn);
         return errand;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Gauge.builder("faultline.queue.length", this::countUnfinished)
+                .tag("queue", "background_jobs")
+                .description("Items that wait in a queue")
+                .register(registry);
+    }
+
+    private synchronized int countUnfinished() {
+        return open;
     }
 
     private synchronized void opened() {

@@ -5,6 +5,7 @@ import io.faultline.coordination.Deployment;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.simulation.FabricSimulation;
 import io.faultline.workbench.library.Advisors;
+import io.faultline.workbench.library.FixedContent;
 import io.faultline.workbench.library.LabProofs;
 import io.faultline.workbench.library.LabRevisions;
 import io.faultline.workbench.library.LabWatch;
@@ -42,7 +43,14 @@ class WorkbenchConfiguration {
 
     @Bean
     Labs labs(
-            JdbcClient sql, PublishedLabs published, InstantSource clock, @Value("${faultline.labs:}") String folder) {
+            JdbcClient sql,
+            PublishedLabs published,
+            InstantSource clock,
+            Optional<FixedContent> fixed,
+            @Value("${faultline.labs:}") String folder) {
+        if (fixed.isPresent()) {
+            return new Labs(fixed.get(), new LabRevisions(sql), published, clock);
+        }
         LabLibrary library = folder.isBlank() ? LabLibrary.shipped() : LabLibrary.in(Path.of(folder));
         return new Labs(library, new LabRevisions(sql), published, clock);
     }
@@ -60,13 +68,13 @@ class WorkbenchConfiguration {
     /// The rules that come with the program are being compiled since the process began; the first request finds
     /// them ready.
     @Bean
-    Advisors advisors(InstantSource clock, @Value("${faultline.rules:}") String folder) {
+    Advisors advisors(InstantSource clock, Optional<FixedContent> fixed, @Value("${faultline.rules:}") String folder) {
         var worker = Executors.newSingleThreadExecutor(Thread.ofPlatform()
                 .daemon()
                 .name("rule-proof")
                 .priority(Thread.MIN_PRIORITY)
                 .factory());
-        return new Advisors(folder.isBlank() ? Optional.empty() : Optional.of(Path.of(folder)), worker, clock);
+        return new Advisors(folder.isBlank() ? Optional.empty() : Optional.of(Path.of(folder)), fixed, worker, clock);
     }
 
     @Bean

@@ -59,6 +59,11 @@ public final class SchoolDay {
         assignment = room.assign(taught.plan(Mode.ASSISTED, room));
         work(TaughtLab.ALL);
         LtiRows.fill(room, assignment);
+        room.accounts
+                .database
+                .sql()
+                .sql("insert into server_version select 1, 1, 'labs', 'rules' where not exists (select 1 from server_version)")
+                .update();
         room.accounts.storeWrongTry();
         room.bench.offer(taught.revised());
         retry();

@@ -48,7 +48,7 @@ class PackagedCommandsIT {
         Path deep = data.resolve("a".repeat(100));
         String backup = folder.resolve("all.zip").toString();
         String[] where = {"--data", deep.toString()};
-        FaultlineServer server = FaultlineServer.on(deep);
+        FaultlineServer server = FaultlineServer.on(deep, "--management-port", "0");
         try (server) {
             URI address = URI.create(server.url());
             Learner.join(address, server.classCode(), "Before", LAB).type("Get-VM");
@@ -70,6 +70,15 @@ class PackagedCommandsIT {
                 assertThat(answer.body()).isEqualTo("{\"status\":\"UP\"}");
                 assertThat(answer.headers().allValues("Set-Cookie")).isEmpty();
             }
+            String metrics = server.log().stream()
+                    .filter(line -> line.startsWith("Metrics are at "))
+                    .map(line -> line.substring(line.indexOf("http")))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(get(metrics).body()).contains("faultline_database_available 1.0", "faultline_attempts_open{");
+            assertThat(get(metrics.replace("prometheus", "health/readiness")).statusCode())
+                    .isEqualTo(200);
+            assertThat(get(server.url() + "/actuator/prometheus").statusCode()).isEqualTo(302);
             assertThat(get(server.url() + "/actuator/env").statusCode()).isEqualTo(302);
             Learner.join(address, server.classCode(), "Later", LAB).type("Get-VM");
             assertThat(run(where, "backup", backup).exitCode()).isZero();

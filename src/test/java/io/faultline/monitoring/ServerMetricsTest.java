@@ -61,6 +61,8 @@ class ServerMetricsTest {
                             "faultline_queue_length{queue=\"regrades\"} 3.0",
                             "faultline_queue_length{queue=\"journal\"} 7.0",
                             "faultline_database_available 1.0",
+                            "faultline_database_connections{state=\"active\"} ",
+                            "faultline_database_waiting_threads 0.0",
                             "jvm_memory_used_bytes{",
                             "process_cpu_seconds_total ");
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.Deployment;
+import io.faultline.testing.FaultyTcpProxy;
 import io.faultline.testing.PostgresServer;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
@@ -203,10 +204,26 @@ class AttemptLeaseTest {
     }
 
     @Test
+    void aCommitWhoseReplyWasLostOnTheNetworkIsAcknowledgedAndStoredOnce() {
+        try (var network = FaultyTcpProxy.to(PostgresServer.shared().port());
+                var pool = new HikariDataSource()) {
+            pool.setJdbcUrl(network.url(DATABASE.getJdbcUrl()));
+            pool.setMaximumPoolSize(1);
+            var server = TestBench.server(pool, Deployment.shared(Duration.ofMinutes(5)), ChangeFeed.NONE);
+            open(server, id, true);
+            var dropped = network.dropNextCommitReply("insert into attempt_line");
+
+            assertThat(run(server, "Stop-VM WEB01")).isInstanceOf(Outcome.Accepted.class);
+
+            assertThat(dropped).isCompleted();
+            assertThat(stored(id)).containsExactly("Stop-VM -Name WEB01");
+        }
+    }
+
+    @Test
     void aCommitWhoseReplyWasLostIsStoredOnceEvenIfTheLeaseMovesMeanwhile() {
         open(first, id, true);
-        first.database.losesReply = true;
-        assertThat(run(first, "Stop-VM WEB01")).isInstanceOf(Outcome.Accepted.class);
+        run(first, "Stop-VM WEB01");
 
         first.database.losesReply = true;
         var inDoubt = first.attempt(id).submit("Stop-VM DC01");

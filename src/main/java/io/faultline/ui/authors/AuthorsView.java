@@ -48,17 +48,20 @@ class AuthorsView extends Div {
         this.clock = clock;
         addClassName("authors");
         list.addClassName("proofs");
-        var head = new Div(
-                new H1("Authors"),
-                new Paragraph("Each lab is validated before learners can open it. Its reference solutions must pass "
-                        + "on several variants, doing nothing must score zero, each known mistake must cost the "
-                        + "expected points, and every command in the instructions must run. If validation "
-                        + "fails, the last valid revision stays available."));
+        String criteria = "Its reference solutions must pass on several variants, doing nothing must score zero, "
+                + "each known mistake must cost the expected points, and every command in the instructions must run.";
+        String lead = proofs.reloadsLabs()
+                ? "Each lab is validated before learners can open it. " + criteria
+                        + " If validation fails, the last valid revision stays available."
+                : "This server uses PostgreSQL, so it reads labs and rules only at startup. To change them, stop all "
+                        + "servers and start them again. Validating a lab does not change what learners get. "
+                        + criteria;
+        var head = new Div(new H1("Authors"), new Paragraph(lead));
         head.addClassName("lead");
         var all = new NativeButton("Validate all labs", _ -> proofs.all().forEach(proof -> proofs.check(proof.id())));
         all.addClassNames("btn", "primary");
         var how = new Paragraph(new Span("While you write a lab, "), code("./faultline run --labs DIR"));
-        how.add(new Span(" validates it whenever its folder changes. "), code("./faultline lint LAB"));
+        how.add(new Span(" without --database validates it whenever its folder changes. "), code("./faultline lint LAB"));
         how.add(new Span(" runs the same validation from the command line."));
         how.addClassName("how");
         var acts = new Div(all, how);

@@ -11,6 +11,9 @@ import io.faultline.inventory.InventoryVm;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.Errands;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -32,7 +35,7 @@ import org.springframework.stereotype.Component;
 /// Runs one failure sweep per subject, however many pages show it. All sweeps take turns in one background job; a
 /// failure that a group is waiting to watch goes first. A sweep that nobody waits for is paused. Thread-safe.
 @Component
-public final class FailureSweeps {
+public final class FailureSweeps implements MeterBinder {
 
     static final int MOST_KEPT = 32;
     static final int MOST_UNFINISHED = 64;
@@ -146,6 +149,18 @@ public final class FailureSweeps {
             playbackStarts.pollFirstEntry();
         }
         return start;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Gauge.builder("faultline.queue.length", this::countUnfinished)
+                .tag("queue", "failure_sweeps")
+                .description("Items that wait in a queue")
+                .register(registry);
+    }
+
+    private synchronized int countUnfinished() {
+        return jobsOf(Subscription::isWaiting).size();
     }
 
     private List<SweepJob> jobsOf(Predicate<Subscription> selected) {

@@ -9,6 +9,7 @@ import com.vaadin.flow.router.ParentLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.account.GuestLimitException;
 import io.faultline.database.DatabaseUnavailableException;
+import io.faultline.database.OutageNotice;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Optional;
 
@@ -16,12 +17,18 @@ import java.util.Optional;
 @ParentLayout(MainLayout.class)
 @AnonymousAllowed
 class FaultView extends Div implements HasErrorParameter<Exception>, HasDynamicTitle {
+    private static final String INTERNAL_ERROR = "Internal error";
+
+    private String title = INTERNAL_ERROR;
 
     @Override
     public int setErrorParameter(BeforeEnterEvent event, ErrorParameter<Exception> error) {
         removeAll();
-        if (DatabaseUnavailableException.caused(error.getCaughtException())) {
+        var outage = DatabaseUnavailableException.notice(error.getCaughtException());
+        title = outage.map(OutageNotice::title).orElse(INTERNAL_ERROR);
+        if (outage.isPresent()) {
             add(Trouble.databaseUnavailable(
+                    outage.get(),
                     "/" + event.getLocation().getPathWithQueryParameters().replaceFirst("^[./\\\\]+", "")));
             return HttpServletResponse.SC_SERVICE_UNAVAILABLE;
         }
@@ -36,6 +43,6 @@ class FaultView extends Div implements HasErrorParameter<Exception>, HasDynamicT
 
     @Override
     public String getPageTitle() {
-        return "Internal error · Faultline";
+        return title + " · Faultline";
     }
 }

@@ -5,16 +5,12 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.account.GuestLimitException;
+import io.faultline.database.OutageNotice;
 import io.faultline.ui.shell.signin.ChangePasswordView;
 import java.util.Optional;
 
 /// A page that could not be shown: what is the matter, what is safe, and one way on.
 final class Trouble extends Div {
-
-    static final String UNAVAILABLE_TITLE = "The server cannot save or load data";
-    static final String UNAVAILABLE_TEXT =
-            "The server's disk may be full. Data that was already saved is not affected. Contact "
-                    + "the server administrator, and try again in a minute.";
 
     private Trouble(String title, String text, String way, String wayOn) {
         addClassName("trouble");
@@ -78,8 +74,8 @@ final class Trouble extends Div {
         return new Trouble(GuestLimitException.TITLE, String.valueOf(limit.getMessage()), "/join", "Join a class");
     }
 
-    static Trouble databaseUnavailable(String address) {
-        return new Trouble(UNAVAILABLE_TITLE, UNAVAILABLE_TEXT, address, "Try again");
+    static Trouble databaseUnavailable(OutageNotice notice, String address) {
+        return new Trouble(notice.title(), notice.text(), address, "Try again");
     }
 
     /// @param report how our log names it

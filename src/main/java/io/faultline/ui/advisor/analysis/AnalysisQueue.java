@@ -3,6 +3,9 @@ package io.faultline.ui.advisor.analysis;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.workbench.Errands;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -29,7 +32,7 @@ import org.springframework.stereotype.Component;
 ///   ▲──────────────── last page leaves ──────────┘
 /// ```
 @Component
-public final class AnalysisQueue {
+public final class AnalysisQueue implements MeterBinder {
 
     public static final int MOST_PER_VISITOR = 3;
     static final int MOST_RUNNING = 3;
@@ -84,6 +87,18 @@ public final class AnalysisQueue {
             evict();
         }
         return job;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Gauge.builder("faultline.queue.length", this::countUnfinished)
+                .tag("queue", "advisor_simulations")
+                .description("Items that wait in a queue")
+                .register(registry);
+    }
+
+    private synchronized int countUnfinished() {
+        return waiting.size() + running.size();
     }
 
     /// Forgets the analyses that were used least recently. Pages that still show one keep it.
