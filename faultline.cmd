@@ -23,7 +23,7 @@ set "CACHE="
 if "%~1"=="run" set "OPTIONS=server.options"
 if "%~1"=="run" set "CACHE=run"
 for %%C in (advise lint) do if "%~1"=="%%C" set "CACHE=advise"
-for %%C in (simulate import backup restore password) do if "%~1"=="%%C" set "CACHE=simulate"
+for %%C in (simulate import backup restore password move-to-postgresql) do if "%~1"=="%%C" set "CACHE=simulate"
 if "%TOOL%"=="javac" goto checkout
 "%JDK%\bin\java.exe" "@%ROOT%\%OPTIONS%" "-Dfaultline.home=%ROOT%" %FAULTLINE_OPTS% -jar "%ROOT%\faultline.jar" %*
 exit /b %ERRORLEVEL%

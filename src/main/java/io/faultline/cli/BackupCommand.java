@@ -18,10 +18,10 @@ final class BackupCommand implements Callable<Integer> {
     private Path file = Path.of("");
 
     @Mixin
-    private DataOption data = new DataOption();
+    private StorageOptions storage = new StorageOptions();
 
     @Override
     public Integer call() {
-        return data.ask(upkeep -> upkeep.backup(file));
+        return storage.run(upkeep -> upkeep.backup(file));
     }
 }

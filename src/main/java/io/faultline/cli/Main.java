@@ -27,6 +27,7 @@ public final class Main {
             BackupCommand.class,
             RestoreCommand.class,
             PasswordCommand.class,
+            MoveToPostgresqlCommand.class,
             ImportCommand.class,
             SimulateCommand.class,
             AdviseCommand.class,

@@ -17,10 +17,10 @@ final class PasswordCommand implements Callable<Integer> {
     private String name = "";
 
     @Mixin
-    private DataOption data = new DataOption();
+    private StorageOptions storage = new StorageOptions();
 
     @Override
     public Integer call() {
-        return data.ask(upkeep -> upkeep.password(name));
+        return storage.run(upkeep -> upkeep.password(name));
     }
 }

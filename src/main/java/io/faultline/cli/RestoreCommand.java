@@ -9,8 +9,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = {
-            "Restore the data from a backup. A running server restarts with the restored data.",
-            "The current data is moved to another folder, not deleted."
+            "Restore the data from a backup. The current data is kept, not deleted.",
+            "On H2, a running server restarts with the restored data. On PostgreSQL, stop all servers first."
         },
         mixinStandardHelpOptions = true)
 final class RestoreCommand implements Callable<Integer> {
@@ -19,10 +19,13 @@ final class RestoreCommand implements Callable<Integer> {
     private Path file = Path.of("");
 
     @Mixin
-    private DataOption data = new DataOption();
+    private StorageOptions storage = new StorageOptions();
+
+    @Mixin
+    private SaveReplacedOption replaced = new SaveReplacedOption();
 
     @Override
     public Integer call() {
-        return data.ask(upkeep -> upkeep.restore(file));
+        return storage.run(replaced.folder(), upkeep -> upkeep.restore(file));
     }
 }

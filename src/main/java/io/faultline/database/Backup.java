@@ -26,16 +26,34 @@ public final class Backup {
 
     static final String ENTRY = "faultline.mv.db";
 
+    /// Creates a closed H2 database in an empty folder.
+    interface Content {
+        void writeTo(DataFolder copy) throws IOException, SQLException;
+    }
+
     private Backup() {}
 
     /// An older backup of that name is replaced when the new one is whole; any other file is left alone.
     public static void write(DataFolder data, Path to) {
+        requireData(data);
+        write(to, copy -> {
+            SyncedFile.copy(data.databaseFile(), copy.databaseFile());
+            if (!isIntact(copy)) {
+                throw DatabaseCheck.refusal(data, "is damaged, so no backup was written");
+            }
+        });
+    }
+
+    static void requireData(DataFolder data) {
         if (!Files.exists(data.database())) {
             throw refused(
                     data.path(),
                     "There is no data in '" + data.path() + "'.",
                     "Specify the data folder with --data DIR.");
         }
+    }
+
+    static void write(Path to, Content content) {
         if (Files.isDirectory(to)) {
             throw refused(
                     to, "'" + to + "' is a folder.", "Specify a file, such as '" + to.resolve("faultline.zip") + "'.");
@@ -53,10 +71,7 @@ public final class Backup {
         }
         try (var scratch = ScratchFolder.in(folder)) {
             DataFolder copy = scratch.folder();
-            SyncedFile.copy(data.databaseFile(), copy.databaseFile());
-            if (!isIntact(copy)) {
-                throw DatabaseCheck.refusal(data, "is damaged, so no backup was written");
-            }
+            content.writeTo(copy);
             Path zip = copy.path().resolve("faultline.zip");
             pack(copy.database(), zip);
             OwnerOnly.tryRestrict(zip);
@@ -89,7 +104,7 @@ public final class Backup {
     }
 
     /// Reads every row of the copy, then compacts it: nine tenths of a busy file are space that H2 has given up.
-    private static boolean isIntact(DataFolder copy) throws IOException, SQLException {
+    static boolean isIntact(DataFolder copy) throws IOException, SQLException {
         SyncedFile.open(copy.databaseFile()).close();
         if (!StoreHeader.isPlausible(copy.databaseFile())) {
             return false;

@@ -1,5 +1,6 @@
 package io.faultline.database;
 
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.IOException;
@@ -16,7 +17,8 @@ import org.h2.store.fs.FilePath;
 /// Where the data lies: the database, its backups, and the socket of the server that has it open.
 ///
 /// @param backups the folder of the daily backups, which may be on another disk
-public record DataFolder(Path path, Path backups) {
+/// @param backupsSpecified whether the user has chosen that folder; only then is PostgreSQL backed up daily
+public record DataFolder(Path path, Path backups, boolean backupsSpecified) {
 
     /// The space below which the server assumes that it cannot save.
     static final long MINIMUM_FREE_BYTES = 1 << 20;
@@ -36,8 +38,12 @@ public record DataFolder(Path path, Path backups) {
         backups = backups.toAbsolutePath().normalize();
     }
 
+    public DataFolder(Path path, Path backups) {
+        this(path, backups, true);
+    }
+
     public DataFolder(Path path) {
-        this(path, path.resolve("backups"));
+        this(path, path.resolve("backups"), false);
     }
 
     public Path database() {
@@ -101,6 +107,12 @@ public record DataFolder(Path path, Path backups) {
                             .maybe("Use a folder with another name."));
         }
         return url(h2Name(path));
+    }
+
+    /// Returns the database of a temporary copy, which need not survive a crash. It streams the results of queries.
+    DataSource scratchDatabase() {
+        String url = url().replaceFirst("synced:", "").replace(";WRITE_DELAY=0", "");
+        return new DriverManagerDataSource(url + ";LAZY_QUERY_EXECUTION=TRUE;MAX_COMPACT_TIME=0", "sa", "");
     }
 
     FilePath databaseFile() {

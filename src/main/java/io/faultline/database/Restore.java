@@ -14,11 +14,9 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
-import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.springframework.dao.DataAccessException;
@@ -28,7 +26,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /// touched.
 public final class Restore implements AutoCloseable {
 
-    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
+    static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
 
     /// Closing the present database and opening the restored one both write.
     private static final long SPACE_TO_START = 20 << 20;
@@ -158,18 +156,17 @@ public final class Restore implements AutoCloseable {
     private void check(Path file) throws SQLException {
         JdbcConnectionPool pool = JdbcConnectionPool.create(place.folder().url(), "sa", "");
         try {
-            var flyway = Flyway.configure().dataSource(pool).load();
-            var applied = flyway.info().applied();
-            if (applied.length == 0) {
+            var version = SchemaVersion.of(pool);
+            if (version.latest().isEmpty()) {
                 throw foreign(file);
             }
-            if (Arrays.stream(applied).anyMatch(step -> !step.getState().isResolved())) {
+            if (version.newer()) {
                 throw Backup.refused(
                         file,
                         "'" + file + "' was created by a newer version of Faultline.",
                         "Update Faultline, then restore the backup.");
             }
-            flyway.migrate();
+            DataFolder.migrate(pool);
             readAll(new JdbcTemplate(pool));
             try (var connection = pool.getConnection();
                     var statement = connection.createStatement()) {

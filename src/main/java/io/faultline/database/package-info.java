@@ -3,7 +3,8 @@
 /// [io.faultline.database.DataFolder] for where everything lies. The server connects through
 /// [io.faultline.database.RecoveringDataSource].
 ///
-/// This room knows no table.
+/// [io.faultline.database.PostgresMaintenance] backs up a PostgreSQL database in the same format, and
+/// [io.faultline.database.PostgresImport] fills one. This module knows no table of the application's data.
 @NullMarked
 @ApplicationModule(allowedDependencies = {"coordination", "source", "units"})
 package io.faultline.database;

@@ -19,6 +19,7 @@ public final class Launcher {
               backup FILE       copy all data into one file, whether or not the server is running
               restore FILE      replace the data with a backup, and keep the replaced data
               password NAME     print a one-time password for an instructor
+              move-to-postgresql --database URL           copy all data to PostgreSQL and verify the copy
               import FILE...    print the blueprint of an inventory, such as an RVTools workbook
               simulate FILE     run a script on a blueprint and print one JSON line per event
               advise FILE       print the recommendation for a scenario as JSON

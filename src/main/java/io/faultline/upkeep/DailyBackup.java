@@ -1,5 +1,9 @@
 package io.faultline.upkeep;
 
+import io.faultline.coordination.JobLocks;
+import io.faultline.database.PostgresMaintenance;
+import io.faultline.database.PostgresSettings;
+import java.io.UncheckedIOException;
 import io.faultline.database.Backup;
 import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
@@ -26,6 +30,8 @@ final class DailyBackup implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(DailyBackup.class);
 
     private final DataFolder data;
+    private final Optional<PostgresSettings> postgres;
+    private final JobLocks locks;
     private final Clock clock;
     private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
             .daemon()
@@ -36,7 +42,14 @@ final class DailyBackup implements SmartLifecycle {
     private volatile Optional<String> failure = Optional.empty();
 
     DailyBackup(DataFolder data, Clock clock) {
+        this(data, Optional.empty(), JobLocks.NONE, clock);
+    }
+
+    /// @param postgres the database to back up; empty for H2 in the data folder
+    DailyBackup(DataFolder data, Optional<PostgresSettings> postgres, JobLocks locks, Clock clock) {
         this.data = data;
+        this.postgres = postgres;
+        this.locks = locks;
         this.clock = clock;
     }
 
@@ -60,26 +73,41 @@ final class DailyBackup implements SmartLifecycle {
 
     void round() {
         Path today = data.backups().resolve("faultline-" + LocalDate.now(clock) + ".zip");
-        if (Files.exists(today) || !Files.exists(data.database())) {
+        if (Files.exists(today)) {
+            failure = Optional.empty(); // another server may have written it to a shared folder
+            return;
+        }
+        if (postgres.isEmpty() && !Files.exists(data.database())) {
             return;
         }
         try {
-            if (!Files.isDirectory(data.backups())) {
-                OwnerOnly.createFolder(data.backups());
-            }
-            Backup.deleteLeftovers(data.backups());
-            Backup.write(data, today);
-            failure = Optional.empty();
-            List<Path> all = data.dailyBackups();
-            for (Path old : all.subList(0, Math.max(0, all.size() - KEPT))) {
-                Files.delete(old);
-            }
-        } catch (IOException | RuntimeException | VirtualMachineError fault) {
+            locks.runExclusively("daily-backup", () -> write(today));
+        } catch (RuntimeException | VirtualMachineError fault) {
             failure = Optional.of(
                     fault instanceof ProblemException refused
                             ? refused.problems().getFirst().message()
                             : DiskErrors.describe(fault) + ".");
             LOG.error("The daily backup failed and will be retried in 30 minutes. {}", failure.get());
+        }
+    }
+
+    private void write(Path today) {
+        try {
+            if (!Files.isDirectory(data.backups())) {
+                OwnerOnly.createFolder(data.backups());
+            }
+            Backup.deleteLeftovers(data.backups());
+            if (!Files.exists(today)) { // the previous holder of the lock may have just written it
+                postgres.ifPresentOrElse(
+                        database -> PostgresMaintenance.backUp(database, today), () -> Backup.write(data, today));
+            }
+            failure = Optional.empty();
+            List<Path> all = data.dailyBackups();
+            for (Path old : all.subList(0, Math.max(0, all.size() - KEPT))) {
+                Files.deleteIfExists(old);
+            }
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
         }
     }
 

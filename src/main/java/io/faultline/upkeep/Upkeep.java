@@ -37,6 +37,10 @@ public interface Upkeep {
 
     static String backedUp(DataFolder data, Path file) {
         Backup.write(data, file);
+        return saved(file);
+    }
+
+    static String saved(Path file) {
         try {
             return "Backup saved to %s (%s).".formatted(file, Units.size(Files.size(file)));
         } catch (IOException gone) {
@@ -55,7 +59,10 @@ public interface Upkeep {
         String password = lost.replace(name)
                 .orElseThrow(() -> ProblemException.of(
                         Problem.at("password", 0, name, "The instructor '" + name + "' was not found.")
-                                .maybe(Nearest.maybe(name, lost.names()))));
+                                .maybe(
+                                        lost.names().isEmpty()
+                                                ? "There are no accounts yet. Start the server to create the first."
+                                                : Nearest.maybe(name, lost.names()))));
         return "Sign in as " + name + " with the one-time password " + password
                 + "\nYou will be asked to choose a new password.";
     }

@@ -1,5 +1,9 @@
 package io.faultline.upkeep;
 
+import io.faultline.coordination.JobLocks;
+import io.faultline.database.PostgresSettings;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import io.faultline.account.LostPassword;
 import io.faultline.database.DataFolder;
 import io.faultline.database.ServerDatabase;
@@ -17,9 +21,8 @@ import org.springframework.context.annotation.Configuration;
 class UpkeepConfiguration {
 
     @Bean
-    @ConditionalOnProperty(name = "faultline.storage", havingValue = "h2")
-    ServerWarnings serverWarnings(DataFolder data, DailyBackup backup) {
-        return new ServerWarnings(data, backup);
+    ServerWarnings serverWarnings(DataFolder data, Optional<PostgresSettings> postgres, Optional<DailyBackup> backup) {
+        return new ServerWarnings(postgres.isPresent() ? Optional.empty() : Optional.of(data), backup);
     }
 
     /// Part of readiness under the name `storage`. It does not query the database, so it answers during an outage.
@@ -31,10 +34,11 @@ class UpkeepConfiguration {
                 .build();
     }
 
+    /// A database service usually has backups of its own, so PostgreSQL is backed up only with `--backups`.
     @Bean
-    @ConditionalOnProperty(name = "faultline.storage", havingValue = "h2")
-    DailyBackup dailyBackup(DataFolder data, Clock clock) {
-        return new DailyBackup(data, clock);
+    @Nullable
+    DailyBackup dailyBackup(DataFolder data, Optional<PostgresSettings> postgres, JobLocks locks, Clock clock) {
+        return postgres.isEmpty() || data.backupsSpecified() ? new DailyBackup(data, postgres, locks, clock) : null;
     }
 
     @Bean

@@ -1,0 +1,51 @@
+package io.faultline.upkeep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.coordination.JobLocks;
+import io.faultline.database.DataFolder;
+import io.faultline.database.PostgresSettings;
+import io.faultline.testing.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class PostgresDailyBackupTest {
+    private static final Clock CLOCK = Clock.fixed(Instant.parse("2027-01-09T08:00:00Z"), ZoneOffset.UTC);
+
+    private final UpkeepConfiguration beans = new UpkeepConfiguration();
+
+    @Test
+    void oneServerWritesItIfAFolderIsSpecifiedAndAFailureShowsUntilThen(@TempDir Path folder) throws IOException {
+        var postgres = Optional.of(PostgresSettings.of(PostgresServer.shared().newMigratedDatabase(), Map.of()));
+        assertThat(beans.dailyBackup(new DataFolder(folder), postgres, JobLocks.NONE, CLOCK))
+                .isNull();
+        var data = new DataFolder(folder.resolve("data"), folder.resolve("share"));
+
+        new DailyBackup(data, postgres, (_, _) -> false, CLOCK).round();
+        assertThat(folder).isEmptyDirectory();
+
+        DailyBackup unlucky = Objects.requireNonNull(beans.dailyBackup(data, postgres, JobLocks.NONE, CLOCK));
+        ServerWarnings warnings = beans.serverWarnings(data, postgres, Optional.of(unlucky));
+        Files.createFile(data.backups());
+        unlucky.round();
+        assertThat(warnings.current()).singleElement().asString().startsWith("Today's backup failed");
+
+        Files.delete(data.backups());
+        new DailyBackup(data, postgres, JobLocks.NONE, CLOCK).round();
+        unlucky.round();
+        assertThat(warnings.current()).isEmpty();
+        assertThat(data.backups().toFile().list()).containsExactly("faultline-2027-01-09.zip");
+        assertThat(data.path()).doesNotExist();
+    }
+}
