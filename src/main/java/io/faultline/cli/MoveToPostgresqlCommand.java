@@ -4,10 +4,15 @@ import io.faultline.database.DataFolder;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.upkeep.PostgresUpkeep;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "move-to-postgresql",
@@ -17,6 +22,9 @@ import picocli.CommandLine.Option;
         },
         mixinStandardHelpOptions = true)
 final class MoveToPostgresqlCommand implements Callable<Integer> {
+
+    @Spec
+    private @Nullable CommandSpec command;
 
     @Mixin
     private DataOption data = new DataOption();
@@ -36,8 +44,23 @@ final class MoveToPostgresqlCommand implements Callable<Integer> {
             var target = database.settings()
                     .orElseThrow(() -> ProblemException.of(Problem.at("--database", 0, "", "No database is specified.")
                             .maybe("Add an option such as --database postgresql://db.example.org/faultline.")));
-            return new PostgresUpkeep(target, replaced.folder(), System.out::println)
+            String summary = new PostgresUpkeep(target, replaced.folder(), System.out::println)
                     .moveFrom(new DataFolder(data.path()), replace);
+            return summary + "\nNext, start the server with the same environment variables:\n  " + runCommand();
         });
+    }
+
+    /// Repeats the database options as they were typed, because parameters such as `currentSchema` matter.
+    private String runCommand() {
+        var text = new StringBuilder("faultline run");
+        for (OptionSpec option :
+                Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
+            if (option.longestName().startsWith("--database")) {
+                String value = option.stringValues().getLast();
+                text.append(' ').append(option.longestName()).append(' ');
+                text.append(value.matches("[\\w:/@.-]+") ? value : '"' + value + '"');
+            }
+        }
+        return text.toString();
     }
 }

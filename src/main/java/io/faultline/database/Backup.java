@@ -17,8 +17,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.h2.message.DbException;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// All data in one file: the database, in a zip. It is copied between two writes, so that the server goes on, and the
 /// copy has been opened once, so that a backup can be read.
@@ -111,7 +109,7 @@ public final class Backup {
         }
         try (var database = DriverManager.getConnection(copy.url().replaceFirst("synced:", ""), "sa", "");
                 var statement = database.createStatement()) {
-            Restore.readAll(new JdbcTemplate(new SingleConnectionDataSource(database, true)));
+            Restore.readAll(database);
             statement.execute("shutdown compact");
             return true;
         } catch (SQLException | DataAccessException failure) {

@@ -110,9 +110,11 @@ public record DataFolder(Path path, Path backups, boolean backupsSpecified) {
     }
 
     /// Returns the database of a temporary copy, which need not survive a crash. It streams the results of queries.
+    /// Compaction in the background is off, because it deletes pages that a streaming query has yet to read.
     DataSource scratchDatabase() {
         String url = url().replaceFirst("synced:", "").replace(";WRITE_DELAY=0", "");
-        return new DriverManagerDataSource(url + ";LAZY_QUERY_EXECUTION=TRUE;MAX_COMPACT_TIME=0", "sa", "");
+        return new DriverManagerDataSource(
+                url + ";LAZY_QUERY_EXECUTION=TRUE;AUTO_COMPACT_FILL_RATE=0;MAX_COMPACT_TIME=0", "sa", "");
     }
 
     FilePath databaseFile() {

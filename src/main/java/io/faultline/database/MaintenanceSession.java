@@ -21,6 +21,13 @@ final class MaintenanceSession implements AutoCloseable {
     /// The advisory lock that every running server holds in shared mode.
     private static final long SERVERS_LOCK = 20_260_001;
 
+    /// The time limits of a database service are meant for short requests. The keepalives release the lock a minute
+    /// after this machine has died.
+    private static final String SESSION_SETTINGS = """
+            set statement_timeout = 0; set idle_in_transaction_session_timeout = 0; set idle_session_timeout = 0;
+            set lock_timeout = '30s'; set synchronous_commit = on;
+            set tcp_keepalives_idle = 30; set tcp_keepalives_interval = 10; set tcp_keepalives_count = 3""";
+
     private static final Set<String> TRANSACTION_METHODS = Set.of("commit", "setAutoCommit", "close");
 
     private final PostgresSettings settings;
@@ -55,10 +62,7 @@ final class MaintenanceSession implements AutoCloseable {
             throws SQLException {
         var session = new MaintenanceSession(settings, connect(settings));
         try {
-            // The limits of the database service are meant for short requests.
-            session.sql()
-                    .execute("set statement_timeout = 0; set idle_in_transaction_session_timeout = 0;"
-                            + " set idle_session_timeout = 0; set lock_timeout = '30s'");
+            session.sql().execute(SESSION_SETTINGS);
             if (!Boolean.TRUE.equals(
                     session.sql().queryForObject("select " + lockFunction + "(?)", Boolean.class, SERVERS_LOCK))) {
                 throw session.refusal(busy, advice);

@@ -106,7 +106,7 @@ public final class PostgresImport {
         } catch (IOException | SQLException | DataAccessException | FlywayException failure) {
             throw ProblemException.of(Problem.at(
                             target.toString(), 0, "", "The data was not copied: " + DiskErrors.describe(failure) + ".")
-                    .maybe("Nothing was changed. Check the log of PostgreSQL, that the user may create tables, and that "
+                    .maybe("Nothing was changed. Check the log of PostgreSQL, that the user owns the tables, and that "
                             + temporary + " has space for a copy of the data."));
         }
     }
@@ -126,6 +126,12 @@ public final class PostgresImport {
             throw session.refusal(
                     "The database has tables of another program, such as " + tables.getFirst() + ".",
                     "Create a new, empty database for Faultline.");
+        }
+        String mayCreate = "select has_schema_privilege(current_schema(), 'create')";
+        if (version.older() && !Boolean.TRUE.equals(session.sql().queryForObject(mayCreate, Boolean.class))) {
+            throw session.refusal(
+                    "The database user may not create tables.",
+                    "Make that user the owner of the database, or grant it CREATE on the schema.");
         }
         return tables.stream()
                 .anyMatch(table -> !session.sql()

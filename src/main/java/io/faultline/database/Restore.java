@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -21,6 +22,7 @@ import org.flywaydb.core.api.FlywayException;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// A backup that has been opened, brought up to date and read to its end beside the present data, before that is
 /// touched.
@@ -167,9 +169,9 @@ public final class Restore implements AutoCloseable {
                         "Update Faultline, then restore the backup.");
             }
             DataFolder.migrate(pool);
-            readAll(new JdbcTemplate(pool));
             try (var connection = pool.getConnection();
                     var statement = connection.createStatement()) {
+                readAll(connection);
                 statement.execute("shutdown");
             }
         } finally {
@@ -177,7 +179,10 @@ public final class Restore implements AutoCloseable {
         }
     }
 
-    static void readAll(JdbcTemplate sql) {
+    /// Streams every row, so that a table of long texts need not fit in memory.
+    static void readAll(Connection copy) {
+        var sql = new JdbcTemplate(new SingleConnectionDataSource(copy, true));
+        sql.execute("set lazy_query_execution true");
         for (String table : sql.queryForList(
                 "select table_name from information_schema.tables where table_schema = 'PUBLIC'", String.class)) {
             sql.query("select * from \"" + table + "\"", row -> {});

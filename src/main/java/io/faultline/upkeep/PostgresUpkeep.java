@@ -33,15 +33,13 @@ public record PostgresUpkeep(PostgresSettings database, Path replacedFolder, Con
         return PostgresMaintenance.inTransaction(database, source -> Upkeep.replaced(LostPassword.in(source), name));
     }
 
-    /// Copies the data of a stopped H2 server to this database, and returns a summary with the next step.
+    /// Copies the data of a stopped H2 server to this database, and returns a summary.
     ///
     /// @param replace whether the database may already have data
     public String moveFrom(DataFolder source, boolean replace) {
         var result = new PostgresImport(database, replacedFolder, progress).move(source, replace);
         return "The data was copied to " + database + ". " + describe(result) + "\nThe folder " + source.path()
-                + " is unchanged. Work that is saved in it from now on does not reach PostgreSQL."
-                + "\nNext, start the server with the same credentials and URL parameters:"
-                + "\n  faultline run --database " + database;
+                + " is unchanged. Work that is saved in it from now on does not reach PostgreSQL.";
     }
 
     private static String describe(PostgresImport.Result result) {

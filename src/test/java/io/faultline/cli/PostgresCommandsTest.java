@@ -60,7 +60,7 @@ class PostgresCommandsTest {
 
         Ran moved = succeeds("move-to-postgresql", "--data", data.path(), "--database", url);
 
-        assertThat(moved.out()).contains("attempt_line: ", "checksums match", "faultline run --database ");
+        assertThat(moved.out()).contains("attempt_line: ", "checksums match", "faultline run --database \"" + url);
         assertThat(data.database()).hasSameBinaryContentAs(RELEASED.resolve(name + ".mv.db"));
         assertThat(data.path().toFile().list()).containsExactly("faultline.mv.db");
         String password = "kept-since-" + name.substring(0, name.indexOf('/'));
@@ -83,12 +83,13 @@ class PostgresCommandsTest {
     void everyTableReturnsToH2ThroughABackup() throws IOException {
         DataSource memory = Database.empty().source();
         var day = new SchoolDay(folder, new Random(2), memory);
+        for (int step = 0; step < 60 && emptyTables(memory).size() > 2; step++) {
+            day.next();
+        }
+        // Only an upgrade of the simulator fills these two.
         new JdbcTemplate(memory).execute("""
                 insert into attempt_stretch select min(id), 9, 0, 1, 2, 3, 4, min(opened_at), 'a', 'b', 5, 'c' from attempt;
                 insert into attempt_kept_check select min(id), 9, 'a', true, 'MET', 1, null, 'b', 'c' from attempt""");
-        for (int step = 0; step < 60 && !emptyTables(memory).isEmpty(); step++) {
-            day.next();
-        }
         assertThat(emptyTables(memory)).isEmpty();
         var data = new DataFolder(Files.createDirectory(folder.resolve("data")));
         Path script = folder.resolve("day.sql");

@@ -52,7 +52,11 @@ record Column(String name, int type, int size, boolean nullable, boolean identit
 
     /// Replaces what PostgreSQL cannot store in text, NUL and unpaired surrogates, with U+FFFD.
     static String storable(String text) {
-        if (text.codePoints().noneMatch(Column::isInvalid)) {
+        int checked = 0;
+        while (checked < text.length() && !isInvalid(text.charAt(checked))) {
+            checked++;
+        }
+        if (checked == text.length()) {
             return text;
         }
         var replaced = new StringBuilder(text.length());
