@@ -44,7 +44,8 @@ final class StorageOptions {
         return printWithoutLog(() -> task.apply(open(given, replacedFolder)));
     }
 
-    /// Prints the result of a task or why it failed, and returns the exit code. The libraries' logs are off meanwhile.
+    /// Prints the result of a task or why it failed, and returns the exit code. The libraries' logs are off
+    /// meanwhile.
     static int printWithoutLog(Supplier<String> task) {
         var log = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         var before = log.getLevel();

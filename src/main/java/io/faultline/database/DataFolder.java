@@ -109,8 +109,9 @@ public record DataFolder(Path path, Path backups, boolean backupsSpecified) {
         return url(h2Name(path));
     }
 
-    /// Returns the database of a temporary copy, which need not survive a crash. It streams the results of queries.
-    /// Compaction in the background is off, because it deletes pages that a streaming query has yet to read.
+    /// Returns the database of a temporary copy, which need not survive a crash. It streams the results of
+    /// queries. Compaction in the background is off, because it deletes pages that a streaming query has yet
+    /// to read.
     DataSource scratchDatabase() {
         String url = url().replaceFirst("synced:", "").replace(";WRITE_DELAY=0", "");
         return new DriverManagerDataSource(

@@ -15,14 +15,14 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/// The one connection to PostgreSQL through which a maintenance command does all its work. Nothing that it writes is
-/// kept before [#commit].
+/// The one connection to PostgreSQL through which a maintenance command does all its work. Nothing that it
+/// writes is kept before [#commit].
 final class MaintenanceSession implements AutoCloseable {
     /// The advisory lock that every running server holds in shared mode.
     private static final long SERVERS_LOCK = 20_260_001;
 
-    /// The time limits of a database service are meant for short requests. The keepalives release the lock a minute
-    /// after this machine has died.
+    /// The time limits of a database service are meant for short requests. The keepalives release the lock a
+    /// minute after this machine has died.
     private static final String SESSION_SETTINGS = """
             set statement_timeout = 0; set idle_in_transaction_session_timeout = 0; set idle_session_timeout = 0;
             set lock_timeout = '30s'; set synchronous_commit = on;
@@ -133,7 +133,8 @@ final class MaintenanceSession implements AutoCloseable {
                 Problem.at(settings.toString(), 0, "", message).maybe(advice));
     }
 
-    /// Releases the lock explicitly, because PostgreSQL ends a session some time after its connection is closed.
+    /// Releases the lock explicitly, because PostgreSQL ends a session some time after its connection is
+    /// closed.
     @Override
     public void close() {
         try (connection;

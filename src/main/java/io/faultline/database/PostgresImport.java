@@ -20,8 +20,8 @@ import org.springframework.dao.DataAccessException;
 
 /// Replaces the content of a PostgreSQL database with a backup or with the data of an H2 installation.
 ///
-/// The source is copied to a temporary folder and migrated there. The target is migrated, emptied, filled and verified
-/// in one transaction, so a failure or a killed process leaves it as it was.
+/// The source is copied to a temporary folder and migrated there. The target is migrated, emptied, filled and
+/// verified in one transaction, so a failure or a killed process leaves it as it was.
 public final class PostgresImport {
     private final PostgresSettings target;
     private final Path replacedFolder;

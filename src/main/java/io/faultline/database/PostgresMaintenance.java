@@ -17,8 +17,8 @@ import org.flywaydb.core.api.MigrationVersion;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 
-/// Maintenance of a PostgreSQL database while its servers keep running. It never migrates the database, because those
-/// servers may be of an earlier version.
+/// Maintenance of a PostgreSQL database while its servers keep running. It never migrates the database,
+/// because those servers may be of an earlier version.
 public final class PostgresMaintenance {
     static final String MIGRATION_HISTORY = "flyway_schema_history";
 

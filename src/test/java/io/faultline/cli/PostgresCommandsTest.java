@@ -88,7 +88,8 @@ class PostgresCommandsTest {
         }
         // Only an upgrade of the simulator fills these two.
         new JdbcTemplate(memory).execute("""
-                insert into attempt_stretch select min(id), 9, 0, 1, 2, 3, 4, min(opened_at), 'a', 'b', 5, 'c' from attempt;
+                insert into attempt_stretch select min(id), 9, 0, 1, 2, 3, 4, min(opened_at), 'a', 'b', 5, 'c'
+                    from attempt;
                 insert into attempt_kept_check select min(id), 9, 'a', true, 'MET', 1, null, 'b', 'c' from attempt""");
         assertThat(emptyTables(memory)).isEmpty();
         var data = new DataFolder(Files.createDirectory(folder.resolve("data")));

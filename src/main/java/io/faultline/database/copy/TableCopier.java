@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/// Copies all rows between an H2 and a PostgreSQL database that have the same tables. It streams them, so its memory
-/// does not grow with the data, and it leaves transactions to the caller.
+/// Copies all rows between an H2 and a PostgreSQL database that have the same tables. It streams them, so its
+/// memory does not grow with the data, and it leaves transactions to the caller.
 public final class TableCopier {
     private static final int ROWS_PER_PROGRESS_LINE = 100_000;
 

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Reads the tables of an H2 database, and orders them so that a row is inserted after those that it refers to.
+/// Reads the tables of an H2 database, and orders them so that a row is inserted after those that it refers
+/// to.
 final class TableLayout {
     private record Reference(Column column, String table) {}
 

@@ -25,7 +25,8 @@ class TableCopierTest {
             create table player (
                 id bigint primary key, team_id bigint not null references team (id),
                 mentor_id bigint references player (id), name varchar(4), biography varchar(3000000), photo bytea,
-                seen_at timestamp with time zone, local_at timestamp, born_on date, score numeric(9, 3), active boolean);
+                seen_at timestamp with time zone, local_at timestamp, born_on date, score numeric(9, 3),
+                active boolean);
             alter table team add foreign key (captain_id) references player (id)""";
 
     private final List<String> progress = new ArrayList<>();
@@ -68,7 +69,8 @@ class TableCopierTest {
                 .contains("table player, column name, row id = 1");
         assertThat(text(postgres, "select name from player where id = 1")).isEqualTo("\uFFFD\uD83D\uDE00\uFFFD");
         assertThat(text(postgres, """
-                        select concat_ws('|', seen_at at time zone 'UTC', local_at, born_on, score, photo, length(biography))
+                        select concat_ws('|', seen_at at time zone 'UTC', local_at, born_on, score, photo,
+                            length(biography))
                         from player where id = 2"""))
                 .isEqualTo("2026-03-28 20:45:00.123456|2026-03-29 02:30:00.000001|1582-10-10|12.345|\\x00ff|3000000");
         assertThat(text(postgres, "insert into team (captain_id) values (null) returning id"))
