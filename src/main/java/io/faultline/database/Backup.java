@@ -17,8 +17,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.h2.message.DbException;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// All data in one file: the database, in a zip. It is copied between two writes, so that the server goes on, and the
 /// copy has been opened once, so that a backup can be read.
@@ -26,16 +24,34 @@ public final class Backup {
 
     static final String ENTRY = "faultline.mv.db";
 
+    /// Creates a closed H2 database in an empty folder.
+    interface Content {
+        void writeTo(DataFolder copy) throws IOException, SQLException;
+    }
+
     private Backup() {}
 
     /// An older backup of that name is replaced when the new one is whole; any other file is left alone.
     public static void write(DataFolder data, Path to) {
+        requireData(data);
+        write(to, copy -> {
+            SyncedFile.copy(data.databaseFile(), copy.databaseFile());
+            if (!isIntact(copy)) {
+                throw DatabaseCheck.refusal(data, "is damaged, so no backup was written");
+            }
+        });
+    }
+
+    static void requireData(DataFolder data) {
         if (!Files.exists(data.database())) {
             throw refused(
                     data.path(),
                     "There is no data in '" + data.path() + "'.",
                     "Specify the data folder with --data DIR.");
         }
+    }
+
+    static void write(Path to, Content content) {
         if (Files.isDirectory(to)) {
             throw refused(
                     to, "'" + to + "' is a folder.", "Specify a file, such as '" + to.resolve("faultline.zip") + "'.");
@@ -53,10 +69,7 @@ public final class Backup {
         }
         try (var scratch = ScratchFolder.in(folder)) {
             DataFolder copy = scratch.folder();
-            SyncedFile.copy(data.databaseFile(), copy.databaseFile());
-            if (!isIntact(copy)) {
-                throw DatabaseCheck.refusal(data, "is damaged, so no backup was written");
-            }
+            content.writeTo(copy);
             Path zip = copy.path().resolve("faultline.zip");
             pack(copy.database(), zip);
             OwnerOnly.tryRestrict(zip);
@@ -89,14 +102,14 @@ public final class Backup {
     }
 
     /// Reads every row of the copy, then compacts it: nine tenths of a busy file are space that H2 has given up.
-    private static boolean isIntact(DataFolder copy) throws IOException, SQLException {
+    static boolean isIntact(DataFolder copy) throws IOException, SQLException {
         SyncedFile.open(copy.databaseFile()).close();
         if (!StoreHeader.isPlausible(copy.databaseFile())) {
             return false;
         }
         try (var database = DriverManager.getConnection(copy.url().replaceFirst("synced:", ""), "sa", "");
                 var statement = database.createStatement()) {
-            Restore.readAll(new JdbcTemplate(new SingleConnectionDataSource(database, true)));
+            Restore.readAll(database);
             statement.execute("shutdown compact");
             return true;
         } catch (SQLException | DataAccessException failure) {

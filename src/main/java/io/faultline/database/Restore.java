@@ -11,24 +11,24 @@ import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
-import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// A backup that has been opened, brought up to date and read to its end beside the present data, before that is
 /// touched.
 public final class Restore implements AutoCloseable {
 
-    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
+    static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
 
     /// Closing the present database and opening the restored one both write.
     private static final long SPACE_TO_START = 20 << 20;
@@ -158,21 +158,20 @@ public final class Restore implements AutoCloseable {
     private void check(Path file) throws SQLException {
         JdbcConnectionPool pool = JdbcConnectionPool.create(place.folder().url(), "sa", "");
         try {
-            var flyway = Flyway.configure().dataSource(pool).load();
-            var applied = flyway.info().applied();
-            if (applied.length == 0) {
+            var version = SchemaVersion.of(pool);
+            if (version.latest().isEmpty()) {
                 throw foreign(file);
             }
-            if (Arrays.stream(applied).anyMatch(step -> !step.getState().isResolved())) {
+            if (version.newer()) {
                 throw Backup.refused(
                         file,
                         "'" + file + "' was created by a newer version of Faultline.",
                         "Update Faultline, then restore the backup.");
             }
-            flyway.migrate();
-            readAll(new JdbcTemplate(pool));
+            DataFolder.migrate(pool);
             try (var connection = pool.getConnection();
                     var statement = connection.createStatement()) {
+                readAll(connection);
                 statement.execute("shutdown");
             }
         } finally {
@@ -180,7 +179,10 @@ public final class Restore implements AutoCloseable {
         }
     }
 
-    static void readAll(JdbcTemplate sql) {
+    /// Streams every row, so that a table of long texts need not fit in memory.
+    static void readAll(Connection copy) {
+        var sql = new JdbcTemplate(new SingleConnectionDataSource(copy, true));
+        sql.execute("set lazy_query_execution true");
         for (String table : sql.queryForList(
                 "select table_name from information_schema.tables where table_schema = 'PUBLIC'", String.class)) {
             sql.query("select * from \"" + table + "\"", row -> {});
