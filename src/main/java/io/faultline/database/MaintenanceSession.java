@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// The one connection to PostgreSQL through which a maintenance command does all its work. Nothing that it
@@ -62,6 +63,7 @@ final class MaintenanceSession implements AutoCloseable {
             throws SQLException {
         var session = new MaintenanceSession(settings, connect(settings));
         try {
+            PostgresRequirements.read(JdbcClient.create(session.dataSource)).verify(settings);
             session.sql().execute(SESSION_SETTINGS);
             if (!Boolean.TRUE.equals(
                     session.sql().queryForObject("select " + lockFunction + "(?)", Boolean.class, SERVERS_LOCK))) {
@@ -84,9 +86,7 @@ final class MaintenanceSession implements AutoCloseable {
         try {
             return DriverManager.getConnection(settings.url(), properties);
         } catch (SQLException failure) {
-            throw ProblemException.of(Problem.at(
-                            settings.toString(), 0, "", "Cannot connect: " + DiskErrors.describe(failure) + ".")
-                    .maybe("Check the address and the credentials, and that PostgreSQL is running."));
+            throw PostgresErrors.explain(settings, failure);
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.flywaydb.core.api.FlywayException;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Replaces the content of a PostgreSQL database with a backup or with the data of an H2 installation.
 ///
@@ -112,7 +113,7 @@ public final class PostgresImport {
     }
 
     /// Refuses a database that cannot take the data, and returns whether it has any.
-    private static boolean inspect(MaintenanceSession session) {
+    private boolean inspect(MaintenanceSession session) {
         List<String> tables = session.tables().stream()
                 .filter(table -> !PostgresMaintenance.NOT_COPIED.contains(table))
                 .toList();
@@ -122,16 +123,8 @@ public final class PostgresImport {
                     "The database was upgraded by a newer version of Faultline.",
                     "To go back to this version, create a new, empty database and specify that one.");
         }
-        if (version.latest().isEmpty() && !tables.isEmpty()) {
-            throw session.refusal(
-                    "The database has tables of another program, such as " + tables.getFirst() + ".",
-                    "Create a new, empty database for Faultline.");
-        }
-        String mayCreate = "select has_schema_privilege(current_schema(), 'create')";
-        if (version.older() && !Boolean.TRUE.equals(session.sql().queryForObject(mayCreate, Boolean.class))) {
-            throw session.refusal(
-                    "The database user may not create tables.",
-                    "Make that user the owner of the database, or grant it CREATE on the schema.");
+        if (version.older()) {
+            PostgresRequirements.read(JdbcClient.create(session.dataSource())).verifyCreatePrivilege(target);
         }
         return tables.stream()
                 .anyMatch(table -> !session.sql()

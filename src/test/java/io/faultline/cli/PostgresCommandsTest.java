@@ -189,7 +189,7 @@ class PostgresCommandsTest {
         String other = server.newDatabase();
         fails("no Faultline data", "backup", file, "--database", other);
         sql(other).execute("create table invoice (id integer)");
-        fails("tables of another program, such as invoice", "restore", file, "--database", other);
+        fails("tables of another application, such as 'invoice'", "restore", file, "--database", other);
 
         String newer = server.newMigratedDatabase();
         sql(newer).execute("update flyway_schema_history set version = '9999' where version = '0028'");
