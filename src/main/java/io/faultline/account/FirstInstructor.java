@@ -52,8 +52,8 @@ public final class FirstInstructor implements ApplicationRunner {
             return;
         }
         var password = OneTimePassword.draw(random);
-        boolean isSet = known.map(account ->
-                        !deployment.shared() && secrets.replace(account, password, true, Optional.empty()))
+        boolean isSet = known.map(
+                        account -> !deployment.shared() && secrets.replace(account, password, true, Optional.empty()))
                 .orElseGet(() -> create(password));
         if (isSet) {
             LOG.info("Sign in as {} with the one-time password {}", NAME, password);

@@ -77,7 +77,8 @@ final class Visits {
         String token = StoredSignIns.newToken();
         String browser = resumed.map(SignIn::browser).orElseGet(StoredSignIns::newToken);
         return stored.add(token, browser, admission, idleTimeout)
-                ? Optional.of(new Visit(new SignIn(admission.person().id(), browser), token, previousToken, idleTimeout))
+                ? Optional.of(
+                        new Visit(new SignIn(admission.person().id(), browser), token, previousToken, idleTimeout))
                 : Optional.empty();
     }
 

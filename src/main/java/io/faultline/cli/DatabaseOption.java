@@ -14,7 +14,8 @@ import picocli.CommandLine.ParameterException;
 final class DatabaseOption {
     private static final Problem PASSWORD_ON_COMMAND_LINE = Problem.at(
                     "--database", 0, "", "Other users can read a password on the command line.")
-            .maybe("Remove it, and set " + PostgresSettings.PASSWORD_VARIABLE + " or use --database-password-file FILE.");
+            .maybe("Remove it, and set " + PostgresSettings.PASSWORD_VARIABLE
+                    + " or use --database-password-file FILE.");
 
     @Option(
             names = "--database",

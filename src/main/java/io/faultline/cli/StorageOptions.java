@@ -1,13 +1,7 @@
 package io.faultline.cli;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Spec;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
-import picocli.CommandLine.ParseResult;
 import io.faultline.database.DataFolder;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -16,9 +10,15 @@ import io.faultline.upkeep.Upkeep;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 /// `--data` or `--database`: the data on which a maintenance command works.
 final class StorageOptions {
@@ -62,9 +62,12 @@ final class StorageOptions {
         if (postgres.isPresent()) {
             // Guessing could restore over the wrong data, or back up a folder that is no longer in use.
             if (given.hasMatchedOption("--data") && !given.hasMatchedOption("--database")) {
-                throw ProblemException.of(
-                        Problem.at("--data", 0, "", "FAULTLINE_DATABASE_URL is also set, so it is unclear which data you mean.")
-                                .maybe("Omit --data to use PostgreSQL, or unset the variable to use the folder."));
+                throw ProblemException.of(Problem.at(
+                                "--data",
+                                0,
+                                "",
+                                "FAULTLINE_DATABASE_URL is also set, so it is unclear which data you mean.")
+                        .maybe("Omit --data to use PostgreSQL, or unset the variable to use the folder."));
             }
             return new PostgresUpkeep(postgres.get(), replacedFolder, System.out::println);
         }

@@ -59,7 +59,8 @@ public class Attendance {
     @ForInstructors
     public List<Presence> of(ClassId id) {
         var members = members(id);
-        var sittings = workbench.sittings(members).stream().map(Sitting::attempt).toList();
+        var sittings =
+                workbench.sittings(members).stream().map(Sitting::attempt).toList();
         var ids = sittings.stream().map(row -> row.id()).toList();
         var stands = stands(ids);
         var since = standings.hereSince(ids);

@@ -1,6 +1,5 @@
 package io.faultline.database;
 
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.h2.store.fs.FilePath;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /// Where the data lies: the database, its backups, and the socket of the server that has it open.
 ///

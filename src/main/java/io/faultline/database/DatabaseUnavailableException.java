@@ -31,7 +31,8 @@ public final class DatabaseUnavailableException extends SQLTransientConnectionEx
     /// Returns what to tell the user about a failure; empty if it is not due to an outage.
     public static Optional<OutageNotice> notice(Throwable failure) {
         List<Throwable> causes = DiskErrors.causes(failure);
-        if (causes.stream().anyMatch(cause -> PostgresErrors.isConnectionLoss(cause) || isRollbackAfterConnectionLoss(cause))) {
+        if (causes.stream()
+                .anyMatch(cause -> PostgresErrors.isConnectionLoss(cause) || isRollbackAfterConnectionLoss(cause))) {
             return Optional.of(OutageNotice.INTERRUPTED);
         }
         for (Throwable cause : causes) {

@@ -1,6 +1,5 @@
 package io.faultline.database;
 
-import org.slf4j.LoggerFactory;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.lang.reflect.InvocationTargetException;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import javax.sql.DataSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -93,7 +93,9 @@ final class MaintenanceSession implements AutoCloseable {
     /// Flyway commits after each migration. Through this view, its work stays in the session's transaction.
     private static Connection withoutCommits(Connection connection) {
         return (Connection) Proxy.newProxyInstance(
-                MaintenanceSession.class.getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
+                MaintenanceSession.class.getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (_, method, arguments) -> {
                     try {
                         return TRANSACTION_METHODS.contains(method.getName())
                                 ? null

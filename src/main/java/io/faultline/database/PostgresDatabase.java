@@ -126,7 +126,8 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
     private State current() {
         State now = state;
         return now instanceof Available available
-                        && System.nanoTime() - available.probedNanos() > sessions.lockExpiry().toNanos()
+                        && System.nanoTime() - available.probedNanos()
+                                > sessions.lockExpiry().toNanos()
                 ? new Unavailable("this server was paused and must reconnect", OutageNotice.UNREACHABLE)
                 : now;
     }
@@ -210,8 +211,8 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
             LOG.info("The database {} is available again.", settings);
             return;
         }
-        String reason = "it was changed while this server was disconnected, and differs in "
-                + String.join(" and ", changes);
+        String reason =
+                "it was changed while this server was disconnected, and differs in " + String.join(" and ", changes);
         LOG.error(
                 "This server no longer uses the database {}: {}. Restart the server with the version of Faultline, "
                         + "the labs and the rules of the other servers.",
@@ -227,7 +228,8 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
     }
 
     private void lose(String reason, OutageNotice notice) {
-        if (!(state instanceof Unavailable earlier) || (notice == OutageNotice.MAINTENANCE && earlier.notice() != notice)) {
+        if (!(state instanceof Unavailable earlier)
+                || (notice == OutageNotice.MAINTENANCE && earlier.notice() != notice)) {
             LOG.error(
                     "The database {} is unavailable: {}. Nothing is saved or acknowledged; the server keeps trying.",
                     settings,
@@ -256,7 +258,9 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
         disconnect(outage);
         if (last != null) {
             try (last) {
-                PostgresSessions.sql(last).sql("select pg_advisory_unlock_all()").query(_ -> {});
+                PostgresSessions.sql(last)
+                        .sql("select pg_advisory_unlock_all()")
+                        .query(_ -> {});
             } catch (SQLException | DataAccessException failure) {
                 LOG.debug("The version lock is released when its session ends", failure);
             }

@@ -1,13 +1,13 @@
 package io.faultline.database;
 
-import java.io.IOException;
-import java.util.Objects;
 import io.faultline.database.copy.TableCopier;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import javax.sql.DataSource;

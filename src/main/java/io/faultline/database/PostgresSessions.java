@@ -124,9 +124,7 @@ final class PostgresSessions {
     void endOwnEarlierSessions(JdbcClient monitor) {
         monitor.sql("""
                         select pg_terminate_backend(pid) from pg_stat_activity
-                        where application_name in (?, ?) and pid <> pg_backend_pid()""")
-                .params(workerName(), monitorName())
-                .query(_ -> {});
+                        where application_name in (?, ?) and pid <> pg_backend_pid()""").params(workerName(), monitorName()).query(_ -> {});
     }
 
     /// Ends the sessions of servers that have lost the version lock, so that none can write when it resumes.
@@ -135,8 +133,6 @@ final class PostgresSessions {
         monitor.sql("""
                         select pg_terminate_backend(pid) from pg_stat_activity
                         where datname = current_database() and usename = session_user
-                            and application_name ~ ? and application_name <> ?""")
-                .params(SERVER_SESSION, workerName())
-                .query(_ -> {});
+                            and application_name ~ ? and application_name <> ?""").params(SERVER_SESSION, workerName()).query(_ -> {});
     }
 }

@@ -39,7 +39,8 @@ public record PostgresSettings(
     ///
     /// @param passwordFile takes precedence over every other source of the password
     public static PostgresSettings of(String url, Map<String, String> environment, Optional<String> passwordFile) {
-        PostgresUrl parts = PostgresUrl.parse(url.equals(environment.get(URL_VARIABLE)) ? URL_VARIABLE : "--database", url);
+        PostgresUrl parts =
+                PostgresUrl.parse(url.equals(environment.get(URL_VARIABLE)) ? URL_VARIABLE : "--database", url);
         return new PostgresSettings(
                 parts.toJdbc(),
                 find(parts.parameters(), "user").or(() -> find(environment, USER_VARIABLE)),

@@ -56,7 +56,8 @@ record PostgresUrl(String hosts, String database, Map<String, String> parameters
             }
         }
         boolean jdbc = parts.group().regionMatches(true, 0, "jdbc:", 0, 5);
-        for (String parameter : parts.group(4) == null ? new String[0] : parts.group(4).split("&", -1)) {
+        for (String parameter :
+                parts.group(4) == null ? new String[0] : parts.group(4).split("&", -1)) {
             String[] nameAndValue = parameter.split("=", 2);
             if (nameAndValue.length == 2 && nameAndValue[0].matches("\\w+")) {
                 add(source, nameAndValue[0], decode(source, nameAndValue[1], jdbc), parameters);

@@ -57,7 +57,8 @@ final class VersionGuard {
         }
         var database = PostgresRequirements.read(sql);
         Flyway flyway = flyway();
-        List<String> differences = new ArrayList<>(schemaDifference(flyway).stream().toList());
+        List<String> differences =
+                new ArrayList<>(schemaDifference(flyway).stream().toList());
         boolean migrates = !differences.isEmpty();
         if (migrates) {
             database.verifyCreatePrivilege(settings);
@@ -160,9 +161,7 @@ final class VersionGuard {
     private static void store(JdbcClient sql, ServerVersion own) {
         sql.sql("""
                         insert into server_version (id, model_version, labs_hash, rules_hash) values (1, ?, ?, ?)
-                        on conflict do nothing""")
-                .params(own.model(), own.labs(), own.rules())
-                .update();
+                        on conflict do nothing""").params(own.model(), own.labs(), own.rules()).update();
     }
 
     private static int readSchemaVersion(JdbcClient sql) {

@@ -17,7 +17,8 @@ record RedactedFailure(Throwable failure) {
     /// Returns the first SQL state among the causes, such as `08006` for a lost connection.
     Optional<String> sqlState() {
         return DiskErrors.causes(failure).stream()
-                .flatMap(cause -> cause instanceof SQLException sql ? Stream.ofNullable(sql.getSQLState()) : Stream.of())
+                .flatMap(
+                        cause -> cause instanceof SQLException sql ? Stream.ofNullable(sql.getSQLState()) : Stream.of())
                 .filter(state -> state.matches("[0-9A-Z]{5}"))
                 .findFirst();
     }

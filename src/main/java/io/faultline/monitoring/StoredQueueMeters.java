@@ -21,6 +21,7 @@ final class StoredQueueMeters implements MeterBinder {
 
     static final Duration MAX_AGE = Duration.ofSeconds(5);
     static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
     private record Count(long startNanos, CompletableFuture<Map<String, Double>> lengths) {}
 
     private final List<StoredQueue> queues;

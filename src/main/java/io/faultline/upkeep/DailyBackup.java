@@ -1,15 +1,15 @@
 package io.faultline.upkeep;
 
 import io.faultline.coordination.JobLocks;
-import io.faultline.database.PostgresMaintenance;
-import io.faultline.database.PostgresSettings;
-import java.io.UncheckedIOException;
 import io.faultline.database.Backup;
 import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
 import io.faultline.database.OwnerOnly;
+import io.faultline.database.PostgresMaintenance;
+import io.faultline.database.PostgresSettings;
 import io.faultline.source.ProblemException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;

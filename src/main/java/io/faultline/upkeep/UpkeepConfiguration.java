@@ -1,13 +1,13 @@
 package io.faultline.upkeep;
 
-import io.faultline.coordination.JobLocks;
-import io.faultline.database.PostgresSettings;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import io.faultline.account.LostPassword;
+import io.faultline.coordination.JobLocks;
 import io.faultline.database.DataFolder;
+import io.faultline.database.PostgresSettings;
 import io.faultline.database.ServerDatabase;
 import java.time.Clock;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.health.contributor.Health;

@@ -28,7 +28,8 @@ final class LeaseKeeper implements AttemptLeases.Listener {
     void renew() {
         Map<AttemptLease, Optional<Instant>> held = new HashMap<>();
         for (LiveAttempt attempt : attempts.all()) {
-            attempt.lease().ifPresent(lease -> held.put(lease, attempt.presence().ownerSince()));
+            attempt.lease()
+                    .ifPresent(lease -> held.put(lease, attempt.presence().ownerSince()));
         }
         try {
             for (AttemptLease lost : leases.renew(held)) {

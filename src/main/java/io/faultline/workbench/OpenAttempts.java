@@ -1,8 +1,8 @@
 package io.faultline.workbench;
 
-import io.faultline.workbench.live.Presence;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.live.LiveAttempt;
+import io.faultline.workbench.live.Presence;
 import io.faultline.workbench.live.Slots;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptAccess;
@@ -50,7 +50,8 @@ final class OpenAttempts {
     /// @return empty when it is closed, or when there is none
     Optional<LiveAttempt> find(AttemptId id) {
         LiveAttempt attempt = live.compute(id, (key, known) -> {
-            LiveAttempt found = known != null && !known.isDiscarded() ? known : load(key).orElse(null);
+            LiveAttempt found =
+                    known != null && !known.isDiscarded() ? known : load(key).orElse(null);
             if (found != null) {
                 found.presence().touch();
             }
@@ -82,8 +83,7 @@ final class OpenAttempts {
                     .filter(attempt -> attempt.lease().isPresent())
                     .map(LiveAttempt::presence)
                     .filter(Presence::isOwnerThere)
-                    .ifPresent(presence ->
-                            since.put(id, presence.ownerSince().orElseGet(around.wall()::instant)));
+                    .ifPresent(presence -> since.put(id, presence.ownerSince().orElseGet(around.wall()::instant)));
         }
         return since;
     }

@@ -105,7 +105,8 @@ final class Retries {
                 .open(source.owner(), source.openedAt(), attempts, around, retry -> {
                     // A server that takes the current try over later must find it replaced.
                     current.lease()
-                            .filter(lease -> around.leases().fence(List.of(lease)).isEmpty())
+                            .filter(lease ->
+                                    around.leases().fence(List.of(lease)).isEmpty())
                             .orElseThrow(() -> new RetryRefusedException(
                                     "The attempt has just been opened in another window. Try again."));
                     around.attempts()

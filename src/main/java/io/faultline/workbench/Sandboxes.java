@@ -148,10 +148,12 @@ final class Sandboxes {
         Set<AttemptId> own =
                 ids.stream().filter(id -> deletion.isSandboxOf(owner, id)).collect(Collectors.toSet());
         Set<AttemptId> all = deletion.withCopies(own);
-        attempts.delete(all, () -> around.journal().inTransaction(() -> {
-            attempts.revokeLeases(all);
-            return deletion.delete(all);
-        }));
+        attempts.delete(
+                all,
+                () -> around.journal().inTransaction(() -> {
+                    attempts.revokeLeases(all);
+                    return deletion.delete(all);
+                }));
         return own;
     }
 

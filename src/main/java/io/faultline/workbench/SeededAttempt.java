@@ -49,7 +49,11 @@ record SeededAttempt(
         AttemptId id = lease.attempt();
         run.keepSnapshot();
         var loaded = new Turns.Loaded(run, new Written(lines, List.of(mark), stretches), typed);
-        attempts.adopt(new LiveAttempt(around.attempts().find(id).orElseThrow(), beginning, around, Optional.of(new LiveAttempt.Held(lease, loaded))));
+        attempts.adopt(new LiveAttempt(
+                around.attempts().find(id).orElseThrow(),
+                beginning,
+                around,
+                Optional.of(new LiveAttempt.Held(lease, loaded))));
         return id;
     }
 

@@ -36,7 +36,12 @@ final class WorkbenchClock implements SmartLifecycle {
     private volatile boolean running;
 
     /// @param watch looks whether a lab on disk has changed
-    WorkbenchClock(OpenAttempts attempts, Surroundings around, ExecutorService workers, Runnable watch, Deployment deployment) {
+    WorkbenchClock(
+            OpenAttempts attempts,
+            Surroundings around,
+            ExecutorService workers,
+            Runnable watch,
+            Deployment deployment) {
         this.deployment = deployment;
         this.leases = new LeaseKeeper(attempts, around.leases());
         this.attempts = attempts;

@@ -46,9 +46,11 @@ final class WorkbenchMetrics implements MeterBinder {
     }
 
     private void openAttempts(MeterRegistry registry, String role, boolean written) {
-        Gauge.builder("faultline.attempts.open", () -> attempts.all().stream()
-                        .filter(attempt -> attempt.lease().isPresent() == written)
-                        .count())
+        Gauge.builder(
+                        "faultline.attempts.open",
+                        () -> attempts.all().stream()
+                                .filter(attempt -> attempt.lease().isPresent() == written)
+                                .count())
                 .description("Attempts in memory")
                 .tag("role", role)
                 .register(registry);

@@ -53,7 +53,9 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
 
     /// Drops the inputs of a workshop that has been deleted, or whose inventory has.
     synchronized void forget(WorkshopId id) {
-        Optional.ofNullable(inputs.remove(id)).flatMap(WorkshopInputs::inventory).ifPresent(changes::inventoryDeleted);
+        Optional.ofNullable(inputs.remove(id))
+                .flatMap(WorkshopInputs::inventory)
+                .ifPresent(changes::inventoryDeleted);
     }
 
     @Override

@@ -69,7 +69,10 @@ public class Workshops {
         List<Participant> all = store.participants().list(workshop.id(), browser);
         // A new round may have begun since the header was read, and its positions are hidden.
         boolean revealed = workshop.revealed()
-                && store.workshops().find(workshop.id()).filter(Header::revealed).isPresent();
+                && store.workshops()
+                        .find(workshop.id())
+                        .filter(Header::revealed)
+                        .isPresent();
         return all.stream()
                 .map(one -> revealed || one.own() ? one : withoutPosition(one))
                 .toList();

@@ -113,8 +113,13 @@ public final class AccountRoom {
     /// As [FirstInstructor] finds or makes them, signed in on this thread.
     public Person firstInstructor() {
         var account = people.find(firstInstructor.id()).orElseThrow();
-        actAs(Admission.of(
-                new Account(account.person(), account.scope(), account.nameKey(), account.secretHash(), false, account.revocations())));
+        actAs(Admission.of(new Account(
+                account.person(),
+                account.scope(),
+                account.nameKey(),
+                account.secretHash(),
+                false,
+                account.revocations())));
         return account.person();
     }
 }

@@ -46,9 +46,11 @@ class SharedAccountsTest {
     void aClassOfThreeHundredBehindOneAddressIsAdmittedAndLeavesNoCount() {
         var hall = Target.address(HERE);
 
-        var refused = servers.atOnce(10, server -> IntStream.range(0, 30)
-                .filter(_ -> server.guesses.begin(hall).isPresent())
-                .count());
+        var refused = servers.atOnce(
+                10,
+                server -> IntStream.range(0, 30)
+                        .filter(_ -> server.guesses.begin(hall).isPresent())
+                        .count());
         servers.atOnce(10, server -> {
             IntStream.range(0, 30).forEach(_ -> server.guesses.right(hall));
             return true;
@@ -136,12 +138,18 @@ class SharedAccountsTest {
 
     @Test
     void externalNamesakesWhoArriveAtOnceAllGetAnAccount() {
-        servers.atOnce(4, server -> servers.database.transactions().execute(_ -> server.wiring()
-                .get(ExternalAccounts.class)
-                .create(
-                        new ExternalIdentity("https://provider.example", Thread.currentThread().getName()),
-                        CLASS,
-                        "Ann")));
+        servers.atOnce(
+                4,
+                server -> servers.database
+                        .transactions()
+                        .execute(_ -> server.wiring()
+                                .get(ExternalAccounts.class)
+                                .create(
+                                        new ExternalIdentity(
+                                                "https://provider.example",
+                                                Thread.currentThread().getName()),
+                                        CLASS,
+                                        "Ann")));
 
         assertThat(first.people.names(CLASS)).containsExactly("Ann", "Ann (2)", "Ann (3)", "Ann (4)");
     }

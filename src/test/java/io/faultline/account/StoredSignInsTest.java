@@ -76,7 +76,9 @@ class StoredSignInsTest {
         assertThat(oldCookies.load(second)).isEmpty();
         second.visits.synchronize();
         assertThat(browser.session(second).isInvalid()).isFalse();
-        assertThat(browser.load(first)).as("back with the ID of the ended session").contains(zoe);
+        assertThat(browser.load(first))
+                .as("back with the ID of the ended session")
+                .contains(zoe);
 
         browser.session(first).invalidate();
         assertThat(browser.copy().load(second)).isEmpty();
@@ -103,9 +105,11 @@ class StoredSignInsTest {
     void ofTwoServersThatSeeOneRememberedTokenBothAdmitAndOneReplacesIt() {
         String held = first.remembrance.begin(admission);
 
-        var returns = servers.atOnce(4, server -> server.remembrance.comeBack(held).orElseThrow());
+        var returns =
+                servers.atOnce(4, server -> server.remembrance.comeBack(held).orElseThrow());
 
-        List<String> issued = returns.stream().flatMap(back -> back.next().stream()).toList();
+        List<String> issued =
+                returns.stream().flatMap(back -> back.next().stream()).toList();
         assertThat(issued).hasSize(1);
         pass(AFTER_GRACE);
         assertThat(second.remembrance.comeBack(issued.getFirst())).isPresent();
@@ -114,9 +118,10 @@ class StoredSignInsTest {
     @Test
     void aRevocationReachesTheOtherServerByNotificationCatchUpOrPeriodicCheck() {
         var bystander = signIn(first.guests.create()).session(first);
-        for (Runnable news :
-                List.<Runnable>of(servers.firstFeed::deliver, servers.firstFeed::reconnect, first.visits::synchronize)) {
-            CookieBrowser signedIn = signIn(Admission.of(first.people.find(zoe.id()).orElseThrow()));
+        for (Runnable news : List.<Runnable>of(
+                servers.firstFeed::deliver, servers.firstFeed::reconnect, first.visits::synchronize)) {
+            CookieBrowser signedIn =
+                    signIn(Admission.of(first.people.find(zoe.id()).orElseThrow()));
             var session = signedIn.session(first);
             second.secrets.endAll(zoe.id(), Optional.empty());
             assertThat(session.isInvalid()).isFalse();
@@ -137,7 +142,8 @@ class StoredSignInsTest {
             first.accounts.signInInstructor("Ines", "wrong", "10.0.0.1");
         }
 
-        String password = LostPassword.in(servers.database.source()).replace("Ines").orElseThrow();
+        String password =
+                LostPassword.in(servers.database.source()).replace("Ines").orElseThrow();
         first.visits.synchronize();
 
         assertThat(session.isInvalid()).isTrue();

@@ -50,15 +50,16 @@ final class TwoServers {
     }
 
     volatile boolean outage;
-    final Database database = new Database(new DelegatingDataSource(Database.empty().source()) {
-        @Override
-        public Connection getConnection() throws SQLException {
-            if (outage) {
-                throw new SQLException("The database is unreachable.", "08001");
-            }
-            return super.getConnection();
-        }
-    });
+    final Database database =
+            new Database(new DelegatingDataSource(Database.empty().source()) {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    if (outage) {
+                        throw new SQLException("The database is unreachable.", "08001");
+                    }
+                    return super.getConnection();
+                }
+            });
 
     private final List<String> toFirst = new CopyOnWriteArrayList<>();
     private final List<String> toSecond = new CopyOnWriteArrayList<>();

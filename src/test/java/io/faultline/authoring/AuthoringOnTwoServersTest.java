@@ -72,13 +72,16 @@ class AuthoringOnTwoServersTest {
     @Test
     void anotherServerSeesAPublicationAndItsWithdrawal() {
         ClassId classId = second.room.theClass().id();
-        assertThat(second.room.bench.labs.offeredToClass(classId.value())).noneMatch(lab -> lab.id().equals(id));
+        assertThat(second.room.bench.labs.offeredToClass(classId.value()))
+                .noneMatch(lab -> lab.id().equals(id));
 
         first.publish(classId, id, true);
-        assertThat(second.room.bench.labs.offeredToClass(classId.value())).anyMatch(lab -> lab.id().equals(id));
+        assertThat(second.room.bench.labs.offeredToClass(classId.value()))
+                .anyMatch(lab -> lab.id().equals(id));
 
         first.publishing.unpublish(classId, id);
-        assertThat(second.room.bench.labs.offeredToClass(classId.value())).noneMatch(lab -> lab.id().equals(id));
+        assertThat(second.room.bench.labs.offeredToClass(classId.value()))
+                .noneMatch(lab -> lab.id().equals(id));
     }
 
     @Test

@@ -105,7 +105,8 @@ class PostgresCommandsTest {
         succeeds("backup", backup, "--database", url);
         succeeds("restore", backup, "--data", back.path());
 
-        assertThat(new JdbcTemplate(h2(back)).queryForList("select * from shedlock")).isEmpty();
+        assertThat(new JdbcTemplate(h2(back)).queryForList("select * from shedlock"))
+                .isEmpty();
         assertThat(contents(h2(back))).isEqualTo(contents(memory));
     }
 
@@ -176,7 +177,8 @@ class PostgresCommandsTest {
             statement.execute("select pg_advisory_lock_shared(20260001)");
             String said = succeeds("password", "instructor", "--database", url).out();
 
-            assertThat(sql(url).queryForList("select person_id from sign_in union select person_id from remembered_computer"))
+            assertThat(sql(url).queryForList(
+                                    "select person_id from sign_in union select person_id from remembered_computer"))
                     .isEmpty();
             assertThat(signIn(url, said.replaceFirst("(?s).*one-time password (\\S+).*", "$1")))
                     .isInstanceOf(SignInResult.SignedIn.class);
@@ -215,11 +217,12 @@ class PostgresCommandsTest {
     }
 
     private static List<String> emptyTables(DataSource h2) {
-        return new JdbcTemplate(h2).query("""
+        return new JdbcTemplate(h2)
+                .query("""
                 select table_name from information_schema.tables
                 where table_schema = 'PUBLIC' and row_count_estimate = 0""", (row, _) -> row.getString(1)).stream()
-                .filter(table -> !NOT_COPIED.contains(table))
-                .toList();
+                        .filter(table -> !NOT_COPIED.contains(table))
+                        .toList();
     }
 
     private static List<String> contents(DataSource h2) {
@@ -230,7 +233,8 @@ class PostgresCommandsTest {
     }
 
     private static SignInResult signIn(String url, String password) {
-        return new AccountRoom(new Database(source(url))).accounts.signInInstructor("instructor", password, "127.0.0.1");
+        return new AccountRoom(new Database(source(url)))
+                .accounts.signInInstructor("instructor", password, "127.0.0.1");
     }
 
     private static List<String> people(String url) {

@@ -19,7 +19,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 @Tag("long")
 class CoordinationTest {
-    private final DataSource database = new DriverManagerDataSource(PostgresServer.shared().newMigratedDatabase());
+    private final DataSource database =
+            new DriverManagerDataSource(PostgresServer.shared().newMigratedDatabase());
 
     private static final class Received implements ChangeFeed.Listener {
         private final BlockingQueue<String> all = new LinkedBlockingQueue<>();

@@ -62,7 +62,8 @@ public final class SchoolDay {
         room.accounts
                 .database
                 .sql()
-                .sql("insert into server_version select 1, 1, 'labs', 'rules' where not exists (select 1 from server_version)")
+                .sql(
+                        "insert into server_version select 1, 1, 'labs', 'rules' where not exists (select 1 from server_version)")
                 .update();
         room.accounts.storeWrongTry();
         room.bench.offer(taught.revised());

@@ -164,7 +164,8 @@ class ServerRacesTest {
         var merge = first.get(RosterMerges.class)
                 .preview(new MergeRequest(id, people.get(0), people.get(1), false))
                 .orElseThrow();
-        servers.freezeFirstBefore(LOCK_COURSE, () -> second.get(RosterMerges.class).merge(merge));
+        servers.freezeFirstBefore(
+                LOCK_COURSE, () -> second.get(RosterMerges.class).merge(merge));
         assertThat(first.get(RosterMerges.class).merge(merge)).isInstanceOf(RosterChange.Refused.class);
 
         long action = first.get(Undo.class).list().getFirst().id();
@@ -189,7 +190,8 @@ class ServerRacesTest {
 
         ClassId id = assignment.classId();
         first.courses.close(id);
-        servers.freezeFirstBefore(LOCK_COURSE, () -> second.get(ClassLifecycle.class).archive(id));
+        servers.freezeFirstBefore(
+                LOCK_COURSE, () -> second.get(ClassLifecycle.class).archive(id));
         assertThatThrownBy(() -> first.get(ClassLifecycle.class).reopen(id))
                 .isInstanceOf(ClassPermissionException.class);
         assertThat(first.theClass().isOpen()).isFalse();

@@ -79,7 +79,8 @@ class PostgresOutageTest {
 
             proxy.restore();
             server.probe();
-            assertThat(sql.queryForList("select name from shedlock", String.class)).containsExactly("committed");
+            assertThat(sql.queryForList("select name from shedlock", String.class))
+                    .containsExactly("committed");
         }
     }
 
@@ -88,7 +89,8 @@ class PostgresOutageTest {
         try (var server = connectThroughProxy(Duration.ofSeconds(2))) {
             Connection open = beginInsert(server, "key");
             proxy.goSilent();
-            var waiting = inBackground(() -> PostgresSessions.sql(open).sql("select 1").query(_ -> {}));
+            var waiting = inBackground(
+                    () -> PostgresSessions.sql(open).sql("select 1").query(_ -> {}));
 
             server.probe();
 
@@ -130,7 +132,8 @@ class PostgresOutageTest {
             var behindAdministrator = inBackground(() -> sql.update(INSERT, "administrator"));
             Connection blocker = beginInsert(frozen, "end");
             long start = System.nanoTime();
-            var chain = inBackground(() -> PostgresSessions.sql(middle).sql(INSERT).param("end").update());
+            var chain = inBackground(
+                    () -> PostgresSessions.sql(middle).sql(INSERT).param("end").update());
             var behindChain = inBackground(() -> sql.update(INSERT, "middle"));
 
             while (!chain.isDone() && System.nanoTime() - start < TimeUnit.SECONDS.toNanos(30)) {

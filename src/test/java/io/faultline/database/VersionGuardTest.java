@@ -1,6 +1,5 @@
 package io.faultline.database;
 
-import static io.faultline.database.PostgresFixture.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -80,7 +79,9 @@ class VersionGuardTest {
             database.expireMonitors();
             database.connect(NEWER).close();
 
-            assertThatThrownBy(() -> PostgresSessions.sql(inUse).sql("delete from shedlock").update())
+            assertThatThrownBy(() -> PostgresSessions.sql(inUse)
+                            .sql("delete from shedlock")
+                            .update())
                     .matches(DatabaseUnavailableException::caused);
             frozen.probe();
             frozen.probe();
@@ -133,7 +134,9 @@ class VersionGuardTest {
         database.admin().execute("revoke create on schema public from public");
         assertRefused(new PostgresFixture(database.url() + "&user=" + name)::connect, "may not create tables");
         try (Connection other = DriverManager.getConnection(database.url())) {
-            PostgresSessions.sql(other).sql("select pg_advisory_lock_shared(20260001)").query(_ -> {});
+            PostgresSessions.sql(other)
+                    .sql("select pg_advisory_lock_shared(20260001)")
+                    .query(_ -> {});
             assertRefused(database::connect, "differs in the schema version");
         }
         database.admin().execute("create table invoice (id int)");

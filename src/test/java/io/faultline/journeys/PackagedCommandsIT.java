@@ -188,7 +188,16 @@ class PackagedCommandsIT {
         assertThat(io.faultline.cli.Main.COMMANDS.stream()
                         .map(type -> type.getAnnotation(Command.class).name()))
                 .containsExactly(
-                        "run", "backup", "restore", "password", "move-to-postgresql", "import", "simulate", "advise", "lint", "help");
+                        "run",
+                        "backup",
+                        "restore",
+                        "password",
+                        "move-to-postgresql",
+                        "import",
+                        "simulate",
+                        "advise",
+                        "lint",
+                        "help");
         assertThat(run("help").out()).contains("simulate", "restore");
         assertFails(run("move-to-postgresql"), "No database is specified", "--database");
         assertThat(run("--version").out()).matches("Faultline \\d[\\w.-]* \\(commit [\\w-]+\\)\\R");

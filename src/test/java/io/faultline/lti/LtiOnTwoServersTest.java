@@ -39,7 +39,8 @@ class LtiOnTwoServersTest {
     private final Interleaving race = new Interleaving(room.accounts.database.source());
     private final CourseRoom slow = new CourseRoom(LabLibrary.shipped(), new AccountRoom(new Database(race.source())));
     private final Assignment assignment = room.assign(room.plan());
-    private final long platformId = room.get(PlatformRepository.class).findAll().getFirst().id();
+    private final long platformId =
+            room.get(PlatformRepository.class).findAll().getFirst().id();
 
     @BeforeEach
     void separateTheSecrets() {
@@ -97,7 +98,11 @@ class LtiOnTwoServersTest {
         lti.services.intercept(_ -> false);
         publish(room);
         assertThat(received()).as("a platform that accepts it is corrected").containsExactly(2, 4, 6, 6);
-        assertThat(room.get(JdbcClient.class).sql("select count(*) from lti_score where state = 'FAILED'").query(Long.class).single()).isZero();
+        assertThat(room.get(JdbcClient.class)
+                        .sql("select count(*) from lti_score where state = 'FAILED'")
+                        .query(Long.class)
+                        .single())
+                .isZero();
     }
 
     @Test
@@ -105,18 +110,23 @@ class LtiOnTwoServersTest {
         Person ada = releaseScore();
         lti.courses.status(lti.courseClass.id());
         ScoreQueue queue = room.get(ScoreQueue.class);
-        CourseLink link = room.get(CourseLinkRepository.class).findByClass(lti.courseClass.id()).orElseThrow();
+        CourseLink link = room.get(CourseLinkRepository.class)
+                .findByClass(lti.courseClass.id())
+                .orElseThrow();
         QueuedScore due = queue.findDue(link, 1).getFirst();
         room.awards.takeBack(assignment.id(), ada.id(), "Given by mistake");
 
         var sender = race.after(
                 "from lti_score where link_id = ? order by id",
-                () -> queue.markSent(queue.claim(due, room.accounts.clock.instant()).orElseThrow()));
+                () -> queue.markSent(
+                        queue.claim(due, room.accounts.clock.instant()).orElseThrow()));
         publish(slow);
         sender.join();
         publish(room);
 
-        assertThat(lti.services.scores()).singleElement().matches(score -> score.points().isEmpty());
+        assertThat(lti.services.scores())
+                .singleElement()
+                .matches(score -> score.points().isEmpty());
     }
 
     @Test
@@ -139,7 +149,9 @@ class LtiOnTwoServersTest {
 
         var quicker = race.after(
                 "from lti_key",
-                () -> sql.sql("insert into lti_key (id, jwk) values (1, ?)").param(key).update());
+                () -> sql.sql("insert into lti_key (id, jwk) values (1, ?)")
+                        .param(key)
+                        .update());
 
         assertThat(slow.get(ToolKeys.class).signingKey().toJSONString()).isEqualTo(key);
         quicker.join();
@@ -149,8 +161,10 @@ class LtiOnTwoServersTest {
     void eachStepOfALaunchMayReachAnotherServerAndHappensOnce() {
         lti.linked();
         Launches.Login login = lti.login("2", TestLtiPlatform.SELECT_CONTENT);
-        String token = TestLtiPlatform.sign(lti.claims("2", TestLtiPlatform.SELECT_CONTENT, login).build());
-        String ticket = slow.get(Launches.class).accept(login.state(), "", token, true).ticket();
+        String token = TestLtiPlatform.sign(
+                lti.claims("2", TestLtiPlatform.SELECT_CONTENT, login).build());
+        String ticket =
+                slow.get(Launches.class).accept(login.state(), "", token, true).ticket();
         assertThatThrownBy(() -> lti.launches.accept(login.state(), "", token, true))
                 .hasMessage("This launch has already been used.");
 
@@ -178,7 +192,8 @@ class LtiOnTwoServersTest {
 
         long unlinked = lti.courses.unlink(lti.courseClass.id());
         lti.linked();
-        assertThat(slow.get(Undo.class).undo(unlinked)).contains("The course or the class has been linked in the meantime.");
+        assertThat(slow.get(Undo.class).undo(unlinked))
+                .contains("The course or the class has been linked in the meantime.");
     }
 
     @Test
@@ -201,9 +216,15 @@ class LtiOnTwoServersTest {
 
     private Person enter(UnaryOperator<JWTClaimsSet.Builder> change) {
         Launches.Login login = lti.login("3", TestLtiPlatform.PLAIN_LAUNCH);
-        String token = TestLtiPlatform.sign(change.apply(lti.claims("3", TestLtiPlatform.PLAIN_LAUNCH, login)).build());
-        String ticket = lti.launches.accept(login.state(), login.secret(), token, false).ticket();
-        return slow.get(LaunchAdmission.class).enter(ticket).orElseThrow().admission().person();
+        String token = TestLtiPlatform.sign(change.apply(lti.claims("3", TestLtiPlatform.PLAIN_LAUNCH, login))
+                .build());
+        String ticket =
+                lti.launches.accept(login.state(), login.secret(), token, false).ticket();
+        return slow.get(LaunchAdmission.class)
+                .enter(ticket)
+                .orElseThrow()
+                .admission()
+                .person();
     }
 
     private Person releaseScore() {
@@ -235,7 +256,9 @@ class LtiOnTwoServersTest {
     }
 
     private long scoreRequests() {
-        return lti.services.requests().stream().filter(path -> path.endsWith("/scores")).count();
+        return lti.services.requests().stream()
+                .filter(path -> path.endsWith("/scores"))
+                .count();
     }
 
     private List<Integer> received() {

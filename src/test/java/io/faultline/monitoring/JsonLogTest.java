@@ -118,7 +118,8 @@ class JsonLogTest {
 
     @Test
     void anOutageKeepsItsReason() {
-        log.error("Changes cannot be saved", new SQLException(NAME, "08001", new ConnectException("Connection refused")));
+        log.error(
+                "Changes cannot be saved", new SQLException(NAME, "08001", new ConnectException("Connection refused")));
         assertThat(field("/event/reason")).isEqualTo("connection refused");
 
         log.error("Nothing can be saved in {}: {}", Path.of(NAME), NAME + ": No space left on device");

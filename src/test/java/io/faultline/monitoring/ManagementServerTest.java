@@ -35,7 +35,8 @@ class ManagementServerTest {
         assertThat(send("GET", READINESS)).isEqualTo("503 {\"status\":\"OUT_OF_SERVICE\"}");
         assertThat(send("GET", METRICS)).startsWith("503 ");
 
-        server.serve(new ManagementServer.Source(() -> "second 1\n", group -> group.equals("liveness") ? "UP" : "DOWN"));
+        server.serve(
+                new ManagementServer.Source(() -> "second 1\n", group -> group.equals("liveness") ? "UP" : "DOWN"));
         assertThat(send("GET", METRICS)).isEqualTo("200 second 1\n");
         assertThat(send("GET", READINESS)).isEqualTo("503 {\"status\":\"DOWN\"}");
         assertThat(send("HEAD", LIVENESS)).isEqualTo("200 ");

@@ -93,7 +93,8 @@ class ServerMetricsTest {
         };
         var registry = new SimpleMeterRegistry();
         var nanos = new AtomicLong();
-        new StoredQueueMeters(List.of(silent), () -> nanos.addAndGet(StoredQueueMeters.MAX_AGE.toNanos())).bindTo(registry);
+        new StoredQueueMeters(List.of(silent), () -> nanos.addAndGet(StoredQueueMeters.MAX_AGE.toNanos()))
+                .bindTo(registry);
 
         assertThat(registry.get("faultline.queue.length").gauge().value()).isNaN();
         assertThat(registry.get("faultline.queue.length").gauge().value()).isNaN();

@@ -33,7 +33,8 @@ public final class Interleaving {
     public Interleaving(DataSource shared) {
         this.shared = shared;
         var sql = new JdbcTemplate(shared);
-        ConnectionCallback<String> product = connection -> connection.getMetaData().getDatabaseProductName();
+        ConnectionCallback<String> product =
+                connection -> connection.getMetaData().getDatabaseProductName();
         h2 = "H2".equals(sql.execute(product));
         if (h2) {
             sql.execute("set default_lock_timeout " + TIME_LIMIT.toMillis());
@@ -77,7 +78,9 @@ public final class Interleaving {
                     : "select count(*) from pg_stat_activity"
                             + " where datname = current_database() and wait_event_type = 'Lock'";
             while (!outcome.isDone() && sql.sql(waiting).query(Long.class).single() == 0) {
-                outcome.handle((_, _) -> true).completeOnTimeout(false, 2, TimeUnit.MILLISECONDS).join();
+                outcome.handle((_, _) -> true)
+                        .completeOnTimeout(false, 2, TimeUnit.MILLISECONDS)
+                        .join();
             }
         } catch (SQLException failure) {
             throw new IllegalStateException(failure);
@@ -85,24 +88,25 @@ public final class Interleaving {
     }
 
     private <T> T watch(Class<T> type, T target, String sql) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
-            Object result;
-            try {
-                result = method.invoke(target, arguments);
-            } catch (InvocationTargetException failed) {
-                throw failed.getTargetException();
-            }
-            if (result instanceof PreparedStatement statement) {
-                return watch(PreparedStatement.class, statement, String.valueOf(arguments[0]));
-            }
-            Pause pause = next.get();
-            if (pause != null
-                    && method.getName().startsWith("execute")
-                    && sql.contains(pause.statement())
-                    && next.compareAndSet(pause, null)) {
-                pause.action().run();
-            }
-            return result;
-        }));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                    Object result;
+                    try {
+                        result = method.invoke(target, arguments);
+                    } catch (InvocationTargetException failed) {
+                        throw failed.getTargetException();
+                    }
+                    if (result instanceof PreparedStatement statement) {
+                        return watch(PreparedStatement.class, statement, String.valueOf(arguments[0]));
+                    }
+                    Pause pause = next.get();
+                    if (pause != null
+                            && method.getName().startsWith("execute")
+                            && sql.contains(pause.statement())
+                            && next.compareAndSet(pause, null)) {
+                        pause.action().run();
+                    }
+                    return result;
+                }));
     }
 }

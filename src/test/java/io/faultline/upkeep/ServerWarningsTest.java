@@ -2,7 +2,6 @@ package io.faultline.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import io.faultline.database.DataFolder;
 import io.faultline.database.JimfsPath;
 import io.faultline.database.RecoveringDataSource;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -51,7 +51,8 @@ class AttemptLeaseTest {
                     .filter(other -> !other.equals(this))
                     .flatMap(other -> other.subscribers.stream())
                     .filter(subscriber -> subscriber.topic().equals(topic))
-                    .forEach(subscriber -> notifications.add(() -> subscriber.listener().changed(key)));
+                    .forEach(subscriber ->
+                            notifications.add(() -> subscriber.listener().changed(key)));
         }
 
         @Override

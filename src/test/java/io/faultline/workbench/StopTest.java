@@ -26,7 +26,8 @@ class StopTest {
             for (int stop = 0; stop < 5; stop++) {
                 ExecutorService workers = Executors.newFixedThreadPool(2);
                 bench.live(workers);
-                WorkbenchClock clock = new WorkbenchClock(bench.attempts, bench.around, workers, () -> {}, Deployment.SINGLE);
+                WorkbenchClock clock =
+                        new WorkbenchClock(bench.attempts, bench.around, workers, () -> {}, Deployment.SINGLE);
                 clock.start();
                 ids.forEach(id -> bench.attempt(id).subscribe(true, view -> {}));
                 ids.forEach(id ->

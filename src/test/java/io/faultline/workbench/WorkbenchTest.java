@@ -203,7 +203,8 @@ class WorkbenchTest {
     }
 
     @Configuration
-    @ComponentScan({"io.faultline.account", "io.faultline.coordination", "io.faultline.course", "io.faultline.workbench"})
+    @ComponentScan({"io.faultline.account", "io.faultline.coordination", "io.faultline.course", "io.faultline.workbench"
+    })
     static class Rooms {
 
         @Bean

@@ -25,7 +25,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Tag("long")
 class WorkshopChangesTest {
 
-    private final DataSource database = new DriverManagerDataSource(PostgresServer.shared().newMigratedDatabase());
+    private final DataSource database =
+            new DriverManagerDataSource(PostgresServer.shared().newMigratedDatabase());
     private final CourseRoom room =
             new CourseRoom(LabLibrary.shipped(), new AccountRoom(new Database(database))).started();
 
@@ -49,7 +50,8 @@ class WorkshopChangesTest {
 
             first.facilitation.importInventory(id, TestInventories.cluster(2, 4));
             assertThat(updates.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
-            Inventory shown = second.workshops.inputs(id, BrowserToken.NONE).inventory().orElseThrow();
+            Inventory shown =
+                    second.workshops.inputs(id, BrowserToken.NONE).inventory().orElseThrow();
             first.facilitation.deleteInventory(id);
             assertThat(dropped.poll(30, TimeUnit.SECONDS)).isEqualTo(shown);
             assertThat(updates.tryAcquire(30, TimeUnit.SECONDS)).isTrue();

@@ -45,11 +45,14 @@ class WorkshopsOnTwoServersTest {
     @Test
     void changesToOneWorkshopTakeTurns() {
         String link = first.invitation(id);
-        var namesake = race.after("from workshop_participant", () -> second.participation.join(link, "ann", BrowserToken.create()));
+        var namesake = race.after(
+                "from workshop_participant", () -> second.participation.join(link, "ann", BrowserToken.create()));
         first.participation.join(link, "Ann", BrowserToken.create());
         assertThatThrownBy(namesake::join).hasMessageContaining("already joined");
 
-        var decision = race.after("from workshop_decision", () -> assertThat(second.decide(id, 1, "Second")).isEqualTo(2));
+        var decision = race.after(
+                "from workshop_decision",
+                () -> assertThat(second.decide(id, 1, "Second")).isEqualTo(2));
         assertThat(first.decide(id, 1, "First")).isOne();
         decision.join();
 
@@ -61,7 +64,8 @@ class WorkshopsOnTwoServersTest {
                 .as("without a notification")
                 .isEqualTo(2);
 
-        var late = race.after("delete from workshop where", () -> second.participation.join(link, "Bo", BrowserToken.create()));
+        var late = race.after(
+                "delete from workshop where", () -> second.participation.join(link, "Bo", BrowserToken.create()));
         first.facilitation.delete(id);
         assertThatThrownBy(late::join).hasCauseInstanceOf(AccessDeniedException.class);
     }
@@ -105,7 +109,9 @@ class WorkshopsOnTwoServersTest {
         deletion.join();
 
         first.facilitation.importInventory(id, TestInventories.cluster(2, 4));
-        var opening = race.after("from workshop_sandbox", () -> second.facilitation.openSandbox(id, prepared).join());
+        var opening = race.after(
+                "from workshop_sandbox",
+                () -> second.facilitation.openSandbox(id, prepared).join());
         first.facilitation.delete(id);
         opening.join();
 
@@ -120,14 +126,16 @@ class WorkshopsOnTwoServersTest {
         facilitation.importInventory(
                 id,
                 TestInventories.of(
-                        List.of(TestInventories.host("h\0", cluster, 64)), List.of(TestInventories.vm("v\0", "h\0", 4))));
+                        List.of(TestInventories.host("h\0", cluster, 64)),
+                        List.of(TestInventories.vm("v\0", "h\0", 4))));
         facilitation.setOptions(id, new EnvironmentOptions(cluster, false));
         facilitation.rename(id, "a\0b");
         facilitation.addAction(id, "a\0b", "c\0d", Optional.empty());
         first.participation.takePosition(id, first.join(id, "A\0n"), 1, "a\0b", "c\0d");
         first.decide(id, 3, "a\0b");
 
-        assertThat(second.workshops.find(id, BrowserToken.NONE).orElseThrow().title()).isEqualTo("a b");
+        assertThat(second.workshops.find(id, BrowserToken.NONE).orElseThrow().title())
+                .isEqualTo("a b");
         assertThat(second.workshops.inputs(id, BrowserToken.NONE).environment()).isPresent();
         assertThat(second.participation.findInvitation("a\0b")).isEmpty();
         List<Runnable> refused = List.of(

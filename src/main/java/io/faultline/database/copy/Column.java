@@ -22,20 +22,18 @@ record Column(String name, int type, int size, boolean nullable, boolean identit
     /// Reads a value as the same Java type from either database, without using the JVM's time zone.
     @Nullable
     Object read(ResultSet row, int index) throws SQLException {
-        Object value =
-                switch (type) {
-                    case Types.VARCHAR -> row.getString(index);
-                    case Types.SMALLINT, Types.INTEGER, Types.BIGINT -> row.getLong(index);
-                    case Types.BOOLEAN -> row.getBoolean(index);
-                    case Types.NUMERIC, Types.DECIMAL -> row.getBigDecimal(index);
-                    case Types.DOUBLE -> row.getDouble(index);
-                    case Types.VARBINARY -> row.getBytes(index);
-                    case Types.DATE -> row.getObject(index, LocalDate.class);
-                    case Types.TIMESTAMP -> row.getObject(index, LocalDateTime.class);
-                    case Types.TIMESTAMP_WITH_TIMEZONE -> row.getObject(index, OffsetDateTime.class);
-                    default ->
-                        throw new SQLException("The column " + name + " has the unsupported JDBC type " + type);
-                };
+        Object value = switch (type) {
+            case Types.VARCHAR -> row.getString(index);
+            case Types.SMALLINT, Types.INTEGER, Types.BIGINT -> row.getLong(index);
+            case Types.BOOLEAN -> row.getBoolean(index);
+            case Types.NUMERIC, Types.DECIMAL -> row.getBigDecimal(index);
+            case Types.DOUBLE -> row.getDouble(index);
+            case Types.VARBINARY -> row.getBytes(index);
+            case Types.DATE -> row.getObject(index, LocalDate.class);
+            case Types.TIMESTAMP -> row.getObject(index, LocalDateTime.class);
+            case Types.TIMESTAMP_WITH_TIMEZONE -> row.getObject(index, OffsetDateTime.class);
+            default -> throw new SQLException("The column " + name + " has the unsupported JDBC type " + type);
+        };
         return row.wasNull() ? null : value;
     }
 

@@ -1,12 +1,12 @@
 package io.faultline.database.copy;
 
-import java.util.Objects;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// The content of a table, independent of the order of its rows and of the database that holds it.

@@ -113,8 +113,8 @@ public final class TableCopier {
             });
             batch.flush();
             if (batch.rows() > 0) {
-                progress.accept(
-                        "  " + table.name() + ": " + Units.count(batch.rows()) + (batch.rows() == 1 ? " row" : " rows"));
+                progress.accept("  " + table.name() + ": " + Units.count(batch.rows())
+                        + (batch.rows() == 1 ? " row" : " rows"));
             }
         }
     }
@@ -164,7 +164,10 @@ public final class TableCopier {
                 ? "select last_value + case when is_called then 1 else 0 end from "
                         + sql(source)
                                 .queryForObject(
-                                        "select pg_get_serial_sequence(?, ?)", String.class, table.name(), column.name())
+                                        "select pg_get_serial_sequence(?, ?)",
+                                        String.class,
+                                        table.name(),
+                                        column.name())
                 : "select identity_base from information_schema.columns where table_schema = 'PUBLIC'"
                         + " and lower(table_name) = '" + table.name() + "' and lower(column_name) = '" + column.name()
                         + "'";

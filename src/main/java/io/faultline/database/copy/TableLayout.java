@@ -47,8 +47,10 @@ final class TableLayout {
             // A self-reference or a cycle is broken at columns that may be null for a while.
             Definition next = remaining.values().stream()
                     .filter(table -> table.referringTo(later).stream()
-                            .allMatch(column -> column.nullable() && !table.key().isEmpty()))
-                    .min(Comparator.comparingInt(table -> table.referringTo(later).size()))
+                            .allMatch(
+                                    column -> column.nullable() && !table.key().isEmpty()))
+                    .min(Comparator.comparingInt(
+                            table -> table.referringTo(later).size()))
                     .orElseThrow(() -> new SQLException("These tables have a cycle of required references: " + later));
             ordered.add(new Table(next.name(), next.columns(), next.key(), next.referringTo(later)));
             remaining.remove(next.name());

@@ -61,7 +61,9 @@ class AuthorsView extends Div {
         var all = new NativeButton("Validate all labs", _ -> proofs.all().forEach(proof -> proofs.check(proof.id())));
         all.addClassNames("btn", "primary");
         var how = new Paragraph(new Span("While you write a lab, "), code("./faultline run --labs DIR"));
-        how.add(new Span(" without --database validates it whenever its folder changes. "), code("./faultline lint LAB"));
+        how.add(
+                new Span(" without --database validates it whenever its folder changes. "),
+                code("./faultline lint LAB"));
         how.add(new Span(" runs the same validation from the command line."));
         how.addClassName("how");
         var acts = new Div(all, how);

@@ -11,7 +11,6 @@ import io.faultline.workbench.store.AttemptLease;
 import io.faultline.workbench.store.AttemptLeases.Claim;
 import io.faultline.workbench.store.DatabaseErrors;
 import io.faultline.workbench.store.Journal;
-import java.io.Writer;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

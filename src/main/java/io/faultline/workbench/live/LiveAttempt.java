@@ -129,7 +129,10 @@ public final class LiveAttempt {
         long received = around.wall().nanos();
         return runner.write(ownerClaim(), request).handle((outcome, notSaved) -> {
             if (notSaved == null) {
-                around.journal().statistics().commandLatency().record(around.wall().nanos() - received);
+                around.journal()
+                        .statistics()
+                        .commandLatency()
+                        .record(around.wall().nanos() - received);
                 return outcome;
             }
             runner.post(() -> {

@@ -3,12 +3,12 @@ package io.faultline.workbench.replay;
 import io.faultline.grading.Kept;
 import io.faultline.kernel.SimTime;
 import io.faultline.rehearsal.WayOn;
-import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Keepsake;
+import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.model.ModelVersion;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Stretch;
@@ -67,7 +67,12 @@ public final class Upgrade {
                 kept,
                 around.attempts().keepsake(id).orElse(Keepsake.NOTHING));
         Mark first = done.run()
-                .mark(mark, lines, written.pace(beginning), written.why(), around.wall().instant());
+                .mark(
+                        mark,
+                        lines,
+                        written.pace(beginning),
+                        written.why(),
+                        around.wall().instant());
         return List.of(new Write.BeginStretch(id, stretch, done.left()), new Write.AddMark(id, first));
     }
 

@@ -28,8 +28,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class JournalTables {
     private static final int LONGEST_FAULT = 2_000;
     private static final int LONGEST_TYPED = 100_000;
-    private static final Outcome INTERRUPTED =
-            new Outcome.Told("The script was interrupted by a server restart or a move to another server, and does not resume automatically.");
+    private static final Outcome INTERRUPTED = new Outcome.Told(
+            "The script was interrupted by a server restart or a move to another server, and does not resume automatically.");
 
     private final JdbcClient sql;
     private final JdbcTemplate batches;
@@ -74,9 +74,7 @@ public final class JournalTables {
         return sql.sql("""
                         select mark_no, at_micros, line_count, event_count, fingerprint, reckoning, speed, running, why,
                         marked_at
-                        from attempt_mark where attempt_id = :id order by mark_no""" + limit)
-                .param("id", attempt.value())
-                .query(JournalTables::mark);
+                        from attempt_mark where attempt_id = :id order by mark_no""" + limit).param("id", attempt.value()).query(JournalTables::mark);
     }
 
     /// The last of what was typed, oldest first.

@@ -139,23 +139,19 @@ public final class PostgresAttemptLeases implements AttemptLeases {
             sql.sql("""
                             update attempt_lease lease set server_id = null, owner_since = null
                             from unnest(?, ?) held (attempt_id, token)
-                            where lease.attempt_id = held.attempt_id and lease.token = held.token""")
-                    .params(attemptsOf(leases), tokensOf(leases))
-                    .update();
+                            where lease.attempt_id = held.attempt_id and lease.token = held.token""").params(attemptsOf(leases), tokensOf(leases)).update();
         }
     }
 
     @Override
     public void revoke(Collection<AttemptId> attempts) {
-        List<AttemptLease> revoked = sql.sql("""
+        List<AttemptLease> revoked =
+                sql.sql("""
                         insert into attempt_lease as lease (attempt_id, token, expires_at)
                         select id, 1, clock_timestamp() from attempt where id = any(?) order by id
                         on conflict (attempt_id) do update set token = lease.token + 1, server_id = null,
                             owner_since = null
-                        returning attempt_id, case when expires_at >= clock_timestamp() then token else 0 end token""")
-                .param(ids(attempts.stream()))
-                .query(LEASE)
-                .list();
+                        returning attempt_id, case when expires_at >= clock_timestamp() then token else 0 end token""").param(ids(attempts.stream())).query(LEASE).list();
         revoked.forEach(this::announceSuperseded);
     }
 
@@ -165,14 +161,11 @@ public final class PostgresAttemptLeases implements AttemptLeases {
         sql.sql("""
                         select attempt_id, owner_since from attempt_lease
                         where attempt_id = any(?) and server_id <> ? and expires_at >= clock_timestamp()
-                            and owner_since is not null""")
-                .param(ids(attempts.stream()))
-                .param(server.serverId())
-                .query(row -> {
-                    since.put(
-                            new AttemptId(row.getLong("attempt_id")),
-                            row.getObject("owner_since", OffsetDateTime.class).toInstant());
-                });
+                            and owner_since is not null""").param(ids(attempts.stream())).param(server.serverId()).query(row -> {
+            since.put(
+                    new AttemptId(row.getLong("attempt_id")),
+                    row.getObject("owner_since", OffsetDateTime.class).toInstant());
+        });
         return since;
     }
 

@@ -83,7 +83,8 @@ class TableCopierTest {
             var backward = new TableCopier(postgres, back, Set.of(), progress::add);
             backward.copy();
             assertThat(backward.verify()).isEqualTo(3);
-            assertThat(text(back, "select name from player where mentor_id = 2")).isEqualTo(longerInH2);
+            assertThat(text(back, "select name from player where mentor_id = 2"))
+                    .isEqualTo(longerInH2);
             assertThat(text(back, "select captain_id from team")).isEqualTo("2");
             assertThat(text(back, "select id from final table (insert into team (captain_id) values (null))"))
                     .isEqualTo("5");

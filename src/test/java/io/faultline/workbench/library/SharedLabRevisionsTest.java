@@ -27,7 +27,8 @@ class SharedLabRevisionsTest {
         String url = PostgresServer.shared().newMigratedDatabase();
         DraftLab draft = DraftLab.in(folder);
         Lab first = draft.library().lab(DraftLab.ID);
-        Lab second = draft.with("lab.yaml", "revision: 1", "revision: 2").library().lab(DraftLab.ID);
+        Lab second =
+                draft.with("lab.yaml", "revision: 1", "revision: 2").library().lab(DraftLab.ID);
         var otherServer = new LabRevisions(JdbcClient.create(new DriverManagerDataSource(url)));
         var database = new DriverManagerDataSource(url);
         var overtaken = new LabRevisions(JdbcClient.create(new JdbcTemplate(database) {
