@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -102,7 +103,7 @@ class ServerRacesTest {
         servers.freezeFirstBefore(interruptedBefore, () -> other.set((StartResult.At) second.assignments.start(id)));
         StartResult result = first.assignments.start(id);
         assertThat(other.get()).as(interruptedBefore).isNotNull();
-        assertThat(result).isEqualTo(new StartResult.At(other.get().attempt(), 1, false));
+        assertThat(result).isEqualTo(new StartResult.At(Objects.requireNonNull(other.get()).attempt(), 1, false));
     }
 
     @Test

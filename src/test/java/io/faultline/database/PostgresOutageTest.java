@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -125,7 +126,7 @@ class PostgresOutageTest {
                 var server = PostgresFixture.connect(database.url(), VERSION, Duration.ofSeconds(2));
                 Connection harmless = beginInsert(frozen, "blocks nobody");
                 Connection own = beginInsert(server, "own");
-                Connection administrator = beginInsert(database.admin().getDataSource(), "administrator");
+                Connection administrator = beginInsert(Objects.requireNonNull(database.admin().getDataSource()), "administrator");
                 Connection middle = beginInsert(frozen, "middle")) {
             var sql = new JdbcTemplate(server);
             var behindOwn = inBackground(() -> sql.update(INSERT, "own"));
