@@ -37,7 +37,7 @@ public class FaultlineShell implements AppShellConfigurator {
     public void configurePage(AppShellSettings page) {
         page.addInlineWithContents(Inline.Position.PREPEND, Lamp.BEFORE_FIRST_PAINT, Inline.Wrapping.JAVASCRIPT);
         page.addInlineWithContents(Inline.Position.PREPEND, WITHIN_A_PAGE, Inline.Wrapping.JAVASCRIPT);
-        page.addInlineWithContents(Inline.Position.PREPEND, Contact.HEAR_SILENCE, Inline.Wrapping.JAVASCRIPT);
+        page.addInlineWithContents(Inline.Position.PREPEND, Contact.SCRIPT, Inline.Wrapping.JAVASCRIPT);
         page.setPageTitle("Faultline");
         page.addLink("icon", Brand.AS_ADDRESS);
         page.addMetaTag("color-scheme", "light dark");
