@@ -117,7 +117,17 @@ final class Notices extends Div implements Pane {
                     dismissed.add(notice);
                     line.removeFromParent();
                 }));
-            case JOURNAL_LATE, READ_ONLY_REPLAY -> line.addClassName("late");
+            case JOURNAL_LATE -> line.addClassName("late");
+            case READ_ONLY_REPLAY -> {
+                line.addClassName("late");
+                if (!attempt.isReadOnly()) {
+                    // Keeps reconnect.js from reloading this page unasked, which would take the attempt back.
+                    line.getElement().setAttribute("data-open-elsewhere", true);
+                    line.add(button(
+                            "Continue here",
+                            () -> getUI().ifPresent(ui -> ui.getPage().reload())));
+                }
+            }
         }
         return line;
     }

@@ -14,7 +14,10 @@ import org.springframework.core.io.ClassPathResource;
 /// | None, a proxy's error, or a server that is not ready | says so and asks again |
 /// | Its own [ServerInstance], at once | stays; Vaadin reports a session that has ended |
 /// | Its own instance after an outage | stays if its session is still there, and reloads if not |
-/// | Another instance | reloads, which resumes the stored sign-in; a hidden tab waits until it is shown |
+/// | Another instance | reloads, which resumes the stored sign-in |
+///
+/// Loading a lab takes its attempt over. So a hidden tab waits until it is shown, and a page whose attempt was opened
+/// elsewhere waits for a click or a key.
 ///
 /// Text at the prompt survives the reload. Commands that were not acknowledged are listed, and never sent again.
 /// For half-written answers see `Unsent` on the bench.

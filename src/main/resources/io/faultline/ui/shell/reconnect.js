@@ -4,6 +4,7 @@
   const RECENT_ACTION_MS = 10000;
   const RESTORE_WAIT_MS = 30000;
   const NOT_RESPONDING = 'The server is not responding. Your work is saved, and this page will reconnect automatically.';
+  const ON_REQUEST = 'This page is no longer connected. Click or press a key to continue here.';
   const INSTANCE = 'Faultline-Instance';
 
   let uiId = 0;
@@ -14,6 +15,7 @@
   let actedAt = 0;
 
   const sleep = (millis) => new Promise((done) => setTimeout(done, millis));
+  const nextEvent = (type) => new Promise((done) => document.addEventListener(type, done, { once: true, capture: true }));
   const isOtherInstance = (id) => Boolean(id) && id !== document.querySelector(`meta[name=${INSTANCE}]`)?.content;
   const systemErrors = () => document.querySelectorAll('.v-system-error');
 
@@ -34,12 +36,12 @@
     }
   }
 
-  function labelIndicator() {
+  function labelIndicator(text = NOT_RESPONDING) {
     const indicator = document.querySelector('vaadin-connection-indicator');
     if (!indicator) return;
     indicator.setAttribute('role', 'status');
-    indicator.reconnectingText = NOT_RESPONDING;
-    indicator.offlineText = NOT_RESPONDING;
+    indicator.reconnectingText = text;
+    indicator.offlineText = text;
   }
 
   function showState(state) {
@@ -80,6 +82,7 @@
     checking = true;
     interruptedAt = Date.now();
     let lost = false;
+    let requested = false;
     let delay = null;
     for (let next = await diagnose(lost); next !== 'stay' && !leaving; next = await diagnose(lost)) {
       lost = true;
@@ -88,7 +91,11 @@
         await sleep(500 + Math.random() * 500);
       } else if (document.hidden) {
         // Loading a lab takes it over, so a forgotten tab must not do that while its owner works elsewhere.
-        await new Promise((done) => document.addEventListener('visibilitychange', done, { once: true }));
+        await nextEvent('visibilitychange');
+      } else if (!requested && document.querySelector('[data-open-elsewhere]')) {
+        labelIndicator(ON_REQUEST);
+        await Promise.race([nextEvent('pointerdown'), nextEvent('keydown')]);
+        requested = true;
       } else if (delay === null && (delay = reloadDelay()) > 0) {
         await sleep(delay);
       } else {
