@@ -52,7 +52,8 @@ final class TestRun {
             require(lint(quick ? JavaLint.Scope.CHANGED : JavaLint.Scope.ALL), "");
         } else {
             Path browser = TestPrograms.requireBrowser();
-            unitTests(List.of("package", postgresOption()));
+            String postgres = postgresOption();
+            unitTests(List.of("package", postgres));
             boolean packaged = Files.exists(project.target("faultline.jar"));
             // The checks use the core that is idle while the caches are trained.
             var linted = inBackground(() -> lint(JavaLint.Scope.ALL));
@@ -63,7 +64,7 @@ final class TestRun {
             require(linted.join(), "");
             require(formatted.join(), FORMAT_HINT);
             if (packaged) {
-                integrationTests(browser);
+                integrationTests(browser, postgres);
             }
         }
         return printTotal();
@@ -72,7 +73,8 @@ final class TestRun {
     private static String postgresOption() throws IOException {
         Optional<Path> folder = TestPrograms.findOrInstallPostgres();
         if (folder.isEmpty()) {
-            System.err.println("PostgreSQL is not installed, so the database tests run on H2 only.");
+            System.err.println("PostgreSQL is not installed, so the database tests run on H2 only, "
+                    + "and the tests of several servers are skipped.");
         }
         return folder.map(found -> "-Dfaultline.postgresql=" + found).orElse("-P-postgresql");
     }
@@ -117,13 +119,14 @@ final class TestRun {
         }
     }
 
-    private void integrationTests(Path browser) throws IOException {
+    private void integrationTests(Path browser, String postgres) throws IOException {
         require(
                 maven.run(List.of(
                         "failsafe:integration-test",
                         "failsafe:verify",
                         "-Dfaultline.jar=" + project.target(APP).resolve("faultline.jar"),
                         "-Dfaultline.chromium=" + browser,
+                        postgres,
                         IGNORE_FAILURES)),
                 "");
     }

@@ -17,8 +17,13 @@ final class Desk {
 
     /// For the first time: with the password that the server has printed, which works once.
     static void signIn(Page page, FaultlineServer server) {
+        signIn(page, server, server.url());
+    }
+
+    /// The same through a proxy at this address.
+    static void signIn(Page page, FaultlineServer server, String url) {
         var once = told(server, PASSWORD);
-        page.navigate(server.url() + "/teach");
+        page.navigate(url + "/teach");
         field(page, "Name").fill("instructor");
         field(page, "Password").fill(once);
         page.keyboard().press("Enter");

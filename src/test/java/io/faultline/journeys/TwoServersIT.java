@@ -1,0 +1,191 @@
+package io.faultline.journeys;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import io.faultline.testing.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/// Two servers share one PostgreSQL database. Server A is killed while people work on it, and their pages go on at
+/// server B.
+class TwoServersIT extends Journey {
+    private static final String FIRST = "Suspend-ClusterNode -Name HV01";
+    private static final String WATCHED = "Resume-ClusterNode -Name HV01 -Failback NoFailback";
+    private static final String REPLY_LOST = "Suspend-ClusterNode -Name HV02";
+    private static final String NEVER_ARRIVED = "Resume-ClusterNode -Name HV02 -Failback NoFailback";
+    private static final String HALF_TYPED = "Get-ClusterN";
+
+    /// Notes whether Vaadin's "session has ended" dialog is ever drawn.
+    private static final String REPORT_DIALOG = """
+            setInterval(() => {
+              if (document.querySelector('.v-system-error')?.checkVisibility()) sessionStorage.sawDialog = 'yes';
+            }, 20)""";
+
+    @BeforeAll
+    static void requirePostgres() {
+        if (!PostgresServer.isInstalled()) {
+            System.err.println("TwoServersIT is skipped because PostgreSQL is not installed.");
+        }
+        assumeTrue(PostgresServer.isInstalled(), "PostgreSQL is not installed.");
+    }
+
+    @Test
+    void openPagesContinueOnTheOtherServer(@TempDir Path folder) throws IOException {
+        String database = PostgresServer.shared().newDatabase();
+        try (var a = start(folder.resolve("a"), database);
+                var slowBalancer = new TcpForwarder(a);
+                var fastBalancer = new TcpForwarder(a)) {
+            Page teach = anotherVisitor();
+            Desk.signIn(teach, a, fastBalancer.url());
+            var starting = CompletableFuture.supplyAsync(() -> start(folder.resolve("b"), database));
+            Page idle = anotherVisitor();
+            openPausedSandbox(idle, fastBalancer.url(), a.classCode(), "Ben");
+            Page displaced = anotherVisitor();
+            String shared = openPausedSandbox(displaced, fastBalancer.url(), a.classCode(), "Cy");
+            String bench = openPausedSandbox(page, slowBalancer.url(), a.classCode(), "Ada");
+            run(page, FIRST);
+
+            try (var b = starting.join()) {
+                openInSecondBrowser(displaced, b.url() + shared);
+                Page watcher = watch(b, bench);
+                loseAReply(slowBalancer, watcher);
+                List<Page> onA = List.of(page, idle, displaced, teach);
+                for (Page open : onA) {
+                    open.evaluate(REPORT_DIALOG);
+                }
+
+                fastBalancer.switchTo(b);
+                a.kill();
+                assertThat(page.getByText("The server is not responding")).isVisible();
+                picture("reconnecting");
+                slowBalancer.switchTo(b);
+
+                continueWithEveryAcknowledgedCommand();
+                assertThat(commands(watcher)).hasCount(4);
+                awaitServer(idle, b);
+                assertThat(idle.locator("time-controls .state")).hasText("Paused");
+                run(idle, FIRST);
+                awaitServer(teach, b);
+                assertThat(teach.locator(".seat")).hasCount(3);
+                assertThat(displaced.getByText("This page is no longer connected")).isVisible();
+                displaced.keyboard().press("Shift");
+                awaitServer(displaced, b);
+                for (Page open : onA) {
+                    Assertions.assertThat(open.evaluate("sessionStorage.sawDialog"))
+                            .isNull();
+                }
+                Assertions.assertThat(journal(database, bench))
+                        .containsExactly(FIRST, WATCHED, REPLY_LOST, NEVER_ARRIVED);
+            }
+        }
+    }
+
+    private static FaultlineServer start(Path data, String database) {
+        return FaultlineServer.on(data, "--database", database);
+    }
+
+    /// Joins the class and returns the path of the new sandbox.
+    private static String openPausedSandbox(Page learner, String url, String code, String name) {
+        learner.navigate(url + "/join?code=" + code);
+        learner.getByLabel("Your name").fill(name);
+        JoinIT.button(learner, "Join").click();
+        JoinIT.button(learner, "I have written it down").click();
+        JoinIT.button(learner, "Open the sandbox").click();
+        learner.waitForURL(Pattern.compile("/bench/\\d+$"));
+        JoinIT.button(learner, "Pause").click();
+        assertThat(learner.locator("time-controls .state")).hasText("Paused");
+        return learner.url().substring(url.length());
+    }
+
+    private static void openInSecondBrowser(Page first, String url) {
+        Page second = anotherVisitor();
+        second.context().addCookies(first.context().cookies());
+        second.navigate(url);
+        run(second, FIRST);
+        assertThat(first.getByText("This attempt was opened in another window")).isVisible();
+        assertThat(commands(first)).containsText(new String[] {FIRST});
+        picture("opened-in-another-window", first);
+        second.context().close();
+    }
+
+    private Page watch(FaultlineServer server, String bench) {
+        Page watcher = anotherVisitor();
+        Desk.signInAgain(watcher, server);
+        watcher.navigate(server.url() + bench);
+        assertThat(commands(watcher)).containsText(new String[] {FIRST});
+        assertThat(watcher.getByLabel("Command line")).isDisabled();
+        run(page, WATCHED);
+        assertThat(commands(watcher)).containsText(new String[] {FIRST, WATCHED});
+        picture("watching-from-another-server", watcher);
+        return watcher;
+    }
+
+    /// One command is saved without the learner hearing of it. The browser holds the next one back until then.
+    private void loseAReply(TcpForwarder balancer, Page watcher) {
+        balancer.dropResponses();
+        // In one step, because a request for completions would be the one that waits for its reply.
+        page.getByLabel("Command line").evaluate("""
+                (field, line) => {
+                  field.value = line;
+                  field.dispatchEvent(new Event('input'));
+                  field.dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter'}));
+                }""", REPLY_LOST);
+        assertThat(commands(watcher)).hasCount(3);
+        LabByConsoleIT.type(page, NEVER_ARRIVED);
+        page.getByLabel("Command line").fill(HALF_TYPED);
+        assertThat(commands(page)).hasCount(2);
+    }
+
+    private void continueWithEveryAcknowledgedCommand() {
+        assertThat(page.locator(".reconnected pre")).hasText(REPLY_LOST + "\n" + NEVER_ARRIVED);
+        assertThat(page.locator(".identity")).containsText("Ada");
+        assertThat(commands(page)).hasCount(3);
+        assertThat(commands(page)).containsText(new String[] {FIRST, WATCHED, REPLY_LOST});
+        Locator prompt = page.getByLabel("Command line");
+        assertThat(prompt).hasValue(HALF_TYPED);
+        picture("reconnected");
+        Assertions.assertThat(Axe.serious(page, "reconnected")).isEmpty();
+        prompt.press("ArrowUp");
+        assertThat(prompt).hasValue(NEVER_ARRIVED);
+        prompt.press("Enter");
+        assertThat(commands(page)).hasCount(4);
+    }
+
+    private static void awaitServer(Page open, FaultlineServer server) {
+        String instance = open.request()
+                .get(server.url() + "/actuator/health/liveness")
+                .headers()
+                .get("faultline-instance");
+        assertThat(open.locator("meta[name=Faultline-Instance]")).hasAttribute("content", instance);
+    }
+
+    private static void run(Page learner, String command) {
+        LabByConsoleIT.type(learner, command);
+        assertThat(commands(learner).last()).containsText(command);
+    }
+
+    /// A command enters the log once it is stored.
+    private static Locator commands(Page open) {
+        return open.locator("command-line [role=log] .line");
+    }
+
+    private static List<String> journal(String database, String bench) {
+        return new JdbcTemplate(new DriverManagerDataSource(database))
+                .query(
+                        "select line from attempt_line where attempt_id = ? order by seq",
+                        (row, _) -> row.getString("line"),
+                        Long.parseLong(bench.substring("/bench/".length())));
+    }
+}
