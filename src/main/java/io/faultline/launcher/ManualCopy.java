@@ -10,12 +10,24 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Copies the user documentation into a distribution and adjusts its links to the layout there.
+/// Copies the user documentation and the deployment files into a distribution, and adjusts links to the layout there.
 final class ManualCopy {
-    private static final List<String> PAGES =
-            List.of("learner", "instructor", "grading", "advisor", "operations", "proxy", "limits", "command-line");
+    private static final List<String> PAGES = List.of(
+            "learner",
+            "instructor",
+            "grading",
+            "advisor",
+            "operations",
+            "postgresql",
+            "monitoring",
+            "proxy",
+            "limits",
+            "command-line");
     private static final List<String> GUIDES =
             List.of("rules/README.md", "labs/README.md", "labs/blueprints/README.md");
+    /// Listed by name, so that secrets which somebody keeps beside them are never packaged.
+    private static final List<String> DEPLOYMENT_FILES = List.of("haproxy.cfg", "Dockerfile", "compose.yaml");
+
     private static final Pattern LOCAL_LINK = Pattern.compile("\\[([^]]+)]\\(([\\w./-]+)(#[\\w-]+)?\\)(?!`)");
 
     private final Map<Path, Path> destinations = new LinkedHashMap<>();
@@ -25,6 +37,9 @@ final class ManualCopy {
         GUIDES.forEach(guide -> add(project.file(guide), docs.resolve(guide)));
         for (Path schema : FileTrees.files(project.file("src/main/resources/schema"))) {
             add(schema, docs.resolve("schema").resolve(schema.getFileName()));
+        }
+        for (String name : DEPLOYMENT_FILES) {
+            add(project.file("src/deploy/" + name), docs.resolveSibling("deploy").resolve(name));
         }
     }
 

@@ -33,6 +33,7 @@ class DistributionIT {
         assertThat(home.resolve("docs/rules/README.md")).isNotEmptyFile();
         assertThat(home.resolve("faultline.cmd")).content().contains("\r\n");
         assertThat(home.resolve("faultline.service")).content().contains("ExecStart=");
+        assertThat(home.resolve("deploy/haproxy.cfg")).hasSameTextualContentAs(Path.of("src/deploy/haproxy.cfg"));
         assertThat(run(home, System.getProperty("java.home"), "--version").output())
                 .matches("Faultline \\d[\\w.-]* \\(commit [\\w-]+\\)\n");
         servesAndAdvises(home, System.getProperty("java.home"));
