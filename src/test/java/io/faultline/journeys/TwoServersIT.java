@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import io.faultline.testing.PostgresServer;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -51,14 +52,17 @@ class TwoServersIT extends Journey {
             Desk.signIn(teach, a, fastBalancer.url());
             var starting = CompletableFuture.supplyAsync(() -> start(folder.resolve("b"), database));
             Page idle = anotherVisitor();
-            openPausedSandbox(idle, fastBalancer.url(), a.classCode(), "Ben");
+            join(idle, fastBalancer.url(), a.classCode(), "Ben");
+            openPausedSandbox(idle);
             Page displaced = anotherVisitor();
-            String shared = openPausedSandbox(displaced, fastBalancer.url(), a.classCode(), "Cy");
-            String bench = openPausedSandbox(page, slowBalancer.url(), a.classCode(), "Ada");
+            String phrase = join(displaced, fastBalancer.url(), a.classCode(), "Cy");
+            String shared = openPausedSandbox(displaced);
+            join(page, slowBalancer.url(), a.classCode(), "Ada");
+            String bench = openPausedSandbox(page);
             run(page, FIRST);
 
             try (var b = starting.join()) {
-                openInSecondBrowser(displaced, b.url() + shared);
+                openInSecondBrowser(displaced, b.url() + shared, a.classCode(), phrase);
                 Page watcher = watch(b, bench);
                 loseAReply(slowBalancer, watcher);
                 List<Page> onA = List.of(page, idle, displaced, teach);
@@ -96,23 +100,34 @@ class TwoServersIT extends Journey {
         return FaultlineServer.on(data, "--database", database);
     }
 
-    /// Joins the class and returns the path of the new sandbox.
-    private static String openPausedSandbox(Page learner, String url, String code, String name) {
+    /// Joins the class and returns the recovery phrase.
+    private static String join(Page learner, String url, String code, String name) {
         learner.navigate(url + "/join?code=" + code);
         learner.getByLabel("Your name").fill(name);
         JoinIT.button(learner, "Join").click();
+        Locator words = learner.locator(".key-words li");
+        assertThat(words).hasCount(4);
+        String phrase = String.join(" ", words.allTextContents());
         JoinIT.button(learner, "I have written it down").click();
+        return phrase;
+    }
+
+    /// Returns the path of the new sandbox.
+    private static String openPausedSandbox(Page learner) {
         JoinIT.button(learner, "Open the sandbox").click();
         learner.waitForURL(Pattern.compile("/bench/\\d+$"));
         JoinIT.button(learner, "Pause").click();
         assertThat(learner.locator("time-controls .state")).hasText("Paused");
-        return learner.url().substring(url.length());
+        return URI.create(learner.url()).getPath();
     }
 
-    private static void openInSecondBrowser(Page first, String url) {
+    private static void openInSecondBrowser(Page first, String url, String code, String phrase) {
         Page second = anotherVisitor();
-        second.context().addCookies(first.context().cookies());
         second.navigate(url);
+        second.getByLabel("Class code").fill(code);
+        second.getByLabel("Your name").fill("Cy");
+        second.getByLabel("Recovery phrase").fill(phrase);
+        JoinIT.button(second, "Sign in").click();
         run(second, FIRST);
         assertThat(first.getByText("This attempt was opened in another window")).isVisible();
         assertThat(commands(first)).containsText(new String[] {FIRST});

@@ -123,7 +123,7 @@
     store('interrupted', { typed: text, sent: waiting, acted: actedAt > interruptedAt - RECENT_ACTION_MS });
   }
 
-  // Only the reply to a command may have been lost. The journal has it in canonical form, so the page cannot tell.
+  // A command may have run although its reply was lost, so only the learner can decide to run it again.
   async function restoreInput({ typed, sent, acted }) {
     if (sent.length) {
       showNotice(sent.length === 1
