@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Copies the user documentation and the deployment files into a distribution, and adjusts links to the layout there.
+/// Copies the manual and the deployment files into a distribution, and adjusts links to the layout there.
 final class ManualCopy {
     private static final List<String> PAGES = List.of(
             "learner",

@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Stands in for a load balancer: one loopback address that leads to the server that the test chooses. While that
-/// server refuses connections, it answers 503.
+/// Stands in for a load balancer: one loopback address that leads to the server that the test chooses. While
+/// that server refuses connections, it answers 503.
 final class TcpForwarder implements AutoCloseable {
     private static final byte[] UNAVAILABLE = ("HTTP/1.1 503 Service Unavailable\r\nContent-Type: text/plain\r\n"
                     + "Content-Length: 9\r\nConnection: close\r\n\r\nNo server")

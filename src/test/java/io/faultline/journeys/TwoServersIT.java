@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/// Two servers share one PostgreSQL database. Server A is killed while people work on it, and their pages go on at
-/// server B.
+/// Two servers share one PostgreSQL database. Server A is killed while people work on it, and their pages go
+/// on at server B.
 class TwoServersIT extends Journey {
     private static final String FIRST = "Suspend-ClusterNode -Name HV01";
     private static final String WATCHED = "Resume-ClusterNode -Name HV01 -Failback NoFailback";

@@ -14,8 +14,9 @@ import java.util.UUID;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/// Marks every response and page with a random ID of this run of the server. By comparing the two, [Contact] tells a
-/// session that has ended from one that was lost with its server. The ID reveals nothing about the machine.
+/// Marks every response and page with a random ID of this run of the server. By comparing the two, [Contact]
+/// tells a session that has ended from one that was lost with its server. The ID reveals nothing about the
+/// machine.
 @SpringComponent
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class ServerInstance implements Filter, VaadinServiceInitListener {
