@@ -122,7 +122,8 @@ public final class Launcher {
     }
 
     private int bench(List<String> arguments) throws IOException {
-        if (!arguments.isEmpty() && List.of("journeys", "learners", "start").contains(arguments.getFirst())) {
+        String name = arguments.isEmpty() ? "" : arguments.getFirst();
+        if (List.of("cluster", "journeys", "learners", "start").contains(name)) {
             new AppBuild(project).prepare(StartupCache.RUN);
         }
         var maven = new Maven(project);
@@ -132,6 +133,12 @@ public final class Launcher {
         }
         var command = new ArrayList<>(List.of(Programs.jdkTool("java"), "@src/dist/server.options"));
         TestPrograms.findBrowser().ifPresent(browser -> command.add("-Dfaultline.chromium=" + browser));
+        if (name.equals("cluster") || arguments.contains("--postgresql")) {
+            TestPrograms.findOrInstallPostgres().ifPresent(folder -> command.add("-Dfaultline.postgresql=" + folder));
+        }
+        if (name.equals("cluster")) {
+            TestPrograms.findOrInstallHaproxy().ifPresent(program -> command.add("-Dfaultline.haproxy=" + program));
+        }
         String classPath = Maven.CLASSES + File.pathSeparator + Files.readString(project.target("test-class-path.txt"));
         // In a file, because the class path is longer than a command line on Windows may be.
         Path file = Programs.writeArguments(project.target("bench.options"), List.of("-cp", classPath));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the browser and the PostgreSQL that the tests use, and installs them where `apt-get` needs no password.
+/// Finds the programs that tests and benchmarks use, and installs them where `apt-get` needs no password.
 final class TestPrograms {
     /// Chromium without its user interface, which needs much less CPU time for each new window.
     private static final String HEADLESS_SHELL = "chromium-headless-shell";
@@ -49,6 +49,18 @@ final class TestPrograms {
             install("postgresql", "the database tests");
         }
         return findPostgres();
+    }
+
+    static Optional<Path> findOrInstallHaproxy() throws IOException {
+        if (findHaproxy().isEmpty()) {
+            install("haproxy", "the cluster benchmark");
+        }
+        return findHaproxy();
+    }
+
+    /// Debian puts it in `/usr/sbin`, which only root has on the `PATH`.
+    private static Optional<Path> findHaproxy() {
+        return Programs.find("haproxy").or(() -> Programs.findIn(Path.of("/usr/sbin"), "haproxy"));
     }
 
     private static Optional<Path> findPostgres() throws IOException {

@@ -17,7 +17,12 @@ public final class Bench {
     }
 
     public static void main(String[] args) throws Exception {
-        System.exit(exitCode(() -> run(args)));
+        try {
+            System.exit(exitCode(() -> run(args)));
+        } catch (MissingProgramException missing) {
+            System.err.println(missing.getMessage());
+            System.exit(2);
+        }
     }
 
     /// Runs the benchmark to its end and returns 1 if it missed a goal, otherwise 0.
@@ -44,6 +49,7 @@ public final class Bench {
             case "migrations" -> MigrationsBench.run();
             case "lab" -> LabBench.run(Options.of(rest));
             case "learners" -> LearnersBench.run(Options.of(rest));
+            case "cluster" -> ClusterBench.run(Options.of(rest));
             case "desk" -> DeskBench.run(Options.of(rest));
             case "advise" -> AdviseBench.run();
             case "designs" -> DesignsBench.run(Options.of(rest));
@@ -71,6 +77,9 @@ public final class Bench {
                         bench lab                          replay, heap and cost of attempts, size of the journal
                         bench learners [--pages N]         a class of 1,000 open lab pages beside one of 20
                         bench learners --costly N          200 pages, with and without N of them running costly scripts
+                        bench learners --postgresql        the same on H2 and on PostgreSQL, and the database load per learner
+                        bench learners --baseline DIR      the same on this and on another built checkout
+                        bench cluster [--learners N --faults N --seed N --lease SECONDS]   three servers that fail
                         bench desk                         regrade, grid and export of a large class
                         bench advise                       a review beside bare Drools; ten times the workloads or VMs
                         bench designs [--seeds N --from N --full-size N]   random scenarios, each design replayed

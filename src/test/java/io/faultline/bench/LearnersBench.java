@@ -1,11 +1,9 @@
 package io.faultline.bench;
 
-import io.faultline.bench.learners.Footprint;
 import io.faultline.bench.learners.Lesson;
 import io.faultline.bench.learners.Observed;
 import io.faultline.bench.learners.StoredCommands;
 import io.faultline.journeys.FaultlineServer;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,11 +14,7 @@ import java.util.Map;
 /// and a heap of 4 GiB. With `--costly N`: the same in a class of 200 in which N learners run costly scripts, beside
 /// that class without them.
 final class LearnersBench {
-    private static final int FEW = 20;
-    private static final double MIB = 1024 * 1024;
-    /// So that the few are not slow because everything is new to the server.
-    private static final Duration WARMING = Duration.ofMinutes(3);
-    private static final List<String> SERVER = List.of(
+    static final List<String> SERVER = List.of(
             "-Xmx4g",
             "-XX:ActiveProcessorCount=2",
             FreshJvm.SERVER,
@@ -34,9 +28,8 @@ final class LearnersBench {
         if (options.has("--costly")) {
             compareCostlyScripts(options);
         } else {
-            compareClassSizes(options);
+            ClassSizeBench.run(options);
         }
-        System.exit(0);
     }
 
     /// The quiet time is measured half before and half after the costly time, so that warming favours neither.
@@ -89,57 +82,5 @@ final class LearnersBench {
                 acknowledged.values().stream().mapToInt(List::size).sum(),
                 1);
         Goal.atMost("acknowledged commands that are not stored", StoredCommands.countMissing(data, acknowledged), 0);
-    }
-
-    private static void compareClassSizes(Options options) throws Exception {
-        int many = Math.clamp(options.number("--pages", 1_000), FEW + 1, 1_000);
-        Duration length = Duration.ofSeconds(Math.clamp(options.number("--seconds", 90), 10, 600));
-        Table table = new Table(
-                "pages",
-                "lines",
-                "p50, ms",
-                "p95, ms",
-                "unanswered",
-                "cut off",
-                "server, cores",
-                "learners, cores",
-                "heap, MiB",
-                "load");
-        try (FaultlineServer server = FaultlineServer.with(SERVER, Files.createTempDirectory("faultline-learners"));
-                Lesson lesson = new Lesson(server, 0)) {
-            Footprint footprint = new Footprint(server.process());
-            lesson.fill(FEW);
-            lesson.observe(WARMING);
-            long heap = footprint.heapBytes();
-            Observed few = observe(lesson, length, FEW, heap, table);
-            lesson.fill(many);
-            long fuller = footprint.heapBytes();
-            lesson.observe(length.dividedBy(2));
-            Observed all = observe(lesson, length, many, fuller, table);
-            table.print();
-            Goal.atMost(
-                    "p95 of a typed line, " + many + " pages beside " + FEW,
-                    all.answerWithin(0.95) / few.answerWithin(0.95),
-                    3);
-            Goal.atMost("heap of a page, MiB", (fuller - heap) / MIB / (many - FEW), 1);
-            Goal.atMost("lines without an answer, pages cut off", all.unanswered() + all.disconnected(), 0);
-        }
-    }
-
-    private static Observed observe(Lesson lesson, Duration length, int pages, long heap, Table table)
-            throws InterruptedException {
-        Observed seen = lesson.observe(length);
-        table.row(
-                pages,
-                seen.answers().length,
-                seen.answerWithin(0.5),
-                seen.answerWithin(0.95),
-                seen.unanswered(),
-                seen.disconnected(),
-                seen.serverCores(),
-                seen.ownCores(),
-                heap / MIB,
-                ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
-        return seen;
     }
 }

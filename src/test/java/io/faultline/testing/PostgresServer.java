@@ -67,6 +67,12 @@ public final class PostgresServer implements AutoCloseable {
         return port;
     }
 
+    /// Returns the main process of the running server. Its other processes are children of this one.
+    public ProcessHandle process() throws IOException {
+        String pid = Files.readAllLines(data.resolve("postmaster.pid")).getFirst();
+        return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+    }
+
     /// Returns the JDBC URL of a database, with its user.
     public String url(String database) {
         return "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?user=postgres";
@@ -96,12 +102,12 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /// Stops the server as a crash would. Its data stays.
-    public void crash() {
+    public synchronized void crash() {
         run("pg_ctl", "-w", "-m", "immediate", "stop");
     }
 
     /// Starts the server, or starts it again after [#crash].
-    public void resume() {
+    public synchronized void resume() {
         var options = new StringBuilder("-p " + port + " -h 127.0.0.1 -c unix_socket_directories=");
         settings.forEach(setting -> options.append(" -c ").append(setting));
         run("pg_ctl", "-w", "-l", data.resolve("log").toString(), "-o", options.toString(), "start");

@@ -1,6 +1,7 @@
 package io.faultline.bench.learners;
 
 import java.io.IOException;
+import java.net.HttpCookie;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -8,14 +9,26 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
-/// What a learner's browser asks for over HTTP, and the cookie of their session.
+/// What a learner's browser asks for over HTTP, and its cookies.
 final class Browser {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final URI server;
-    private volatile String cookie = "";
+    private final Map<String, String> cookies = new ConcurrentHashMap<>();
+
+    /// The server has redirected to its sign-in page.
+    static final class SignedOutException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        SignedOutException() {
+            super("redirected to the sign-in page");
+        }
+    }
 
     Browser(URI server) {
         this.server = server;
@@ -25,8 +38,16 @@ final class Browser {
         return server;
     }
 
+    /// Returns the value of the `Cookie` header.
     String cookie() {
-        return cookie;
+        return cookies.entrySet().stream()
+                .map(cookie -> cookie.getKey() + "=" + cookie.getValue())
+                .collect(Collectors.joining("; "));
+    }
+
+    /// Returns the value of one cookie; empty if there is none.
+    String cookie(String name) {
+        return cookies.getOrDefault(name, "");
     }
 
     String get(String path) throws IOException, InterruptedException {
@@ -42,17 +63,28 @@ final class Browser {
     private HttpRequest.Builder request(String path) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(server.resolve(path)).timeout(Duration.ofMinutes(1));
-        return cookie.isEmpty() ? request : request.header("Cookie", cookie);
+        return cookies.isEmpty() ? request : request.header("Cookie", cookie());
     }
 
     private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
         HttpResponse<String> answer = CLIENT.send(request.build(), BodyHandlers.ofString());
-        answer.headers().allValues("Set-Cookie").stream()
-                .filter(set -> set.startsWith("JSESSIONID="))
-                .forEach(set -> cookie = set.substring(0, set.indexOf(';')));
+        answer.headers().allValues("Set-Cookie").forEach(this::store);
+        if (answer.headers().firstValue("Location").orElse("").contains("/sign-in")) {
+            throw new SignedOutException();
+        }
         if (answer.statusCode() != 200) {
             throw new IOException(answer.uri() + " answered " + answer.statusCode() + ".");
         }
         return answer.body();
+    }
+
+    private void store(String header) {
+        for (HttpCookie cookie : HttpCookie.parse(header)) {
+            if (cookie.hasExpired()) {
+                cookies.remove(cookie.getName());
+            } else {
+                cookies.put(cookie.getName(), cookie.getValue());
+            }
+        }
     }
 }

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Somebody who has joined the class and sits in front of a lab.
 public final class Learner {
@@ -38,6 +37,11 @@ public final class Learner {
     /// @param code of the class
     public static Learner join(URI server, String code, String name, String lab)
             throws IOException, InterruptedException {
+        return new Learner(joinClass(server, code, name), name, lab);
+    }
+
+    /// Returns a browser in which a new learner is signed in.
+    static Browser joinClass(URI server, String code, String name) throws IOException, InterruptedException {
         Browser browser = new Browser(server);
         Page door = new Page(browser, message -> {});
         door.goTo("join", "code=" + code);
@@ -45,7 +49,7 @@ public final class Learner {
         door.click("Join");
         door.click("I have written it down");
         door.leave();
-        return new Learner(browser, name, lab);
+        return browser;
     }
 
     /// Types a line into the console.
@@ -59,10 +63,8 @@ public final class Learner {
     Duration type(String line, long patienceSeconds) throws IOException, InterruptedException, TimeoutException {
         CompletableFuture<Long> shown = new CompletableFuture<>();
         awaited = new Awaited("\"text\":\"" + line + "\"", shown);
-        ObjectNode typed = JsonMapper.shared().createObjectNode();
-        typed.putObject("event.detail").put("text", line);
         long start = System.nanoTime();
-        page.event(console, "fl-line", typed);
+        page.enter(console, line);
         try {
             long end = shown.get(patienceSeconds, TimeUnit.SECONDS);
             answered.add(line);

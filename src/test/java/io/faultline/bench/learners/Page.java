@@ -29,10 +29,15 @@ final class Page {
 
     /// @param hears each message of the server, as text
     Page(Browser browser, Consumer<String> hears) throws IOException, InterruptedException {
+        this(browser, "", hears);
+    }
+
+    /// Loads the page of a route, as a reload does. [#goTo] must follow.
+    Page(Browser browser, String route, Consumer<String> hears) throws IOException, InterruptedException {
         this.browser = browser;
         this.hears = hears;
-        browser.get("/");
-        JsonNode config = JSON.readTree(browser.get("/?v-r=init&location=&query=" + SCREEN))
+        browser.get("/" + route);
+        JsonNode config = JSON.readTree(browser.get("/?v-r=init&location=" + encoded(route) + "&query=" + SCREEN))
                 .path("appConfig");
         ui = config.path("v-uiId").asInt();
         key = config.path("uidl").path("Vaadin-Security-Key").asString();
@@ -70,6 +75,13 @@ final class Page {
             click.put("event." + place, 100);
         }
         elements.read(JSON.readTree(event(elements.withText(text), "click", click)));
+    }
+
+    /// Enters a line in the console with this node number.
+    void enter(int console, String line) throws IOException, InterruptedException {
+        ObjectNode typed = JSON.createObjectNode();
+        typed.putObject("event.detail").put("text", line);
+        event(console, "fl-line", typed);
     }
 
     String event(int node, String name, ObjectNode data) throws IOException, InterruptedException {

@@ -12,9 +12,13 @@ import jakarta.websocket.Session;
 import jakarta.websocket.WebSocketContainer;
 import java.io.IOException;
 import java.net.URI;
+import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /// The socket of one page, compressed as browsers ask for it.
 final class PushSocket extends Endpoint implements MessageHandler.Partial<String> {
@@ -22,7 +26,8 @@ final class PushSocket extends Endpoint implements MessageHandler.Partial<String
 
     private final Consumer<String> hears;
     private final StringBuilder message = new StringBuilder();
-    private volatile boolean open = true;
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    private volatile @Nullable Session session;
 
     private PushSocket(Consumer<String> hears) {
         this.hears = hears;
@@ -31,11 +36,13 @@ final class PushSocket extends Endpoint implements MessageHandler.Partial<String
     static PushSocket open(Browser browser, int ui, String push, Consumer<String> hears) throws IOException {
         PushSocket socket = new PushSocket(hears);
         URI server = browser.server();
-        URI address = URI.create("ws://" + server.getAuthority() + "/VAADIN/push?v-r=push&v-uiId=" + ui + "&v-pushId="
+        boolean secure = server.getScheme().equals("https");
+        URI address = URI.create((secure ? "wss://" : "ws://") + server.getAuthority() + "/VAADIN/push?v-r=push&v-uiId=" + ui + "&v-pushId="
                 + push + "&X-Atmosphere-tracking-id=0&X-Atmosphere-Framework=4.0.1&X-Atmosphere-Transport=websocket"
                 + "&X-Atmosphere-TrackMessageSize=true&X-atmo-protocol=true"
                 + "&Content-Type=application/json;%20charset=UTF-8&X-Vaadin-LastSeenServerSyncId=0");
         ClientEndpointConfig asks = ClientEndpointConfig.Builder.create()
+                .sslContext(secure ? defaultSslContext() : null)
                 .extensions(List.of(new Deflate()))
                 .configurator(new ClientEndpointConfig.Configurator() {
                     @Override
@@ -53,12 +60,33 @@ final class PushSocket extends Endpoint implements MessageHandler.Partial<String
         return socket;
     }
 
+    /// Tomcat's client does not use the default by itself.
+    private static SSLContext defaultSslContext() throws IOException {
+        try {
+            return SSLContext.getDefault();
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IOException(missing);
+        }
+    }
+
     boolean isOpen() {
-        return open;
+        return !closed.isDone();
+    }
+
+    void whenClosed(Runnable action) {
+        var _ = closed.thenRun(action);
+    }
+
+    void close() throws IOException {
+        Session open = session;
+        if (open != null) {
+            open.close();
+        }
     }
 
     @Override
     public void onOpen(Session session, EndpointConfig config) {
+        this.session = session;
         session.addMessageHandler(String.class, this);
     }
 
@@ -73,7 +101,7 @@ final class PushSocket extends Endpoint implements MessageHandler.Partial<String
 
     @Override
     public void onClose(Session session, CloseReason why) {
-        open = false;
+        closed.complete(true);
     }
 
     private record Deflate() implements Extension {
