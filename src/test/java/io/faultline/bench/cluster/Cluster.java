@@ -61,8 +61,10 @@ public final class Cluster implements AutoCloseable {
             var server = new ServerNode(name, ports.get(index), options(folder.resolve(name), lease));
             servers.add(server);
             cleanup.steps.push(() -> server.destroy(logs));
-            server.start();
         }
+        // The first server creates the tables and the class.
+        servers.getFirst().start();
+        servers.subList(1, SERVERS).parallelStream().forEach(ServerNode::start);
         WriterAudit.install(database());
         balancer = new LoadBalancer(
                 haproxy, certificate, ports.get(SERVERS), ports.getLast(), servers, logs.resolve("haproxy.log"));

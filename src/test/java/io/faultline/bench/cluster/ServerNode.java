@@ -4,6 +4,8 @@ import io.faultline.bench.learners.PackagedProgram;
 import io.faultline.journeys.FaultlineServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// One server of the cluster, which keeps its port when it is started again.
 final class ServerNode {
+    private static final int READY_TIMEOUT_MILLIS = 60_000;
+
     private final String name;
     private final int port;
     private final List<String> options;
@@ -49,6 +53,20 @@ final class ServerNode {
             jvm.add("-XX:AOTCache=" + cache);
         }
         runs.add(program.run(jvm, options));
+        requestReadiness();
+    }
+
+    /// The first request is slow, and HAProxy would drop a server that it had assumed to be up.
+    private void requestReadiness() {
+        try {
+            URLConnection request = URI.create("http://127.0.0.1:" + port + "/actuator/health/readiness")
+                    .toURL()
+                    .openConnection();
+            request.setReadTimeout(READY_TIMEOUT_MILLIS);
+            request.getInputStream().close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(name + " is not ready", failure);
+        }
     }
 
     String classCode() {
