@@ -27,6 +27,7 @@ public final class Main {
             BackupCommand.class,
             RestoreCommand.class,
             PasswordCommand.class,
+            MoveToPostgresqlCommand.class,
             ImportCommand.class,
             SimulateCommand.class,
             AdviseCommand.class,
@@ -64,6 +65,9 @@ public final class Main {
                 .toList();
         var line = new CommandLine(new Main());
         (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
+        var usage = line.getParameterExceptionHandler();
+        line.setParameterExceptionHandler(
+                (failure, given) -> usage.handleParseException(DatabaseOption.withoutPassword(failure, given), given));
         return line.setExecutionExceptionHandler((failure, _, _) -> FailureReport.print(failure))
                 .execute(args);
     }
