@@ -39,7 +39,9 @@ final class ManualCopy {
             add(schema, docs.resolve("schema").resolve(schema.getFileName()));
         }
         for (String name : DEPLOYMENT_FILES) {
-            add(project.file("src/deploy/" + name), docs.resolveSibling("deploy").resolve(name));
+            add(
+                    project.file("src/deploy/" + name),
+                    docs.resolveSibling("deploy").resolve(name));
         }
     }
 

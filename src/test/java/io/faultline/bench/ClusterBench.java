@@ -151,7 +151,8 @@ final class ClusterBench {
     private void checkJournals(JdbcClient database) {
         Map<String, List<TypedCommand>> sent =
                 learners.stream().collect(Collectors.toMap(ReconnectingLearner::name, ReconnectingLearner::commands));
-        List<TypedCommand> commands = sent.values().stream().flatMap(List::stream).toList();
+        List<TypedCommand> commands =
+                sent.values().stream().flatMap(List::stream).toList();
         long acknowledged = commands.stream().filter(TypedCommand::acknowledged).count();
         List<JournalCheck.StoredLine> stored = JournalCheck.read(database);
         JournalCheck journals = JournalCheck.of(sent, stored);

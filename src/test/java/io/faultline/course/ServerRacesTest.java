@@ -103,7 +103,9 @@ class ServerRacesTest {
         servers.freezeFirstBefore(interruptedBefore, () -> other.set((StartResult.At) second.assignments.start(id)));
         StartResult result = first.assignments.start(id);
         assertThat(other.get()).as(interruptedBefore).isNotNull();
-        assertThat(result).isEqualTo(new StartResult.At(Objects.requireNonNull(other.get()).attempt(), 1, false));
+        assertThat(result)
+                .isEqualTo(
+                        new StartResult.At(Objects.requireNonNull(other.get()).attempt(), 1, false));
     }
 
     @Test

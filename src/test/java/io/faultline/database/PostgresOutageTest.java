@@ -126,7 +126,8 @@ class PostgresOutageTest {
                 var server = PostgresFixture.connect(database.url(), VERSION, Duration.ofSeconds(2));
                 Connection harmless = beginInsert(frozen, "blocks nobody");
                 Connection own = beginInsert(server, "own");
-                Connection administrator = beginInsert(Objects.requireNonNull(database.admin().getDataSource()), "administrator");
+                Connection administrator =
+                        beginInsert(Objects.requireNonNull(database.admin().getDataSource()), "administrator");
                 Connection middle = beginInsert(frozen, "middle")) {
             var sql = new JdbcTemplate(server);
             var behindOwn = inBackground(() -> sql.update(INSERT, "own"));

@@ -83,7 +83,8 @@ class TwoServersIT extends Journey {
                 run(idle, FIRST);
                 awaitServer(teach, b);
                 assertThat(teach.locator(".seat")).hasCount(3);
-                assertThat(displaced.getByText("This page is no longer connected")).isVisible();
+                assertThat(displaced.getByText("This page is no longer connected"))
+                        .isVisible();
                 displaced.keyboard().press("Shift");
                 awaitServer(displaced, b);
                 for (Page open : onA) {

@@ -38,13 +38,12 @@ public final class FaultInjector {
     public FaultResult inject(FaultKind kind) throws IOException, InterruptedException {
         int reloads = reloads();
         long drops = cluster.balancer().drops();
-        Effect effect =
-                switch (kind) {
-                    case KILL -> kill(pickServer());
-                    case FREEZE -> freeze(pickServer());
-                    case DATABASE_CRASH -> crashDatabase();
-                    case GRACEFUL_STOP -> stop(pickServer());
-                };
+        Effect effect = switch (kind) {
+            case KILL -> kill(pickServer());
+            case FREEZE -> freeze(pickServer());
+            case DATABASE_CRASH -> crashDatabase();
+            case GRACEFUL_STOP -> stop(pickServer());
+        };
         for (ServerNode server : cluster.servers()) {
             cluster.balancer().awaitUp(server);
         }

@@ -49,7 +49,9 @@ final class SelfSignedCertificate {
         return Files.writeString(
                 folder.resolve("proxy.pem"),
                 pem("CERTIFICATE", keys.getCertificate(ALIAS).getEncoded())
-                        + pem("PRIVATE KEY", keys.getKey(ALIAS, PASSWORD.toCharArray()).getEncoded()));
+                        + pem(
+                                "PRIVATE KEY",
+                                keys.getKey(ALIAS, PASSWORD.toCharArray()).getEncoded()));
     }
 
     private static String pem(String label, byte[] content) {

@@ -55,8 +55,8 @@ public final class WriterAudit {
     /// Returns the records in the order in which they were made.
     public static List<Write> read(JdbcClient database) {
         return database.sql("select attempt_id, moment, writer, holder, token from audit.journal_write order by id")
-                .query((row, _) -> new Write(
-                        row.getLong(1), row.getString(2), row.getString(3), row.getString(4), row.getLong(5)))
+                .query((row, _) ->
+                        new Write(row.getLong(1), row.getString(2), row.getString(3), row.getString(4), row.getLong(5)))
                 .list();
     }
 

@@ -26,13 +26,15 @@ record ConsoleAnswer(String problem) {
             return Optional.empty();
         }
         // A pushed message has its length in front.
-        for (JsonNode entries : JSON.readTree(message.substring(message.indexOf('{'))).findValues("entries")) {
+        for (JsonNode entries :
+                JSON.readTree(message.substring(message.indexOf('{'))).findValues("entries")) {
             for (Map.Entry<String, JsonNode> entry : entries.properties()) {
                 if (entry.getValue().path("text").asString("").equals(line)) {
                     JsonNode output = entries.path(Long.toString(Long.parseLong(entry.getKey()) + 1));
                     return Optional.of(
                             output.isObject()
-                                    ? new ConsoleAnswer("refused: " + output.path("text").asString(""))
+                                    ? new ConsoleAnswer(
+                                            "refused: " + output.path("text").asString(""))
                                     : ACKNOWLEDGED);
                 }
             }

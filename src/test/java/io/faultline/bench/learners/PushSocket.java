@@ -37,7 +37,8 @@ final class PushSocket extends Endpoint implements MessageHandler.Partial<String
         PushSocket socket = new PushSocket(hears);
         URI server = browser.server();
         boolean secure = server.getScheme().equals("https");
-        URI address = URI.create((secure ? "wss://" : "ws://") + server.getAuthority() + "/VAADIN/push?v-r=push&v-uiId=" + ui + "&v-pushId="
+        URI address = URI.create((secure ? "wss://" : "ws://") + server.getAuthority() + "/VAADIN/push?v-r=push&v-uiId="
+                + ui + "&v-pushId="
                 + push + "&X-Atmosphere-tracking-id=0&X-Atmosphere-Framework=4.0.1&X-Atmosphere-Transport=websocket"
                 + "&X-Atmosphere-TrackMessageSize=true&X-atmo-protocol=true"
                 + "&Content-Type=application/json;%20charset=UTF-8&X-Vaadin-LastSeenServerSyncId=0");
