@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import org.springframework.util.FileSystemUtils;
 
 /// Measures command latency with a few open pages and with many. `--postgresql` repeats the workload on PostgreSQL,
@@ -115,8 +116,15 @@ final class ClassSizeBench {
         Path data = Files.createTempDirectory("faultline-learners");
         List<String> arguments = new ArrayList<>(List.of("--port", "0", "--data", data.toString()));
         database.ifPresent(load -> arguments.addAll(List.of("--database", load.url())));
-        try (FaultlineServer server = program.run(LearnersBench.SERVER, arguments);
-                Lesson lesson = new Lesson(server, 0)) {
+        try (FaultlineServer server = program.run(LearnersBench.SERVER, arguments)) {
+            return measure(name, server, database);
+        } finally {
+            FileSystemUtils.deleteRecursively(data);
+        }
+    }
+
+    private Result measure(String name, FaultlineServer server, Optional<DatabaseLoad> database) throws Exception {
+        try (Lesson lesson = new Lesson(server, 0)) {
             Footprint footprint = new Footprint(server.process());
             lesson.fill(FEW);
             lesson.observe(warming);
@@ -130,8 +138,8 @@ final class ClassSizeBench {
             database.ifPresent(load ->
                     load.ratesSinceStart().forEach((counter, rate) -> databaseTable.row(counter, rate, rate / many)));
             return new Result(few, all, (fuller - heap) / MIB / (many - FEW));
-        } finally {
-            FileSystemUtils.deleteRecursively(data);
+        } catch (ExecutionException failure) {
+            throw new IllegalStateException("A learner could not join:\n" + String.join("\n", server.log()), failure);
         }
     }
 

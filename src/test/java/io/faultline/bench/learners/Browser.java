@@ -50,6 +50,11 @@ final class Browser {
         return cookies.getOrDefault(name, "");
     }
 
+    /// Requests a page, which is when the server resumes a sign-in.
+    void load(String path) throws IOException, InterruptedException {
+        send(request(path).header("Accept", "text/html").GET());
+    }
+
     String get(String path) throws IOException, InterruptedException {
         return send(request(path).GET());
     }

@@ -1,11 +1,14 @@
 package io.faultline.bench.learners;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /// What the server has put on a page, as far as somebody must find it again: by its words, its label or its tag.
 final class Elements {
+    private static final int TEXTS_IN_ERROR = 30;
+
     private final Map<Integer, Integer> parents = new HashMap<>();
     private final Map<String, Integer> found = new HashMap<>();
 
@@ -39,7 +42,13 @@ final class Elements {
     private int number(String key, String value) {
         Integer node = found.get(key + value);
         if (node == null) {
-            throw new IllegalStateException("There is no " + key + " “" + value + "” on the page.");
+            List<String> texts = found.keySet().stream()
+                    .filter(name -> name.startsWith("text"))
+                    .map(name -> name.substring("text".length()))
+                    .sorted()
+                    .limit(TEXTS_IN_ERROR)
+                    .toList();
+            throw new IllegalStateException("There is no " + key + " “" + value + "” on the page: " + texts);
         }
         return node;
     }

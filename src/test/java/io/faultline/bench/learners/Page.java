@@ -36,7 +36,7 @@ final class Page {
     Page(Browser browser, String route, Consumer<String> hears) throws IOException, InterruptedException {
         this.browser = browser;
         this.hears = hears;
-        browser.get("/" + route);
+        browser.load("/" + route);
         JsonNode config = JSON.readTree(browser.get("/?v-r=init&location=" + encoded(route) + "&query=" + SCREEN))
                 .path("appConfig");
         ui = config.path("v-uiId").asInt();
