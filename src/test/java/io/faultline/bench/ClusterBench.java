@@ -81,9 +81,14 @@ final class ClusterBench {
                     "Learner " + number,
                     random.nextLong(),
                     FaultInjector.timeout(lease),
-                    problem -> problems.merge(problem.replaceAll("\\b(?!\\d{3}\\.$)\\d+", "N"), 1, Integer::sum)));
+                    this::countProblem));
         }
         learners.forEach(ReconnectingLearner::start);
+    }
+
+    /// Leaves out the query and the attempt's number in an address, so that equal problems are counted together.
+    private void countProblem(String problem) {
+        problems.merge(problem.replaceAll("\\?v-\\S+|(?<=bench/)\\d+", ""), 1, Integer::sum);
     }
 
     /// Returns how many learners cannot work after the last fault.
