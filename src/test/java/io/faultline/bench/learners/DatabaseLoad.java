@@ -14,11 +14,12 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /// Measures the load on a PostgreSQL database by PostgreSQL's own counters.
 public final class DatabaseLoad {
+    /// A version without the column `wal_sync` gives null for it, and the counter is left out.
     private static final String COUNTERS = """
             select xact_commit + xact_rollback as "transactions", tup_inserted as "rows inserted",
                    tup_updated as "rows updated", tup_deleted as "rows deleted",
                    pg_wal_lsn_diff(pg_current_wal_lsn(), '0/0') as "WAL bytes",
-                   (select wal_sync from pg_stat_wal) as "WAL syncs",
+                   (select (to_jsonb(wal) ->> 'wal_sync')::numeric from pg_stat_wal wal) as "WAL syncs",
                    pg_database_size(datname) as "growth, bytes"
             from pg_stat_database where datname = current_database()""";
 
@@ -87,8 +88,11 @@ public final class DatabaseLoad {
     }
 
     private static void addAll(JdbcTemplate database, String query, Map<String, Double> counters) {
-        database.queryForMap(query)
-                .forEach((name, value) -> counters.put(name, value instanceof Number n ? n.doubleValue() : 0.0));
+        database.queryForMap(query).forEach((name, value) -> {
+            if (value instanceof Number number) {
+                counters.put(name, number.doubleValue());
+            }
+        });
     }
 
     private long processorMillis() {
