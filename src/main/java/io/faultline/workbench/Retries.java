@@ -13,6 +13,7 @@ import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.RetryRefusedException;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.replay.Branch;
+import io.faultline.workbench.store.AttemptLease;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -104,11 +105,12 @@ final class Retries {
         return new SeededAttempt(beginning, branch.run(), branch.lines(), branch.stretches(), typed)
                 .open(source.owner(), source.openedAt(), attempts, around, retry -> {
                     // A server that takes the current try over later must find it replaced.
-                    current.lease()
-                            .filter(lease ->
-                                    around.leases().fence(List.of(lease)).isEmpty())
-                            .orElseThrow(() -> new RetryRefusedException(
-                                    "The attempt has just been opened in another window. Try again."));
+                    Optional<AttemptLease> lease = current.lease();
+                    if (lease.isEmpty()
+                            || !around.leases().fence(List.of(lease.get())).isEmpty()) {
+                        throw new RetryRefusedException(
+                                "The attempt has just been opened in another window. Try again.");
+                    }
                     around.attempts()
                             .retries()
                             .add(tries, source.id(), retry, branch.run().now());

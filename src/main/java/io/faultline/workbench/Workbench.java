@@ -122,6 +122,7 @@ public class Workbench {
     public AttemptId open(Task task, Terms terms, Consumer<AttemptId> assign) {
         Beginning beginning = around.tasks().of(task, terms);
         PersonId owner = newOwner();
+        around.attempts().keepRevision(beginning, around.wall().instant());
         AttemptId id = around.journal().inTransaction(() -> {
             AttemptId added = around.attempts()
                     .add(owner, beginning, Optional.empty(), around.wall().instant());

@@ -176,20 +176,18 @@ final class ClusterBench {
         requireNone("gaps, wrong order and foreign lines in journals", journals.malformed());
         requireNone("writes by a second writer", WriterAudit.violations(writes));
         long audited = writes.stream().filter(WriterAudit.Write::isCommitOfLine).count();
-        Goal.atMost("stored lines that the audit has not seen", stored.size() - audited, 0);
+        Goal.none("stored lines that the audit has not seen", stored.size() - audited);
     }
 
     private void checkRecovery(long stuck) {
         Goal.atLeast("faults injected", results.size(), faultCount);
-        Goal.atMost(
+        Goal.none(
                 "learners who were asked to sign in again",
-                learners.stream().filter(ReconnectingLearner::wasSignedOut).count(),
-                0);
-        Goal.atMost("learners who cannot work at the end", stuck, 0);
-        Goal.atMost(
+                learners.stream().filter(ReconnectingLearner::wasSignedOut).count());
+        Goal.none("learners who cannot work at the end", stuck);
+        Goal.none(
                 "graceful stops that did not end",
-                results.stream().filter(FaultResult::killed).count(),
-                0);
+                results.stream().filter(FaultResult::killed).count());
         for (FaultKind kind : injectedKinds()) {
             Goal.atMost(
                     "slowest recovery after a " + kind.label() + ", s",

@@ -18,6 +18,10 @@ final class Goal {
         check(what, value, "at most", limit, value <= limit);
     }
 
+    static void none(String what, long count) {
+        atMost(what, (double) count, 0);
+    }
+
     static void atLeast(String what, double value, double limit) {
         check(what, value, "at least", limit, value >= limit);
     }

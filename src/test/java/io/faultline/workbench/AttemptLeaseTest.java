@@ -187,7 +187,7 @@ class AttemptLeaseTest {
             second.pass(Duration.ofSeconds(1));
         }
         run(first, "Stop-VM WEB01");
-        first.attempt(id).change(Pace::paused);
+        var _ = first.attempt(id).change(Pace::paused);
         first.pass(MOMENT);
         second.pass(Duration.ofSeconds(2));
 

@@ -37,17 +37,6 @@ final class OutagePageFilter extends OncePerRequestFilter {
     private static final Pattern NOT_A_PAGE =
             Pattern.compile("/(VAADIN|actuator|lti)/.*|.*\\.(css|js|txt|svg|png|ico|woff2)");
 
-    private static final String PAGE = """
-            <!doctype html>
-            <html lang="en"><head><meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <link rel="icon" href="data:,"><link rel="stylesheet" href="/styles.css">
-            <title>%1$s · Faultline</title></head>
-            <body><main class="lti-page"><p class="brand">Faultline</p><h1>%1$s</h1>
-            <div class="told error" role="alert"><p>%2$s</p></div>
-            <p><a class="btn primary" href="">Try again</a></p></main></body></html>
-            """;
-
     private final Supplier<Optional<OutageNotice>> outage;
 
     @Autowired
@@ -91,7 +80,16 @@ final class OutagePageFilter extends OncePerRequestFilter {
         response.setHeader(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
         response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         response.setContentType("text/html;charset=UTF-8");
-        String page = PAGE.formatted(HtmlUtils.htmlEscape(notice.title()), HtmlUtils.htmlEscape(notice.text()));
+        String page = """
+                <!doctype html>
+                <html lang="en"><head><meta charset="utf-8">
+                <meta name="viewport" content="width=device-width, initial-scale=1">
+                <link rel="icon" href="data:,"><link rel="stylesheet" href="/styles.css">
+                <title>%1$s · Faultline</title></head>
+                <body><main class="lti-page"><p class="brand">Faultline</p><h1>%1$s</h1>
+                <div class="told error" role="alert"><p>%2$s</p></div>
+                <p><a class="btn primary" href="">Try again</a></p></main></body></html>
+                """.formatted(HtmlUtils.htmlEscape(notice.title()), HtmlUtils.htmlEscape(notice.text()));
         response.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -57,7 +57,7 @@ public final class AttemptTables {
 
     public AttemptId add(PersonId owner, Beginning from, Optional<AttemptId> continues, Instant now) {
         StorableText.require("blueprint", "The blueprint", from.blueprint(), LONGEST_BLUEPRINT);
-        from.play().ifPresent(play -> revisions.keep(play.lab(), now));
+        keepRevision(from, now);
         var keys = new GeneratedKeyHolder();
         sql.sql("""
                         insert into attempt (owner_id, lab_id, blueprint_name, content_hash, title, blueprint, seed,
@@ -81,6 +81,12 @@ public final class AttemptTables {
             SheetTables.add(sql, id, play.lab(), sheet, now);
         });
         return id;
+    }
+
+    /// Stores the revision of the lab, if it is new. [#add] does so too, but other learners who start that lab then
+    /// wait for the end of its transaction.
+    public void keepRevision(Beginning from, Instant now) {
+        from.play().ifPresent(play -> revisions.keep(play.lab(), now));
     }
 
     public RetryTable retries() {

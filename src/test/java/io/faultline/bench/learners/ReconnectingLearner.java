@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ public final class ReconnectingLearner {
     private final Thread thread = Thread.ofVirtual().unstarted(this::work);
     private LabPage page;
     private boolean mustReload;
-    private volatile int reloads;
+    private final AtomicInteger reloads = new AtomicInteger();
     private volatile boolean signedOut;
     private volatile boolean stopping;
     private volatile @Nullable Probe probe;
@@ -103,7 +104,7 @@ public final class ReconnectingLearner {
     }
 
     public int reloads() {
-        return reloads;
+        return reloads.get();
     }
 
     /// Returns whether a reload has ever led to the sign-in page.
@@ -164,7 +165,7 @@ public final class ReconnectingLearner {
         page.close();
         page = new LabPage(browser, page.route(), "");
         page.whenClosed(wakeUp::release);
-        reloads = reloads + 1;
+        reloads.incrementAndGet();
     }
 
     private boolean enterCommand() throws IOException, InterruptedException {
