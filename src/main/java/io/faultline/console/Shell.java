@@ -63,10 +63,9 @@ public final class Shell {
 
     /// The PowerShell module that a cmdlet belongs to; none for what is no cmdlet here.
     public static Optional<String> module(String cmdlet) {
-        return Catalog.all().stream()
+        return Catalog.find(cmdlet)
                 .filter(known -> known.name().equalsIgnoreCase(cmdlet))
-                .map(known -> known.module().toString())
-                .findFirst();
+                .map(known -> known.module().toString());
     }
 
     /// Whether a line leaves something in the variables of its console.

@@ -138,6 +138,7 @@ public final class Launcher {
             TestPrograms.findOrInstallPostgres().ifPresent(folder -> command.add("-Dfaultline.postgresql=" + folder));
         }
         if (name.equals("cluster")) {
+            command.add("-Dfaultline.jar=" + project.target("app").resolve("faultline.jar")); // with its startup cache
             TestPrograms.findOrInstallHaproxy().ifPresent(program -> command.add("-Dfaultline.haproxy=" + program));
         }
         String classPath = Maven.CLASSES + File.pathSeparator + Files.readString(project.target("test-class-path.txt"));

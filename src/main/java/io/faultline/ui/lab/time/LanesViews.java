@@ -20,6 +20,7 @@ import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.words.States;
 import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.model.CommandLine;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,6 +47,7 @@ public final class LanesViews {
 
     private final LocalTime startsAt;
     private @Nullable LaneBook book;
+    private SortedMap<String, PastCommandView> shownCommands = new TreeMap<>();
 
     LanesViews(LocalTime startsAt) {
         this.startsAt = startsAt;
@@ -63,6 +65,7 @@ public final class LanesViews {
         if (known == null || view.full()) {
             known = new LaneBook(view.state());
             book = known;
+            shownCommands = new TreeMap<>();
         }
         known.hear(glance.events());
         return of(glance, known, decisions, selected);
@@ -131,18 +134,25 @@ public final class LanesViews {
     }
 
     /// A fault of the lab is listed without its command, which may be the answer to a question.
-    static SortedMap<String, PastCommandView> commands(Glance glance) {
+    private SortedMap<String, PastCommandView> commands(Glance glance) {
         SortedMap<String, PastCommandView> commands = new TreeMap<>();
         glance.given().reversed().values().stream()
                 .filter(line -> line.task().isEmpty())
                 .limit(COMMANDS)
-                .forEach(line -> commands.put(
-                        Integer.toString(line.number()),
-                        new PastCommandView(
-                                line.at().micros(),
-                                line.byLab() ? "Scripted event of the lab" : line.bare(),
-                                !line.byLab() && SimulatorOnly.isUsedIn(line.bare()))));
+                .forEach(line -> {
+                    String number = Integer.toString(line.number());
+                    PastCommandView shown = shownCommands.get(number);
+                    commands.put(number, shown != null ? shown : command(line));
+                });
+        shownCommands = commands;
         return commands;
+    }
+
+    private static PastCommandView command(CommandLine line) {
+        return new PastCommandView(
+                line.at().micros(),
+                line.byLab() ? "Scripted event of the lab" : line.bare(),
+                !line.byLab() && SimulatorOnly.isUsedIn(line.bare()));
     }
 
     /// Some minutes back, and as far as the loss of a VM that is still away.
