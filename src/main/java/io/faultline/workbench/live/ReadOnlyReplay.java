@@ -16,6 +16,7 @@ import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.replay.Upgrade;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -41,10 +42,10 @@ final class ReadOnlyReplay implements AttemptRole {
     private final ConsoleLog console = new ConsoleLog(List.of());
     private final Pacer pacer;
     private final Presence presence;
-    private Run run;
+    private @Nullable Run replayed;
     private long lastLine;
     private long lastTyped;
-    private Optional<Mark> lastMark;
+    private Optional<Mark> lastMark = Optional.empty();
     private volatile List<Stretch> stretches;
     private volatile boolean stale = true;
     private volatile long dueAt = Long.MAX_VALUE;
@@ -66,12 +67,13 @@ final class ReadOnlyReplay implements AttemptRole {
         this.gone = gone;
         Written written = around.lines().written(opening.id());
         pacer = new Pacer(written.pace(beginning), true, around.wall().nanos());
-        replayAll(written);
+        stretches = written.stretches();
     }
 
-    private void replayAll(Written written) {
+    private Run replayAll() {
+        Written written = around.lines().written(opening.id());
         // A journal from an older model does not match until its writer has upgraded it.
-        run = around.replay().of(beginning, written) instanceof Replay.Result.Equal(var equal)
+        Run run = around.replay().of(beginning, written) instanceof Replay.Result.Equal(var equal)
                 ? equal
                 : Upgrade.again(around.replay(), beginning, written).run();
         lastLine = written.lines().size();
@@ -79,11 +81,14 @@ final class ReadOnlyReplay implements AttemptRole {
         stretches = written.stretches();
         pacer.set(written.pace(beginning), around.wall().nanos());
         showing.audience().refresh();
+        replayed = run;
+        return run;
     }
 
+    /// The first call replays the journal. An owner who takes the attempt over causes no such call.
     @Override
     public Run run() {
-        return run;
+        return replayed != null ? replayed : replayAll();
     }
 
     @Override
@@ -103,7 +108,7 @@ final class ReadOnlyReplay implements AttemptRole {
 
     /// Shows in the console that a command was not run.
     void refuse(String command) {
-        console.committed(console.add(run.now(), command, new Outcome.Told(OPEN_ELSEWHERE))
+        console.committed(console.add(run().now(), command, new Outcome.Told(OPEN_ELSEWHERE))
                 .number());
         showing.answered();
     }
@@ -111,6 +116,24 @@ final class ReadOnlyReplay implements AttemptRole {
     @Override
     public void turn(Runnable task) {
         long wall = around.wall().nanos();
+        if (replayed != null) {
+            readIfDue(wall);
+        }
+        task.run();
+        if (showing.audience().isEmpty()) {
+            dueAt = Long.MAX_VALUE;
+            return;
+        }
+        readIfDue(wall);
+        Run run = run();
+        pacer.suspend(presence.gate().refusal().isPresent(), wall);
+        setNotice(Kind.READ_ONLY_REPLAY, true, showing.audience().hasOwner() ? OPEN_ELSEWHERE : WATCHED);
+        setNotice(Kind.REPLACED, run.isReplaced(), Notices.REPLACED);
+        showing.publish(wall, run, pacer, notices, console);
+        dueAt = Math.min(nextRead, showing.nextAt(wall, run, pacer));
+    }
+
+    private void readIfDue(long wall) {
         if (stale || wall >= nextRead) {
             stale = false;
             nextRead = wall + Slots.SECOND;
@@ -120,12 +143,6 @@ final class ReadOnlyReplay implements AttemptRole {
                 LOG.debug("The journal of attempt {} cannot be read at the moment", opening.id(), outage);
             }
         }
-        task.run();
-        pacer.suspend(presence.gate().refusal().isPresent(), wall);
-        setNotice(Kind.READ_ONLY_REPLAY, true, showing.audience().hasOwner() ? OPEN_ELSEWHERE : WATCHED);
-        setNotice(Kind.REPLACED, run.isReplaced(), Notices.REPLACED);
-        showing.publish(wall, run, pacer, notices, console);
-        dueAt = showing.audience().isEmpty() ? Long.MAX_VALUE : Math.min(nextRead, showing.nextAt(wall, run, pacer));
     }
 
     private void setNotice(Kind kind, boolean shown, String text) {
@@ -140,13 +157,14 @@ final class ReadOnlyReplay implements AttemptRole {
             gone.run();
             return;
         }
+        Run run = run();
         // In this order, the lines include all that the console entries and the mark refer to.
         List<ConsoleEntry> typed = around.lines().typedAfter(opening.id(), lastTyped, ConsoleLog.KEPT);
         Optional<Mark> mark = around.lines().lastMark(opening.id());
         List<JournalLine> lines = around.lines().linesAfter(opening.id(), lastLine);
         if (!lines.isEmpty() || !mark.equals(lastMark)) {
-            if (!advance(lines, mark.filter(newest -> !lastMark.equals(Optional.of(newest))))) {
-                replayAll(around.lines().written(opening.id()));
+            if (!advance(run, lines, mark.filter(newest -> !lastMark.equals(Optional.of(newest))))) {
+                run = replayAll();
             }
             showing.changed();
         }
@@ -159,7 +177,7 @@ final class ReadOnlyReplay implements AttemptRole {
     }
 
     /// Applies new lines and a new mark, and returns whether the result is what the writer had.
-    private boolean advance(List<JournalLine> lines, Optional<Mark> newMark) {
+    private boolean advance(Run run, List<JournalLine> lines, Optional<Mark> newMark) {
         // The mark may be older than lines that were read last time.
         Optional<Mark> ahead = newMark.filter(mark -> mark.lines() >= lastLine);
         try {
@@ -184,7 +202,7 @@ final class ReadOnlyReplay implements AttemptRole {
     }
 
     private void replay(JournalLine line) {
-        run.replay(line);
+        run().replay(line);
         lastLine = line.seq();
     }
 }
