@@ -52,10 +52,14 @@ final class CachedEvaluation<T> {
     }
 
     private boolean inputsAreUnchanged(Moment moment, Past past) {
-        for (Input input : inputs) {
-            if (!Objects.equals(input.answer, answer(input.query, moment, past))) {
+        for (int i = 0; i < inputs.size(); i++) {
+            Input input = inputs.get(i);
+            Object answer = answer(input.query, moment, past);
+            if (!Objects.equals(input.answer, answer)) {
                 return false;
             }
+            // Until the view changes again, the next comparison is with the same object and ends at once.
+            inputs.set(i, new Input(input.query, answer));
         }
         return true;
     }
