@@ -117,6 +117,10 @@ public class Application {
                     "The PostgreSQL database was empty, and the H2 database in {} is not used. To keep its data, stop "
                             + "this server and run the command move-to-postgresql with a new, empty database.",
                     settings.data().path());
+        } else if (Files.exists(settings.data().database())) {
+            LOG.warn(
+                    "This server uses PostgreSQL. The H2 database in {} is not used.",
+                    settings.data().path());
         }
         return database;
     }

@@ -9,7 +9,7 @@ public enum OutageNotice {
     UNREACHABLE(
             "The database is unavailable",
             "Your request was not completed. Nothing is saved or acknowledged until the database is back, and "
-                    + "work that was already saved is not affected. Try again in a minute."),
+                    + "timed exams are paused. Work that was already saved is not affected. Try again in a minute."),
     /// The connection broke during a statement or a commit, which may have been applied.
     INTERRUPTED(
             "The database is unavailable",

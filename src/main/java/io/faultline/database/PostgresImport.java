@@ -94,8 +94,8 @@ public final class PostgresImport {
             boolean hasData = inspect(session);
             if (hasData && !replace) {
                 throw session.refusal(
-                        "The database already has Faultline data. A server that was started on it only once has "
-                                + "already created the first instructor and class.",
+                        "The database already has Faultline data (accounts: " + countRows(session, "person")
+                                + ", attempts: " + countRows(session, "attempt") + ").",
                         "Add --replace to save that data as a backup file and replace it, or use an empty database.");
             }
             progress.accept("Checking the data and updating a temporary copy to this version...");
@@ -130,6 +130,15 @@ public final class PostgresImport {
                 .anyMatch(table -> !session.sql()
                         .queryForList("select 1 from \"" + table.replace("\"", "\"\"") + "\" limit 1")
                         .isEmpty());
+    }
+
+    private static long countRows(MaintenanceSession session, String table) {
+        return session.tables().contains(table)
+                ? JdbcClient.create(session.dataSource())
+                        .sql("select count(*) from " + table)
+                        .query(Long.class)
+                        .single()
+                : 0;
     }
 
     private Path saveReplacedData(MaintenanceSession session) throws SQLException {

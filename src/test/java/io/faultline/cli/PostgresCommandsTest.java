@@ -124,6 +124,7 @@ class PostgresCommandsTest {
             fails("Stop the server", replace);
         }
         fails("Add --replace", move);
+        fails("(accounts: 1, attempts: 0)", move);
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
             statement.execute("select pg_advisory_lock_shared(20260001)");

@@ -139,7 +139,8 @@ class ExamRestrictionsTest {
 
         assertThat(room.assignments.start(exam.id())).isEqualTo(new StartResult.Unavailable(ExamPolicy.ARCHIVED));
         assertThat(room.assignments.mine().getFirst().classState()).isEqualTo(ClassState.ARCHIVED);
-        assertThat(school.enter(attempt, "Get-VM")).isEqualTo(new Outcome.Told(ExamPolicy.ARCHIVED));
+        assertThat(school.enter(attempt, "Get-VM"))
+                .isEqualTo(new Outcome.Told("The command was not run. " + ExamPolicy.ARCHIVED));
         assertThat(workbench.restrictions()).isEqualTo(Restrictions.NONE);
 
         setNow("deleted_at");

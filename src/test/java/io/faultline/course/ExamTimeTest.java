@@ -44,7 +44,8 @@ class ExamTimeTest {
 
         school.pass(1);
 
-        assertThat(school.enter(attempt, COMMAND)).isEqualTo(new Outcome.Told(AttemptAccess.TIME_UP.reason()));
+        assertThat(school.enter(attempt, COMMAND))
+                .isEqualTo(new Outcome.Told("The command was not run. " + AttemptAccess.TIME_UP.reason()));
         assertThat(attempt.answer("any", "1")).isCompletedExceptionally();
         assertThat(attempt.step()).isCompletedExceptionally();
         school.pass(600);
@@ -66,7 +67,7 @@ class ExamTimeTest {
 
         assertThat(school.look(attempt).now()).isEqualTo(before.now());
         assertThat(school.look(attempt).newCommands()).isEmpty();
-        assertThat(school.enter(attempt, COMMAND).toString()).contains("paused the exam");
+        assertThat(school.enter(attempt, COMMAND).toString()).contains("The command was not run.", "paused the exam");
         assertThat(attempt.handIn()).isCompletedExceptionally();
 
         exams.setPaused(exam.id(), Optional.empty(), false);

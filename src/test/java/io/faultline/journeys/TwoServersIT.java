@@ -133,6 +133,12 @@ class TwoServersIT extends Journey {
         assertThat(first.getByText("This attempt was opened in another window")).isVisible();
         assertThat(commands(first)).containsText(new String[] {FIRST});
         picture("opened-in-another-window", first);
+        var size = first.viewportSize();
+        first.setViewportSize(390, 800);
+        first.locator("bench-dock nav").getByText("Console").click();
+        assertThat(JoinIT.button(first, "Continue here")).isVisible();
+        picture("opened-in-another-window-phone", first);
+        first.setViewportSize(size.width, size.height);
         second.context().close();
     }
 

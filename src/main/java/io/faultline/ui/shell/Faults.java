@@ -1,6 +1,7 @@
 package io.faultline.ui.shell;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.ComponentUtil;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -28,6 +29,8 @@ final class Faults implements ErrorHandler {
     private static final AtomicLong REPORTS = new AtomicLong();
     private static final int SHOWN_MILLIS = 12_000;
     private static final int MAX_CAUSES = 20;
+
+    private record Shown(Notification notice, String text) {}
 
     @Override
     public void error(ErrorEvent event) {
@@ -80,7 +83,13 @@ final class Faults implements ErrorHandler {
     }
 
     private static void show(String kind, String title, String text) {
-        if (UI.getCurrent() == null) {
+        UI ui = UI.getCurrent();
+        if (ui == null) {
+            return;
+        }
+        // A page that polls meets the same outage every second.
+        Shown last = ComponentUtil.getData(ui, Shown.class);
+        if (last != null && last.notice().isOpened() && last.text().equals(text)) {
             return;
         }
         var told = new Div(new Span(title), new Paragraph(text));
@@ -90,5 +99,6 @@ final class Faults implements ErrorHandler {
         notice.setDuration(SHOWN_MILLIS);
         notice.setPosition(Notification.Position.BOTTOM_START);
         notice.open();
+        ComponentUtil.setData(ui, Shown.class, new Shown(notice, text));
     }
 }

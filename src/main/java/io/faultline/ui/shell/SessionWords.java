@@ -37,8 +37,8 @@ class SessionWords implements VaadinServiceInitListener {
     static SystemMessages words() {
         var words = new CustomizedSystemMessages();
         words.setSessionExpiredNotificationEnabled(true);
-        words.setSessionExpiredCaption("Your session has ended because it timed out, the server was restarted, or your "
-                + "recovery phrase or password was changed. Your work is saved.");
+        words.setSessionExpiredCaption("Your session has ended. It timed out, you were signed out or removed from the "
+                + "class, or your recovery phrase or password was changed. Your earlier work is saved.");
         words.setSessionExpiredMessage("Sign in again");
         words.setInternalErrorNotificationEnabled(true);
         words.setInternalErrorCaption("An internal error occurred. Your earlier work is saved.");

@@ -48,6 +48,7 @@ final class LabSide {
             return Optional.of("This attempt has been submitted. Start a new attempt to run more commands.");
         }
         return gate.refusal()
+                .map(reason -> "The command was not run. " + reason)
                 .or(() -> allow.flatMap(
                         of -> of.refused(typed).map(cmdlet -> cmdlet + " is not allowed in this lab. " + of.why())));
     }

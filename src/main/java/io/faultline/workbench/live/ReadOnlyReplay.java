@@ -26,8 +26,8 @@ import org.springframework.dao.DataAccessException;
 ///
 /// While a page shows it, it reads the journal after each notification and at least once a second.
 final class ReadOnlyReplay implements AttemptRole {
-    static final String OPEN_ELSEWHERE = "This attempt was opened in another window, so this page is read-only."
-            + " Reload the page to continue here.";
+    static final String OPEN_ELSEWHERE = "This attempt was opened in another window, so this page is read-only.";
+    static final String NOT_RUN = "The command was not run. " + OPEN_ELSEWHERE + " Reload it to continue here.";
     static final String WATCHED = "This attempt is running on another server. You see its saved commands and their"
             + " effects, but not their console output.";
 
@@ -108,8 +108,8 @@ final class ReadOnlyReplay implements AttemptRole {
 
     /// Shows in the console that a command was not run.
     void refuse(String command) {
-        console.committed(console.add(run().now(), command, new Outcome.Told(OPEN_ELSEWHERE))
-                .number());
+        console.committed(
+                console.add(run().now(), command, new Outcome.Told(NOT_RUN)).number());
         showing.answered();
     }
 

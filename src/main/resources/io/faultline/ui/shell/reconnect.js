@@ -3,7 +3,7 @@
   const TIMEOUT_MS = 3000;
   const RECENT_ACTION_MS = 10000;
   const RESTORE_WAIT_MS = 30000;
-  const NOT_RESPONDING = 'The server is not responding. Your work is saved, and this page will reconnect automatically.';
+  const NOT_RESPONDING = 'The server is not responding. Confirmed work is saved, and this page will reconnect automatically.';
   const ON_REQUEST = 'This page is no longer connected. Click or press a key to continue here.';
   const INSTANCE = 'Faultline-Instance';
 
@@ -13,6 +13,8 @@
   let mustReload = false;
   let interruptedAt = 0;
   let actedAt = 0;
+  let notice = null;
+  let listed = [];
 
   const sleep = (millis) => new Promise((done) => setTimeout(done, millis));
   const nextEvent = (type) => new Promise((done) => document.addEventListener(type, done, { once: true, capture: true }));
@@ -120,7 +122,8 @@
 
   function saveInput() {
     const { text = '', waiting = [] } = commandLine() ?? {};
-    store('interrupted', { typed: text, sent: waiting, acted: actedAt > interruptedAt - RECENT_ACTION_MS });
+    const stillListed = notice?.isConnected ? listed : [];
+    store('interrupted', { typed: text, sent: [...stillListed, ...waiting], acted: actedAt > interruptedAt - RECENT_ACTION_MS });
   }
 
   // A command may have run although its reply was lost, so only the learner can decide to run it again.
@@ -145,7 +148,8 @@
 
   function showNotice(text, lines) {
     const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
-    const notice = element('div', { className: 'told ours reconnected', role: 'alert' });
+    listed = lines;
+    notice = element('div', { className: 'told ours reconnected', role: 'alert' });
     notice.append(
       element('p', { textContent: text }),
       ...(lines.length ? [element('pre', { textContent: lines.join('\n'), tabIndex: 0 })] : []),

@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.text;
 
+import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
@@ -70,7 +71,7 @@ final class StepTabs extends Div {
             name.addClassName("step-name");
             setId(id(index));
             getElement().setAttribute("role", "tab");
-            add(tick, cross, number, name);
+            add(tick, cross, number, new Text(" "), name); // as in the accessible name
             show(step.title(), false, false);
         }
 
