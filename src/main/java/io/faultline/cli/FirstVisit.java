@@ -77,8 +77,8 @@ final class FirstVisit {
     }
 
     private String go(String route, String query) throws IOException, InterruptedException {
-        return event("1", "ui-navigate", """
-                {"route": "%s", "query": "%s", "appShellTitle": "", "historyState": null, "trigger": ""}""".formatted(route, query));
+        return event("1", "ui-navigate", String.format(Locale.ROOT, """
+                {"route": "%s", "query": "%s", "appShellTitle": "", "historyState": null, "trigger": ""}""", route, query));
     }
 
     private String event(String node, String name, String data) throws IOException, InterruptedException {

@@ -136,8 +136,8 @@ class TwoServersIT extends Journey {
         var size = first.viewportSize();
         first.setViewportSize(390, 800);
         first.locator("bench-dock nav").getByText("Console").click();
-        assertThat(JoinIT.button(first, "Continue here")).isVisible();
         picture("opened-in-another-window-phone", first);
+        assertThat(JoinIT.button(first, "Continue here")).isVisible();
         first.setViewportSize(size.width, size.height);
         second.context().close();
     }
