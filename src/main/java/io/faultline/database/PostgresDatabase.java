@@ -62,12 +62,6 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
         return connect(settings, deployment, Optional.of(version)).monitored();
     }
 
-    /// Connects a client that runs no attempts. It needs the same schema, but neither compares nor stores a
-    /// version.
-    public static PostgresDatabase open(PostgresSettings settings, Deployment deployment) {
-        return connect(settings, deployment, Optional.empty()).monitored();
-    }
-
     /// Checks that the database can be reached and meets the requirements, without changing or locking it.
     ///
     /// @throws ProblemException if it does not
