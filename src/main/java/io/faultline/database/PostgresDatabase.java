@@ -49,7 +49,7 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
     private volatile boolean wasEmpty;
     private @Nullable Connection monitor;
 
-    private PostgresDatabase(PostgresSettings settings, Deployment deployment, Optional<ServerVersion> version) {
+    private PostgresDatabase(PostgresSettings settings, Deployment deployment, ServerVersion version) {
         this.settings = settings;
         this.sessions = new PostgresSessions(settings, deployment);
         this.guard = new VersionGuard(settings, sessions, version);
@@ -59,7 +59,7 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
     ///
     /// @throws ProblemException if the database cannot be used, or not by this version
     public static PostgresDatabase open(PostgresSettings settings, Deployment deployment, ServerVersion version) {
-        return connect(settings, deployment, Optional.of(version)).monitored();
+        return connect(settings, deployment, version).monitored();
     }
 
     /// Checks that the database can be reached and meets the requirements, without changing or locking it.
@@ -75,7 +75,7 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
     }
 
     /// Connects without starting the monitor; the caller runs [#probe].
-    static PostgresDatabase connect(PostgresSettings settings, Deployment deployment, Optional<ServerVersion> version) {
+    static PostgresDatabase connect(PostgresSettings settings, Deployment deployment, ServerVersion version) {
         var database = new PostgresDatabase(settings, deployment, version);
         try {
             database.start();

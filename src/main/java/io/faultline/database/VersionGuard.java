@@ -30,11 +30,10 @@ final class VersionGuard {
 
     private final PostgresSettings settings;
     private final PostgresSessions sessions;
-    private final Optional<ServerVersion> version;
+    private final ServerVersion version;
     private int schemaVersion;
 
-    /// @param version empty to compare only the schema
-    VersionGuard(PostgresSettings settings, PostgresSessions sessions, Optional<ServerVersion> version) {
+    VersionGuard(PostgresSettings settings, PostgresSessions sessions, ServerVersion version) {
         this.settings = settings;
         this.sessions = sessions;
         this.version = version;
@@ -123,21 +122,20 @@ final class VersionGuard {
 
     /// A restore leaves no stored version, and the first server to connect afterwards stores its own.
     private List<String> versionDifferences(JdbcClient sql, boolean starting) {
-        if (version.isEmpty() || !exists(sql, "server_version")) {
+        if (!exists(sql, "server_version")) {
             return List.of();
         }
-        ServerVersion own = version.get();
-        store(sql, own);
+        store(sql);
         ServerVersion stored = sql.sql("select model_version, labs_hash, rules_hash from server_version")
                 .query((row, _) -> new ServerVersion(row.getInt(1), row.getString(2), row.getString(3)))
                 .single();
-        if (starting && stored.model() > own.model()) {
+        if (starting && stored.model() > version.model()) {
             throw refusal(
                     "The database is used with model version " + stored.model() + ", but this server has the older "
-                            + "version " + own.model() + ".",
+                            + "version " + version.model() + ".",
                     "Run the newer version, or restore a backup from before the upgrade into an empty database.");
         }
-        return own.differencesFrom(stored);
+        return version.differencesFrom(stored);
     }
 
     private void upgrade(JdbcClient sql, Runnable migration, List<String> differences) {
@@ -151,17 +149,15 @@ final class VersionGuard {
         sessions.endOtherServers(sql);
         set(sql, "idle_session_timeout", Duration.ZERO);
         migration.run();
-        version.ifPresent(own -> {
-            sql.sql("delete from server_version").update();
-            store(sql, own);
-        });
+        sql.sql("delete from server_version").update();
+        store(sql);
         call(sql, "pg_advisory_unlock", VERSION_LOCK);
     }
 
-    private static void store(JdbcClient sql, ServerVersion own) {
+    private void store(JdbcClient sql) {
         sql.sql("""
                         insert into server_version (id, model_version, labs_hash, rules_hash) values (1, ?, ?, ?)
-                        on conflict do nothing""").params(own.model(), own.labs(), own.rules()).update();
+                        on conflict do nothing""").params(version.model(), version.labs(), version.rules()).update();
     }
 
     private static int readSchemaVersion(JdbcClient sql) {

@@ -4,7 +4,6 @@ import io.faultline.coordination.Deployment;
 import io.faultline.testing.PostgresServer;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -21,8 +20,7 @@ record PostgresFixture(String url) {
     }
 
     static PostgresDatabase connect(String url, ServerVersion version, Duration lease) {
-        return PostgresDatabase.connect(
-                PostgresSettings.of(url, Map.of()), Deployment.shared(lease), Optional.of(version));
+        return PostgresDatabase.connect(PostgresSettings.of(url, Map.of()), Deployment.shared(lease), version);
     }
 
     PostgresDatabase connect(ServerVersion version) {
