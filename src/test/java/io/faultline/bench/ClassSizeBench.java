@@ -126,6 +126,7 @@ final class ClassSizeBench {
     private Result measure(String name, FaultlineServer server, Optional<DatabaseLoad> database) throws Exception {
         try (Lesson lesson = new Lesson(server, 0)) {
             Footprint footprint = new Footprint(server.process());
+            lesson.fill(1); // A baseline may fail if several learners are the first to open a lab.
             lesson.fill(FEW);
             lesson.observe(warming);
             long heap = footprint.heapBytes();

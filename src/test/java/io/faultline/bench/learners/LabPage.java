@@ -56,6 +56,7 @@ final class LabPage {
         var answer = new CompletableFuture<ConsoleAnswer>();
         awaited = new Awaited(line, answer);
         try {
+            page.keepAlive();
             page.enter(console, line);
         } catch (IOException failure) {
             // The answer may have been pushed before the request failed.

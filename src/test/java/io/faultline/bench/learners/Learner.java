@@ -61,6 +61,7 @@ public final class Learner {
     }
 
     Duration type(String line, long patienceSeconds) throws IOException, InterruptedException, TimeoutException {
+        page.keepAlive();
         CompletableFuture<Long> shown = new CompletableFuture<>();
         awaited = new Awaited("\"text\":\"" + line + "\"", shown);
         long start = System.nanoTime();

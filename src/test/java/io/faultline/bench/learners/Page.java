@@ -3,6 +3,7 @@ package io.faultline.bench.learners;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +25,8 @@ final class Page {
     private final int ui;
     private final String key;
     private final String push;
+    private final Duration heartbeatInterval;
+    private long lastHeartbeatNanos = System.nanoTime();
     private int sent;
     private volatile int seen;
 
@@ -42,6 +45,7 @@ final class Page {
         ui = config.path("v-uiId").asInt();
         key = config.path("uidl").path("Vaadin-Security-Key").asString();
         push = config.path("uidl").path("Vaadin-Push-ID").asString();
+        heartbeatInterval = Duration.ofSeconds(config.path("heartbeatInterval").asInt());
     }
 
     /// Opens the socket on which the server sends what happens by itself.
@@ -75,6 +79,14 @@ final class Page {
             click.put("event." + place, 100);
         }
         elements.read(JSON.readTree(event(elements.withText(text), "click", click)));
+    }
+
+    /// Sends Vaadin's heartbeat if it is due. The server closes a page that misses three, even if commands arrive.
+    synchronized void keepAlive() throws IOException, InterruptedException {
+        if (System.nanoTime() - lastHeartbeatNanos >= heartbeatInterval.toNanos()) {
+            lastHeartbeatNanos = System.nanoTime();
+            browser.post("/?v-r=heartbeat&v-uiId=" + ui, "");
+        }
     }
 
     /// Enters a line in the console with this node number.
