@@ -274,15 +274,16 @@ public final class AttemptLoad {
                 : 0;
     }
 
-    /// Bytes that this process has sent to a disk, where the system tells.
+    /// Returns the bytes that this process has written, on Linux. `write_bytes` would count a whole folio of the page
+    /// cache for each small write.
     private static long written() throws IOException {
         Path io = Path.of("/proc/self/io");
         if (!Files.isReadable(io)) {
             return 0;
         }
         return Files.readAllLines(io).stream()
-                .filter(line -> line.startsWith("write_bytes: "))
-                .mapToLong(line -> Long.parseLong(line.substring("write_bytes: ".length())))
+                .filter(line -> line.startsWith("wchar: "))
+                .mapToLong(line -> Long.parseLong(line.substring("wchar: ".length())))
                 .sum();
     }
 
