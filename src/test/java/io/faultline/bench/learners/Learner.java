@@ -17,14 +17,19 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Learner {
     private static final long PATIENCE_SECONDS = 30;
 
+    /// Answers that say that a command changed nothing. Such a command is not added to the journal.
+    private static final List<String> NOT_RUN = List.of("The command was not run", "already in the specified state");
+
     private final String name;
-    private final Queue<String> answered = new ConcurrentLinkedQueue<>();
+    private final Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
     private final Page page;
     private final PushSocket socket;
     private final int console;
     private volatile @Nullable Awaited awaited;
 
-    private record Awaited(String text, CompletableFuture<Long> shown) {}
+    private record Awaited(String text, CompletableFuture<Answer> shown) {}
+
+    private record Answer(long nanos, String message) {}
 
     private Learner(Browser browser, String name, String lab) throws IOException, InterruptedException {
         this.name = name;
@@ -62,14 +67,16 @@ public final class Learner {
 
     Duration type(String line, long patienceSeconds) throws IOException, InterruptedException, TimeoutException {
         page.keepAlive();
-        CompletableFuture<Long> shown = new CompletableFuture<>();
+        CompletableFuture<Answer> shown = new CompletableFuture<>();
         awaited = new Awaited("\"text\":\"" + line + "\"", shown);
         long start = System.nanoTime();
         page.enter(console, line);
         try {
-            long end = shown.get(patienceSeconds, TimeUnit.SECONDS);
-            answered.add(line);
-            return Duration.ofNanos(end - start);
+            Answer answer = shown.get(patienceSeconds, TimeUnit.SECONDS);
+            if (NOT_RUN.stream().noneMatch(answer.message()::contains)) {
+                acknowledged.add(line);
+            }
+            return Duration.ofNanos(answer.nanos() - start);
         } catch (ExecutionException never) {
             throw new IllegalStateException(never);
         }
@@ -84,9 +91,9 @@ public final class Learner {
         return name;
     }
 
-    /// Returns the lines that the page has shown with their answers.
-    List<String> answered() {
-        return List.copyOf(answered);
+    /// Returns the lines that the page has shown with their answers, except those that it reported as not run.
+    List<String> acknowledged() {
+        return List.copyOf(acknowledged);
     }
 
     public boolean isConnected() {
@@ -97,7 +104,7 @@ public final class Learner {
         Awaited now = awaited;
         if (now != null && message.contains(now.text())) {
             awaited = null;
-            now.shown().complete(System.nanoTime());
+            now.shown().complete(new Answer(System.nanoTime(), message));
         }
     }
 }

@@ -86,7 +86,7 @@ public final class Lesson implements AutoCloseable {
         return learners.stream()
                 .collect(Collectors.toMap(
                         Learner::name,
-                        learner -> learner.answered().stream()
+                        learner -> learner.acknowledged().stream()
                                 .filter(line -> LINES.contains(line) && !line.startsWith("Get-"))
                                 .toList()));
     }
