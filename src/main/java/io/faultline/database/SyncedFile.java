@@ -173,11 +173,12 @@ final class SyncedFile extends FileBaseDefault {
     public synchronized int write(ByteBuffer from, long at) throws IOException {
         int length = from.remaining();
         change(() -> {
-            log.append(at, from.duplicate());
-            WriteLog.writeFully(file, from, at);
-            if (log.isFull()) {
+            // Not before a header, because PendingHeader needs the chunk that precedes it.
+            if (at > 0 && log.isFull()) {
                 log.begin(file);
             }
+            log.append(at, from.duplicate());
+            WriteLog.writeFully(file, from, at);
         });
         return length;
     }

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32C;
@@ -31,7 +32,7 @@ final class WriteLog {
     private static final int HEAD = 24;
     private static final int FULL = 4 << 20;
 
-    private record Entry(long at, ByteBuffer bytes) {}
+    record Entry(long at, ByteBuffer bytes) {}
 
     private final FilePath path;
     private final FileChannel log;
@@ -140,17 +141,23 @@ final class WriteLog {
         }
         for (Entry entry : entries) {
             if (entry.bytes().hasRemaining()) {
-                writeFully(file, entry.bytes(), entry.at());
+                writeFully(file, entry.bytes().duplicate(), entry.at());
             } else {
                 file.truncate(entry.at());
             }
         }
+        Optional<ByteBuffer> header = PendingHeader.after(read(file, 0, PAGE), entries);
+        if (header.isPresent()) {
+            append(0, header.get().duplicate());
+            writeFully(file, header.get(), 0);
+        }
     }
 
-    /// As far as they are whole.
+    /// Returns the entries as far as they are whole, and sets [#end] behind them.
     private List<Entry> entries() throws IOException {
         List<Entry> entries = new ArrayList<>();
         for (long at = PAGE; ; ) {
+            end = at;
             ByteBuffer head = read(log, at, HEAD);
             if (head.remaining() < HEAD || head.getLong(0) != generation) {
                 return entries;

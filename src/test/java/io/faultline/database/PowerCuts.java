@@ -46,15 +46,14 @@ public final class PowerCuts {
     /// @param url of a database on a [CutDisk]
     static Result of(long seed, int wanted, Path folder, String url) throws IOException, SQLException {
         PowerCuts day = new PowerCuts(seed);
-        day.live(url, folder);
+        // With an odd seed H2 reuses free space at once, so that there is more to lose.
+        day.live(seed % 2 == 0 ? url : url.replaceAll("RETENTION_TIME=\\d+", "RETENTION_TIME=0"), folder);
         FileUtils.deleteRecursive("memFS:/day" + seed, true);
         return day.check("memFS:/left" + seed, seed, wanted);
     }
 
-    /// The sooner H2 writes over what it has given up, the more there is to lose.
-    private void live(String settings, Path labs) throws SQLException {
+    private void live(String url, Path labs) throws SQLException {
         CutDisk.register(this::perhaps);
-        String url = random.nextBoolean() ? settings : settings.replaceAll("RETENTION_TIME=\\d+", "RETENTION_TIME=0");
         JdbcConnectionPool pool = DataFolder.open(url);
         SchoolDay day = new SchoolDay(labs, random, pool);
         for (int part = 0; part < 2; part++) {
