@@ -23,7 +23,7 @@ final class PendingHeader {
     /// @param writes the latest writes to the file, oldest first
     /// @return empty unless the last write is the newest chunk and the header is older
     static Optional<ByteBuffer> after(ByteBuffer header, List<WriteLog.Entry> writes) {
-        HashMap<String, String> fields = fields(header, "H:2,");
+        Map<String, String> fields = fields(header, "H:2,");
         if (writes.isEmpty() || fields.isEmpty()) {
             return Optional.empty();
         }
@@ -41,8 +41,8 @@ final class PendingHeader {
         return Optional.of(blocksOf(fields));
     }
 
-    private static ByteBuffer blocksOf(HashMap<String, String> fields) {
-        StringBuilder line = DataUtils.appendMap(new StringBuilder(), fields);
+    private static ByteBuffer blocksOf(Map<String, String> fields) {
+        StringBuilder line = DataUtils.appendMap(new StringBuilder(), new HashMap<>(fields));
         byte[] checked = line.toString().getBytes(StandardCharsets.ISO_8859_1);
         DataUtils.appendMap(line, "fletcher", DataUtils.getFletcher32(checked, 0, checked.length));
         byte[] bytes = line.append('\n').toString().getBytes(StandardCharsets.ISO_8859_1);
@@ -58,13 +58,13 @@ final class PendingHeader {
     }
 
     /// Returns the fields of the first line; none if it starts differently.
-    private static HashMap<String, String> fields(ByteBuffer bytes, String start) {
+    private static Map<String, String> fields(ByteBuffer bytes, String start) {
         String text = StandardCharsets.ISO_8859_1
                 .decode(bytes.slice(0, Math.min(BLOCK, bytes.limit())))
                 .toString();
         int end = text.indexOf('\n');
         return text.startsWith(start) && end > 0
                 ? DataUtils.parseMap(text.substring(0, end).strip())
-                : new HashMap<>();
+                : Map.of();
     }
 }
