@@ -69,6 +69,7 @@ public final class CutDisk extends FilePathWrapper {
                     for (var page : pages.entrySet()) {
                         out.write(ByteBuffer.wrap(page.getValue()), page.getKey() * PAGE);
                     }
+                    out.force(true);
                 }
             }
         }
