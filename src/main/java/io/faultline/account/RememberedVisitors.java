@@ -44,8 +44,11 @@ final class RememberedVisitors extends OncePerRequestFilter {
         rest.doFilter(request, response);
     }
 
+    /// Vaadin's request that builds the page counts too, because a late response to an older page can replace the
+    /// session cookie in between.
     private static boolean isPage(HttpServletRequest request) {
         var wanted = request.getHeader(HttpHeaders.ACCEPT);
-        return request.getMethod().equals("GET") && wanted != null && wanted.contains("text/html");
+        return request.getMethod().equals("GET")
+                && ((wanted != null && wanted.contains("text/html")) || "init".equals(request.getParameter("v-r")));
     }
 }
