@@ -67,32 +67,32 @@ public final class Bench {
             case "keep" -> AttemptsToKeep.write(Path.of(rest.length == 0 ? "target/labs" : rest[0]));
             default -> {
                 System.out.println("""
-                        bench kernel                       the timer queue beside a bare heap, both with dispatch
+                        bench kernel                       the timer queue compared with a plain binary heap
                         bench fabric [--baseline DIR]      lab solutions, a host failure and a day of replication
-                        bench loss                         a node of the largest cluster is lost
-                        bench pool                         a server of a pool of local drives is lost and repaired
+                        bench loss                         a node of the largest cluster fails
+                        bench pool                         a Storage Spaces Direct server fails, and volumes are repaired
                         bench replica                      500 VMs are replicated over a day
-                        bench precopy                      live migration and disk mirrors beside real ones
+                        bench precopy                      live migration and disk mirrors compared with measured ones
                         bench migrations                   1,000 live migrations queued over 64 nodes
                         bench lab                          replay, heap and cost of attempts, size of the journal
-                        bench learners [--pages N]         a class of 1,000 open lab pages beside one of 20
+                        bench learners [--pages N]         a class of 1,000 open lab pages compared with one of 20
                         bench learners --costly N          200 pages, with and without N of them running costly scripts
                         bench learners --postgresql        the same on H2 and on PostgreSQL, and the database load per learner
                         bench learners --baseline DIR      the same on this and on another built checkout
                         bench cluster [--learners N --faults N --seed N --lease SECONDS]   three servers that fail
                         bench desk                         regrade, grid and export of a large class
-                        bench advise                       a review beside bare Drools; ten times the workloads or VMs
+                        bench advise                       a review compared with Drools alone; ten times the workloads or VMs
                         bench designs [--seeds N --from N --full-size N]   random scenarios, each design replayed
-                        bench import [--vms N --runs N]    20,000 VMs beside fastexcel; every host failure of a cluster
-                        bench console                      Tab in a large fabric, and what a line costs
-                        bench powershell [--record]        the console's language beside an installed pwsh
-                        bench fuzz [--seeds N]             a million drawn scripts for the console
-                        bench start [--baseline DIR]       whole processes of run, advise and simulate, beside another checkout
+                        bench import [--vms N --runs N]    20,000 VMs compared with fastexcel; every host failure of a cluster
+                        bench console                      Tab completion in a large cluster, and the cost of a command
+                        bench powershell [--record]        the console's language compared with an installed pwsh
+                        bench fuzz [--seeds N]             a million random scripts for the console
+                        bench start [--baseline DIR]       whole processes of run, advise and simulate, compared with another checkout
                         bench journeys [WINDOW] [LAB...]   every lab to its result in a browser, at 1280x720 and 1440x900
-                        bench swarm [--seeds N]            random lives of a cluster, laws on
-                        bench kill [N]                     kills under load; every acknowledged line is looked up
+                        bench swarm [--seeds N]            random commands and faults, with invariants checked
+                        bench kill [N]                     kills under load; every acknowledged command is looked up
                         bench kill --cuts [N]              power cuts on a simulated disk; every row is looked up
-                        bench keep [FILE]                  what learners leave behind in this build, for later ones to open""");
+                        bench keep [FILE]                  writes sample data of this build, for later builds to open""");
                 System.exit(verb.equals("help") ? 0 : 2);
             }
         }
