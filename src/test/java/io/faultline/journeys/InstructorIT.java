@@ -45,6 +45,7 @@ class InstructorIT extends Journey {
         var code = page.locator(".key-cards .key").textContent();
 
         // the bench that the old phrase opened has ended, and the new code leads back to it
+        assertThat(learner.getByLabel("Command line")).isDisabled();
         learner.getByText("Your session has ended").click();
         JoinIT.button(learner, "I have a sign-in code").click();
         learner.getByLabel("Sign-in code").fill(code);

@@ -110,6 +110,7 @@
     interruptedAt = 0;
     if (lost) showState('connected');
     for (const error of systemErrors()) error.style.display = '';
+    if (systemErrors().length) disablePrompt();
   }
 
   function reloadWhenReady() {
@@ -117,8 +118,14 @@
     check();
   }
 
-  // These read the fields `text`, `waiting` and `lines` of frontend/command-line/command-line.ts.
+  // These use the fields `view`, `text`, `waiting` and `lines` of frontend/command-line/command-line.ts.
   const commandLine = () => document.querySelector('command-line');
+
+  /** Vaadin has stopped, so a command would be shown but never run. */
+  function disablePrompt() {
+    const prompt = commandLine();
+    if (prompt?.view) prompt.view = { ...prompt.view, locked: true };
+  }
 
   function saveInput() {
     const { text = '', waiting = [] } = commandLine() ?? {};
