@@ -106,6 +106,12 @@ public record FieldType<T>(
                 least + " to " + most);
     }
 
+    static FieldType<Integer> percent(int most) {
+        FieldType<Integer> count = count(0, most);
+        return new FieldType<>(Kind.COUNT, node -> count.parse(node.text().replace("%", "")).orElseGet(() -> count.reader().apply(node)),
+                String::valueOf, percent -> percent + "%", List.of(), count.range());
+    }
+
     /// Returns the type of a size from 1 GB to the given number of bytes.
     static FieldType<Long> size(long most) {
         return new FieldType<>(

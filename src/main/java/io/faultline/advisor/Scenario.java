@@ -5,31 +5,43 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.Yaml;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What somebody needs, and what is there: all that the rules may judge. The name is for people and weighs nothing.
 ///
 /// @param workloads what runs there, where its parts have needs of their own
-/// @param off ids of rules that are to keep silent, sorted
+/// @param exemptions every entry under `off:`, including expired ones, sorted by rule
 /// @param actual the hosts and VMs of an inventory, if the figures come from one
+/// @param assessmentDate the day on which expiry dates and the end of support are evaluated
 public record Scenario(
         String name,
         Map<Need, Demand> demands,
         Holdings have,
         List<Workload> workloads,
-        List<String> off,
-        ActualEnvironment actual) {
+        List<RuleExemption> exemptions,
+        ActualEnvironment actual,
+        OrganizationPolicy policy,
+        Optional<LocalDate> assessmentDate) {
 
     public Scenario {
         workloads = List.copyOf(workloads);
-        off = off.stream().distinct().sorted().toList();
+        exemptions = exemptions.stream().distinct().sorted(Comparator.comparing(RuleExemption::rule)).toList();
         demands = whole(demands);
+    }
+
+    public Scenario(String name, Map<Need, Demand> demands, Holdings have, List<Workload> workloads, List<String> off,
+            ActualEnvironment actual) {
+        this(name, demands, have, workloads, off.stream().map(RuleExemption::of).toList(), actual,
+                OrganizationPolicy.NONE, Optional.empty());
     }
 
     public Scenario(String name, Map<Need, Demand> demands, Holdings have, List<Workload> workloads, List<String> off) {
@@ -61,7 +73,7 @@ public record Scenario(
     }
 
     public Scenario withWorkloads(List<Workload> other) {
-        return new Scenario(name, demands, have, other, off, actual);
+        return new Scenario(name, demands, have, other, exemptions, actual, policy, assessmentDate);
     }
 
     /// With the strictest of what its workloads need, and the sum of what they write and use.
@@ -69,12 +81,52 @@ public record Scenario(
         return Workloads.together(this);
     }
 
+    /// Returns the sorted IDs of the rules that are disabled on the assessment date.
+    public List<String> off() {
+        return exemptions.stream()
+                .filter(exemption -> exemption.isInForce(assessmentDate))
+                .map(RuleExemption::rule)
+                .distinct()
+                .toList();
+    }
+
+    /// Disables exactly these rules. A rule that stays disabled keeps its reason and expiry date, and expired
+    /// exemptions of other rules stay listed.
     public Scenario withOff(List<String> ids) {
-        return new Scenario(name, demands, have, workloads, ids, actual);
+        List<String> disabled = off();
+        return withExemptions(Stream.concat(
+                        exemptions.stream().filter(entry -> entry.isInForce(assessmentDate) == ids.contains(entry.rule())),
+                        ids.stream().filter(id -> !disabled.contains(id)).map(RuleExemption::of))
+                .toList());
+    }
+
+    public Scenario withExemptions(List<RuleExemption> other) {
+        return new Scenario(name, demands, have, workloads, other, actual, policy, assessmentDate);
+    }
+
+    public Scenario withName(String other) {
+        return new Scenario(other, demands, have, workloads, exemptions, actual, policy, assessmentDate);
+    }
+
+    public Scenario withPolicy(OrganizationPolicy other) {
+        return new Scenario(name, demands, have, workloads, exemptions, actual, other, assessmentDate);
+    }
+
+    public Scenario withAssessmentDate(LocalDate date) {
+        return withAssessmentDate(Optional.of(date));
+    }
+
+    public Scenario withAssessmentDate(Optional<LocalDate> date) {
+        return new Scenario(name, demands, have, workloads, exemptions, actual, policy, date);
+    }
+
+    /// Sets the assessment date unless the scenario states one.
+    public Scenario withDefaultDate(LocalDate today) {
+        return withAssessmentDate(assessmentDate.orElse(today));
     }
 
     public Scenario withDemands(Map<Need, Demand> other) {
-        return new Scenario(name, other, have, workloads, off, actual);
+        return new Scenario(name, other, have, workloads, exemptions, actual, policy, assessmentDate);
     }
 
     /// With another answer to one question, both as a scenario file writes them: `hosts`, `3`.
@@ -89,7 +141,7 @@ public record Scenario(
     }
 
     public Scenario withHoldings(Holdings other) {
-        return new Scenario(name, demands, other, workloads, off, actual);
+        return new Scenario(name, demands, other, workloads, exemptions, actual, policy, assessmentDate);
     }
 
     /// Returns the scenario with the values of a required change. For the hosts of an inventory, a memory size is the
@@ -105,21 +157,25 @@ public record Scenario(
                 changed = changed.with(memory, upgraded.meanMemory(primary));
             }
         }
-        return new Scenario(name, demands, changed, workloads, off, upgraded);
+        return new Scenario(name, demands, changed, workloads, exemptions, upgraded, policy, assessmentDate);
     }
 
     public Scenario withActual(ActualEnvironment other) {
-        return new Scenario(name, demands, have, workloads, off, other);
+        return new Scenario(name, demands, have, workloads, exemptions, other, policy, assessmentDate);
     }
 
     /// Returns what was accepted with reservations, such as a processor model that is not recognized.
     public List<String> warnings() {
-        return Stream.concat(
+        Stream<String> processors = Stream.concat(
                         have.get(ScenarioField.PROCESSORS).orElse(List.of()).stream(),
                         have.get(ScenarioField.NEW_HOSTS).stream())
-                .flatMap(processor -> processor.warning().stream())
-                .distinct()
-                .toList();
+                .flatMap(processor -> processor.warning().stream());
+        List<String> disabled = off();
+        Stream<String> expired = exemptions.stream()
+                .filter(exemption -> !disabled.contains(exemption.rule()))
+                .map(exemption -> "The exception for " + exemption.rule() + " expired on "
+                        + exemption.expires().orElseThrow() + ", so the rule applies again.");
+        return Stream.concat(processors, expired).distinct().toList();
     }
 
     public Demand demand(Need need) {

@@ -41,6 +41,8 @@ public final class ScenarioField<T> {
         }
     }
 
+    public static final int MOST_VCPUS = 1_000_000;
+
     private static final List<ScenarioField<?>> ALL = new ArrayList<>();
     private static final long LARGEST_HOST = 240L << 40;
     private static final long LARGEST_DISK_BYTES = 64L << 40;
@@ -71,6 +73,10 @@ public final class ScenarioField<T> {
 
     public static final ScenarioField<Integer> VM_COUNT =
             field("vmCount", Group.VMS, "Number of VMs", FieldType.count(1, 50_000), "10, 25, 50, 100, 250, 500, 1000");
+    public static final ScenarioField<Integer> VCPUS = field(
+            "vcpus", Group.VMS, "Total vCPUs of all VMs", FieldType.count(1, MOST_VCPUS), "50, 100, 200, 500, 1000");
+    public static final ScenarioField<Integer> PEAK_CPU_CORES = field(
+            "peakCpuCores", Group.VMS, "Physical cores busy at peak, all hosts", FieldType.count(0, MOST_VCPUS), "8, 16, 32, 64, 128");
     public static final ScenarioField<Long> VM_MEMORY = field(
             "vmMemory",
             Group.VMS,
@@ -101,6 +107,10 @@ public final class ScenarioField<T> {
             "Peak write rate of all VMs",
             FieldType.WRITE_RATE,
             "1 MB/s, 5 MB/s, 10 MB/s, 20 MB/s, 50 MB/s, 200 MB/s");
+    public static final ScenarioField<Long> AVERAGE_WRITES = field(
+            "averageWrites", Group.VMS, "Average write rate of all VMs", FieldType.WRITE_RATE, "50 GB/day, 200 GB/day, 500 GB/day, 1 TB/day, 5 TB/day");
+    public static final ScenarioField<Integer> GROWTH_PERCENT = field(
+            "growthPercent", Group.VMS, "Expected growth", FieldType.percent(1_000), "0%, 10%, 20%, 50%, 100%");
     public static final ScenarioField<Duration> GUEST_BOOT =
             field("guestBoot", Group.VMS, "VM boot time", FieldType.DURATION, "30 s, 45 s, 1 min, 2 min, 5 min");
     public static final ScenarioField<Boolean> MACHINES_APART =
@@ -122,6 +132,10 @@ public final class ScenarioField<T> {
             "Memory per host at the second site",
             FieldType.size(LARGEST_HOST),
             "128 GB, 256 GB, 384 GB, 512 GB, 768 GB, 1 TB, 2 TB");
+    public static final ScenarioField<Integer> SECOND_SITE_HOST_CORES = field(
+            "secondSiteHostCores", Group.SECOND_SITE, "Cores per host at the second site", FieldType.count(1, 2_048), "16, 24, 32, 48, 64, 128");
+    public static final ScenarioField<Long> SECOND_SITE_STORAGE = field(
+            "secondSiteStorage", Group.SECOND_SITE, "Usable storage at the second site", FieldType.size(LARGEST_TOTAL), "5 TB, 10 TB, 20 TB, 50 TB, 100 TB");
     public static final ScenarioField<Boolean> SECOND_SITE_CAPACITY = field(
             "secondSiteCapacity", Group.SECOND_SITE, "The second site can run all protected VMs", FieldType.YES_NO);
     public static final ScenarioField<WindowsVersion> SECOND_SITE_WINDOWS = field(
@@ -183,6 +197,8 @@ public final class ScenarioField<T> {
             field("cacheDrives", Group.POOL, "Cache drives per host", FieldType.count(0, 100), "0, 2, 4, 6");
     public static final ScenarioField<Long> CACHE_DRIVE_SIZE =
             field("cacheDriveSize", Group.POOL, "Cache drive size", FieldType.size(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
+    public static final ScenarioField<Boolean> DECIMAL_DRIVE_SIZES = field(
+            "decimalDriveSizes", Group.POOL, "Drive sizes are decimal, as on data sheets", FieldType.YES_NO);
     public static final ScenarioField<Resiliency> RESILIENCY =
             field("resiliency", Group.POOL, "Volume resiliency", FieldType.oneOf(Resiliency.class));
     public static final ScenarioField<Long> USABLE_CAPACITY = field(
@@ -204,6 +220,8 @@ public final class ScenarioField<T> {
             field("balancedVotes", Group.CLUSTER, "NodeWeight gives both sites equal votes", FieldType.YES_NO);
     public static final ScenarioField<Integer> CLUSTER_NETWORKS = field(
             "clusterNetworks", Group.CLUSTER, "Cluster networks for heartbeats", FieldType.count(1, 100), "1, 2, 3, 4");
+    public static final ScenarioField<Integer> CONCURRENT_VM_STARTS = field(
+            "concurrentVmStarts", Group.CLUSTER, "Concurrent VM starts per host", FieldType.count(1, 1_024), "4, 8, 16, 32, 64");
     public static final ScenarioField<Duration> RESILIENCY_PERIOD = field(
             "resiliencyPeriod",
             Group.CLUSTER,
@@ -233,6 +251,8 @@ public final class ScenarioField<T> {
             field("rdma", Group.MIGRATION, "RDMA adapters in every host", FieldType.YES_NO);
     public static final ScenarioField<Boolean> OWN_MIGRATION_NETWORK =
             field("ownMigrationNetwork", Group.MIGRATION, "Dedicated live migration network", FieldType.YES_NO);
+    public static final ScenarioField<Duration> DRAIN_WINDOW = field(
+            "drainWindow", Group.MIGRATION, "Time allowed to drain one host", FieldType.DURATION, "15 min, 30 min, 1 h, 2 h, 4 h");
     public static final ScenarioField<Long> MEMORY_WRITES = field(
             "memoryWrites",
             Group.MIGRATION,
@@ -257,12 +277,20 @@ public final class ScenarioField<T> {
             "Hourly recovery points to keep",
             FieldType.count(0, 1_000),
             "0, 4, 8, 12, 24");
+    public static final ScenarioField<Duration> INITIAL_REPLICATION_WINDOW = field(
+            "initialReplicationWindow", Group.RECOVERY, "Time allowed for initial replication", FieldType.DURATION, "12 h, 1 d, 3 d, 7 d, 14 d");
+    public static final ScenarioField<Boolean> REPLICAS_SEEDED = field(
+            "replicasSeeded", Group.RECOVERY, "Initial replication is done or seeded from media", FieldType.YES_NO);
     public static final ScenarioField<Duration> BACKUP_INTERVAL = field(
             "backupInterval",
             Group.RECOVERY,
             "Interval between off-site backups",
             FieldType.DURATION,
             "1 h, 4 h, 12 h, 24 h");
+    public static final ScenarioField<Long> BACKUP_LINK = field(
+            "backupLink", Group.RECOVERY, "Link to the off-site backup", FieldType.BANDWIDTH, "100 Mbit/s, 500 Mbit/s, 1 Gbit/s, 10 Gbit/s");
+    public static final ScenarioField<Long> RESTORE_RATE = field(
+            "restoreRate", Group.RECOVERY, "Restore rate", FieldType.WRITE_RATE, "100 MB/s, 500 GB/h, 1 TB/h, 2 TB/h, 5 TB/h");
     public static final ScenarioField<Duration> RESTORE_TIME = field(
             "restoreTime",
             Group.RECOVERY,

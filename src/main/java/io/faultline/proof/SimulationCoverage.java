@@ -225,6 +225,20 @@ public final class SimulationCoverage {
     }
 
     private void hostsAndVms() {
+        omit(true, "This value is checked by calculation, not simulated.",
+                ScenarioField.VCPUS,
+                ScenarioField.PEAK_CPU_CORES,
+                ScenarioField.AVERAGE_WRITES,
+                ScenarioField.GROWTH_PERCENT,
+                ScenarioField.SECOND_SITE_HOST_CORES,
+                ScenarioField.SECOND_SITE_STORAGE,
+                ScenarioField.CONCURRENT_VM_STARTS,
+                ScenarioField.DRAIN_WINDOW,
+                ScenarioField.INITIAL_REPLICATION_WINDOW,
+                ScenarioField.REPLICAS_SEEDED,
+                ScenarioField.BACKUP_LINK,
+                ScenarioField.RESTORE_RATE);
+        omit(true, "This value only sets the unit of the drive sizes.", ScenarioField.DECIMAL_DRIVE_SIZES);
         omit(true, "This value only limits which designs are proposed.", BUY);
         omit(true, "Replacement hosts are checked for CPU compatibility by calculation.", NEW_HOSTS);
         omit(

@@ -40,7 +40,24 @@ public final class RandomScenarios {
             ScenarioField.LARGEST_DISK,
             ScenarioField.RESILIENCY);
 
+    /// Fields with a random stream of their own, so that they do not shift the other values of a seed.
+    private static final List<ScenarioField<?>> SIZING_FIELDS = List.of(
+            ScenarioField.VCPUS,
+            ScenarioField.PEAK_CPU_CORES,
+            ScenarioField.AVERAGE_WRITES,
+            ScenarioField.GROWTH_PERCENT,
+            ScenarioField.SECOND_SITE_HOST_CORES,
+            ScenarioField.SECOND_SITE_STORAGE,
+            ScenarioField.DECIMAL_DRIVE_SIZES,
+            ScenarioField.CONCURRENT_VM_STARTS,
+            ScenarioField.DRAIN_WINDOW,
+            ScenarioField.INITIAL_REPLICATION_WINDOW,
+            ScenarioField.REPLICAS_SEEDED,
+            ScenarioField.BACKUP_LINK,
+            ScenarioField.RESTORE_RATE);
+
     private final SplittableRandom random;
+    private final SplittableRandom sizingRandom;
     private final int hosts;
     private final int secondSiteHosts;
     private final int vms;
@@ -52,6 +69,7 @@ public final class RandomScenarios {
     private RandomScenarios(long seed, boolean fullSize) {
         this.fullSize = fullSize;
         random = new SplittableRandom(seed);
+        sizingRandom = new SplittableRandom(seed).split();
         int allHosts = fullSize ? 64 : random.nextInt(2, 9);
         secondSiteHosts = random.nextBoolean() ? allHosts / 2 : random.nextInt(1, allHosts / 2 + 1);
         hosts = fullSize && random.nextBoolean() ? allHosts : allHosts - secondSiteHosts;
@@ -74,6 +92,12 @@ public final class RandomScenarios {
     private String text() {
         StringBuilder text = new StringBuilder("format: faultline/scenario/1\nneeds: " + needs(0.45) + "\nhave:\n");
         for (ScenarioField<?> field : ScenarioField.all()) {
+            if (SIZING_FIELDS.contains(field)) {
+                if (sizingRandom.nextDouble() < statedShare / 2) {
+                    text.append("  " + field.key() + ": " + sizingValue(field) + "\n");
+                }
+                continue;
+            }
             boolean always = field.equals(ScenarioField.VM_COUNT) && random.nextBoolean();
             boolean absent = fullSize && hosts == 64 && field.equals(ScenarioField.STRETCHED);
             if (!absent && (always || random.nextDouble() < (RARELY_STATED.contains(field) ? 0.15 : statedShare))) {
@@ -164,6 +188,23 @@ public final class RandomScenarios {
             case "resiliencyPeriod" -> pick(0, 5, 30, 240, 600) + "s";
             case "decision" -> random.nextInt(0, 31) + "m";
             default -> byType(field);
+        };
+    }
+
+    private String sizingValue(ScenarioField<?> field) {
+        return switch (field.key()) {
+            case "vcpus" -> String.valueOf(vms * sizingRandom.nextInt(1, 5));
+            case "peakCpuCores" -> String.valueOf(Math.ceilDiv(vms * sizingRandom.nextInt(1, 8), 10));
+            case "averageWrites" -> writes / sizingRandom.nextInt(2, 11) + "B/s";
+            case "growthPercent" -> 10 * sizingRandom.nextInt(4) + "%";
+            case "secondSiteHostCores" -> String.valueOf(sizingRandom.nextInt(8, 129));
+            case "secondSiteStorage" -> vms * sizingRandom.nextInt(100, 600) + "GB";
+            case "concurrentVmStarts" -> String.valueOf(4 << sizingRandom.nextInt(5));
+            case "drainWindow" -> sizingRandom.nextInt(10, 241) + "m";
+            case "initialReplicationWindow" -> sizingRandom.nextInt(1, 31) + "d";
+            case "backupLink" -> Math.max(1, writes * 4 * sizingRandom.nextInt(1, 21) / MBIT) + "Mbit/s";
+            case "restoreRate" -> sizingRandom.nextInt(50, 1_000) + "MB/s";
+            default -> sizingRandom.nextBoolean() ? "yes" : "no";
         };
     }
 

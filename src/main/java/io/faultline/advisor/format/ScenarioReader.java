@@ -1,12 +1,13 @@
 package io.faultline.advisor.format;
 
+import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Need;
-import io.faultline.advisor.RuleCard;
+import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
@@ -83,7 +84,7 @@ public final class ScenarioReader {
     }
 
     static Scenario scenario(YamlNode root) {
-        root.onlyKeys("format", "name", "needs", "have", "workloads", "off");
+        root.onlyKeys("format", "name", "needs", "have", "workloads", "off", "policy", "assessmentDate");
         YamlNode format = root.required("format");
         if (format.isText() && !format.text().equals(FORMAT)) {
             format.reportUnknown("The format", List.of(FORMAT));
@@ -100,7 +101,10 @@ public final class ScenarioReader {
                 root.optional("workloads")
                         .map(all -> all.list().stream().map(WorkloadText::read).toList())
                         .orElse(List.of()),
-                root.optional("off").map(ScenarioReader::ids).orElse(List.of()));
+                ExemptionText.read(root),
+                ActualEnvironment.NONE,
+                root.optional("policy").map(PolicyReader::section).orElse(OrganizationPolicy.NONE),
+                root.optional("assessmentDate").flatMap(IsoDate::read));
     }
 
     static Map<Need, Demand> demands(YamlNode needs) {
@@ -109,18 +113,6 @@ public final class ScenarioReader {
             Need.of(entry.key()).ifPresent(need -> demands.put(need, demand(need, entry.value())));
         }
         return demands;
-    }
-
-    private static List<String> ids(YamlNode node) {
-        return node.list().stream().map(ScenarioReader::id).toList();
-    }
-
-    private static String id(YamlNode node) {
-        String id = node.text();
-        if (node.isText() && !RuleCard.isId(id)) {
-            node.report("'" + id + "' is not a valid rule ID.", "Use an ID such as FC-014.");
-        }
-        return id;
     }
 
     private static Demand demand(Need need, YamlNode node) {

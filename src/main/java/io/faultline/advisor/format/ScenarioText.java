@@ -4,6 +4,7 @@ import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
@@ -27,6 +28,7 @@ public final class ScenarioText {
         if (!scenario.name().isEmpty()) {
             written.text.append("name: ").append(quoted(scenario.name())).append('\n');
         }
+        scenario.assessmentDate().ifPresent(date -> written.text.append("assessmentDate: " + date + "\n"));
         written.needs(scenario);
         written.have(scenario.have());
         if (!scenario.workloads().isEmpty()) {
@@ -34,12 +36,12 @@ public final class ScenarioText {
                     "workloads",
                     scenario.workloads().stream().map(WorkloadText::write).toList());
         }
-        if (!scenario.off().isEmpty()) {
-            written.text
-                    .append("off: [")
-                    .append(String.join(", ", scenario.off()))
-                    .append("]\n");
+        if (!scenario.policy().equals(OrganizationPolicy.NONE)) {
+            written.section("policy", PolicyText.values(scenario.policy()).entrySet().stream()
+                    .map(value -> "  " + value.getKey() + ": " + value.getValue())
+                    .toList());
         }
+        written.text.append(ExemptionText.write(scenario.exemptions()));
         return written.text.toString();
     }
 

@@ -43,6 +43,8 @@ final class ChangedFacts {
         }
         scenario.workloads().forEach(workload -> addWorkload(facts, workload));
         facts.put("Disabled rules", scenario.off().isEmpty() ? "none" : String.join(", ", scenario.off()));
+        List<String> policy = scenario.policy().describe();
+        facts.put("Policy", policy.isEmpty() ? "none" : String.join(", ", policy));
         return facts;
     }
 

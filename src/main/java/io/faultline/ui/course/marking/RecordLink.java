@@ -3,6 +3,7 @@ package io.faultline.ui.course.marking;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.router.QueryParameters;
+import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.ui.advisor.link.Asking;
 import io.faultline.ui.advisor.link.ScenarioLink;
@@ -44,7 +45,12 @@ final class RecordLink {
     }
 
     private static Anchor anonymous(Scenario scenario, QueryParameters query) {
-        var unnamed = new Scenario("", scenario.demands(), scenario.have(), scenario.workloads(), scenario.off());
+        // Free text could identify the learner.
+        var unnamed = scenario.withName("")
+                .withPolicy(scenario.policy().withName(""))
+                .withExemptions(scenario.exemptions().stream()
+                        .map(entry -> new RuleExemption(entry.rule(), "", entry.expires()))
+                        .toList());
         String design = query.getSingleParameter(Asking.AIM)
                 .map(aim -> "&" + QueryParameters.of(Asking.AIM, aim).getQueryString())
                 .orElse("");

@@ -1,0 +1,70 @@
+package io.faultline.advisor;
+
+import io.faultline.advisor.format.PolicyText;
+import io.faultline.fabric.WindowsVersion;
+import io.faultline.fabric.Witness;
+import io.faultline.spaces.Resiliency;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The limits that an organization sets for every design. A policy is data, which the design rules read.
+///
+/// @param name            empty if it has none
+/// @param spareHosts      1 to 8; 2 stands for N+2
+/// @param headroomPercent the share of memory, CPU and storage that stays free, 0 to 90
+/// @param vcpusPerCore    the most vCPUs per physical core
+/// @param witnessTypes    the allowed types; empty allows any
+/// @param resiliencyTypes the allowed types; empty allows any
+public record OrganizationPolicy(
+        String name,
+        Optional<Integer> spareHosts,
+        Optional<Integer> headroomPercent,
+        Optional<Double> vcpusPerCore,
+        boolean allowCloudServices,
+        Optional<WindowsVersion> oldestWindows,
+        boolean requireSupportedWindows,
+        List<Witness.Kind> witnessTypes,
+        List<Resiliency> resiliencyTypes) {
+
+    /// The policy that limits nothing.
+    public static final OrganizationPolicy NONE = new OrganizationPolicy(
+            "", Optional.empty(), Optional.empty(), Optional.empty(), true, Optional.empty(), false, List.of(), List.of());
+
+    public OrganizationPolicy {
+        witnessTypes = witnessTypes.stream().distinct().sorted().toList();
+        resiliencyTypes = resiliencyTypes.stream().distinct().sorted().toList();
+    }
+
+    public OrganizationPolicy withName(String other) {
+        return new OrganizationPolicy(other, spareHosts, headroomPercent, vcpusPerCore, allowCloudServices,
+                oldestWindows, requireSupportedWindows, witnessTypes, resiliencyTypes);
+    }
+
+    /// Returns a short phrase for each value that is set, such as `N+2` and `no cloud services`.
+    public List<String> describe() {
+        List<String> phrases = new ArrayList<>();
+        spareHosts.ifPresent(count -> phrases.add("N+" + count));
+        headroomPercent.ifPresent(percent -> phrases.add(percent + "% headroom"));
+        vcpusPerCore.ifPresent(ratio ->
+                phrases.add("at most " + PolicyText.number(ratio) + (ratio == 1 ? " vCPU" : " vCPUs") + " per core"));
+        if (!allowCloudServices) {
+            phrases.add("no cloud services");
+        }
+        oldestWindows.ifPresent(version -> phrases.add("Windows Server " + version + " or later"));
+        if (requireSupportedWindows) {
+            phrases.add("supported Windows Server versions only");
+        }
+        if (!witnessTypes.isEmpty()) {
+            phrases.add(witnessTypes.stream()
+                    .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                    .collect(Collectors.joining(" or ", "", " witness only")));
+        }
+        if (!resiliencyTypes.isEmpty()) {
+            phrases.add(resiliencyTypes.stream().map(Resiliency::toString).collect(Collectors.joining(" or ", "", " only")));
+        }
+        return List.copyOf(phrases);
+    }
+}

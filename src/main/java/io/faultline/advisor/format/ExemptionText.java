@@ -1,0 +1,52 @@
+package io.faultline.advisor.format;
+
+import io.faultline.advisor.RuleCard;
+import io.faultline.advisor.RuleExemption;
+import io.faultline.source.YamlNode;
+import java.util.List;
+
+/// Reads and writes the `off:` list of scenarios and policy files.
+final class ExemptionText {
+
+    private ExemptionText() {}
+
+    static List<RuleExemption> read(YamlNode root) {
+        return root.optional("off").stream().flatMap(off -> off.list().stream()).map(ExemptionText::entry).toList();
+    }
+
+    private static RuleExemption entry(YamlNode node) {
+        if (!node.isMap()) {
+            return RuleExemption.of(id(node));
+        }
+        node.onlyKeys("rule", "reason", "expires");
+        return new RuleExemption(
+                id(node.required("rule")),
+                node.optional("reason").map(YamlNode::text).orElse(""),
+                node.optional("expires").flatMap(IsoDate::read));
+    }
+
+    private static String id(YamlNode node) {
+        String id = node.text();
+        if (node.isText() && !RuleCard.isId(id)) {
+            node.report("'" + id + "' is not a valid rule ID.", "Use an ID such as FC-014.");
+        }
+        return id;
+    }
+
+    /// Returns the key with its entries; empty text if there are none.
+    static String write(List<RuleExemption> exemptions) {
+        if (exemptions.isEmpty()) {
+            return "";
+        }
+        List<String> entries = exemptions.stream().map(ExemptionText::text).toList();
+        return entries.stream().allMatch(RuleCard::isId)
+                ? "off: [" + String.join(", ", entries) + "]\n"
+                : "off:\n  - " + String.join("\n  - ", entries) + "\n";
+    }
+
+    private static String text(RuleExemption exemption) {
+        String details = (exemption.reason().isEmpty() ? "" : ", reason: " + ScenarioText.quoted(exemption.reason()))
+                + exemption.expires().map(date -> ", expires: " + date).orElse("");
+        return details.isEmpty() ? exemption.rule() : "{ rule: " + exemption.rule() + details + " }";
+    }
+}

@@ -1,0 +1,46 @@
+package io.faultline.advisor.format;
+
+import io.faultline.advisor.OrganizationPolicy;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Writes a policy in the notation that [PolicyReader] reads.
+public final class PolicyText {
+
+    private PolicyText() {}
+
+    /// Returns the YAML text of each value that is set, by key.
+    public static Map<String, String> values(OrganizationPolicy policy) {
+        Map<String, String> values = new LinkedHashMap<>();
+        if (!policy.name().isEmpty()) {
+            values.put("name", ScenarioText.quoted(policy.name()));
+        }
+        policy.spareHosts().ifPresent(count -> values.put("spareHosts", count.toString()));
+        policy.headroomPercent().ifPresent(percent -> values.put("headroomPercent", percent.toString()));
+        policy.vcpusPerCore().ifPresent(ratio -> values.put("vcpusPerCore", number(ratio)));
+        if (!policy.allowCloudServices()) {
+            values.put("allowCloudServices", "no");
+        }
+        policy.oldestWindows().ifPresent(version -> values.put("oldestWindows", version.toString()));
+        if (policy.requireSupportedWindows()) {
+            values.put("requireSupportedWindows", "yes");
+        }
+        putList(values, "witnessTypes", policy.witnessTypes());
+        putList(values, "resiliencyTypes", policy.resiliencyTypes());
+        return values;
+    }
+
+    /// Formats a ratio without rounding: `4`, `2.25`.
+    public static String number(double ratio) {
+        return BigDecimal.valueOf(ratio).stripTrailingZeros().toPlainString();
+    }
+
+    private static void putList(Map<String, String> values, String key, List<? extends Enum<?>> types) {
+        if (!types.isEmpty()) {
+            values.put(key, types.stream().map(ScenarioText::camel).collect(Collectors.joining(", ", "[", "]")));
+        }
+    }
+}
