@@ -1,5 +1,7 @@
 package io.faultline.advisor;
 
+import io.faultline.advisor.format.QuantityParser;
+import io.faultline.advisor.format.QuantityText;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.fabric.WindowsVersion;
@@ -7,12 +9,15 @@ import io.faultline.source.ProblemException;
 import io.faultline.source.Quantity;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
+import io.faultline.spaces.MediaType;
 import io.faultline.units.Units;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /// How the value of a [ScenarioField] is read from a scenario file, written to one, and displayed.
@@ -38,7 +43,10 @@ public record FieldType<T>(
         DURATION,
         PROCESSOR,
         PROCESSOR_LIST,
-        PURCHASE_LIST
+        PURCHASE_LIST,
+        PERCENT,
+        /// A size in which 1 TB is 10^12 bytes; TiB and GiB stay binary.
+        DECIMAL_SIZE
     }
 
     private static final long GB = 1L << 30;
@@ -47,15 +55,28 @@ public record FieldType<T>(
     public static final FieldType<Boolean> YES_NO = new FieldType<>(
             Kind.YES_NO, FieldType::readYesOrNo, FieldType::yesOrNo, FieldType::yesOrNo, List.of(true, false));
     public static final FieldType<Long> BANDWIDTH =
-            new FieldType<>(Kind.BANDWIDTH, FieldType::readSpeed, Quantity::printBits, Units::bitRate, List.of());
+            new FieldType<>(Kind.BANDWIDTH, node -> QuantityParser.read(Kind.BANDWIDTH, node).orElse(0L), Quantity::printBits, Units::bitRate, List.of());
     public static final FieldType<Long> WRITE_RATE = new FieldType<>(
             Kind.WRITE_RATE,
-            YamlNode::bytesPerSecond,
-            rate -> Quantity.printDecimal(rate) + "/s",
+            node -> QuantityParser.read(Kind.WRITE_RATE, node).orElse(0L),
+            QuantityText::rate,
             Units::byteRate,
             List.of());
-    public static final FieldType<Duration> DURATION = duration(YamlNode::duration, "");
+    public static final FieldType<Duration> DURATION = duration(FieldType::readDuration, "");
 
+    static final FieldType<Long> DECIMAL_SIZE = new FieldType<>(
+            Kind.DECIMAL_SIZE,
+            node -> readBetween(Kind.DECIMAL_SIZE, node, 1_000_000_000L, 16L << 50, QuantityText::decimalSize),
+            QuantityText::decimalSize,
+            QuantityText::displayDecimalSize,
+            List.of(),
+            "1 GB to 16 PiB");
+    static final FieldType<MediaType> MEDIA = new FieldType<>(
+            Kind.CHOICE,
+            node -> node.isText() && node.text().equalsIgnoreCase("nvme") ? MediaType.SSD : node.oneOf(MediaType.class),
+            ScenarioText::camel,
+            MediaType::toString,
+            List.of(MediaType.values()));
     static final FieldType<WindowsVersion> WINDOWS = new FieldType<>(
             Kind.CHOICE,
             ScenarioReader::windows,
@@ -99,7 +120,7 @@ public record FieldType<T>(
     static FieldType<Integer> count(int least, int most) {
         return new FieldType<>(
                 Kind.COUNT,
-                node -> (int) node.number(least, most),
+                node -> (int) readBetween(Kind.COUNT, node, least, most, String::valueOf),
                 String::valueOf,
                 String::valueOf,
                 List.of(),
@@ -107,16 +128,15 @@ public record FieldType<T>(
     }
 
     static FieldType<Integer> percent(int most) {
-        FieldType<Integer> count = count(0, most);
-        return new FieldType<>(Kind.COUNT, node -> count.parse(node.text().replace("%", "")).orElseGet(() -> count.reader().apply(node)),
-                String::valueOf, percent -> percent + "%", List.of(), count.range());
+        return new FieldType<>(Kind.PERCENT, node -> (int) readBetween(Kind.PERCENT, node, 0, most, String::valueOf),
+                String::valueOf, percent -> percent + "%", List.of(), "0 to " + most + "%");
     }
 
     /// Returns the type of a size from 1 GB to the given number of bytes.
     static FieldType<Long> size(long most) {
         return new FieldType<>(
                 Kind.SIZE,
-                node -> node.bytes(GB, most),
+                node -> readBetween(Kind.SIZE, node, GB, most, bytes -> Quantity.print(bytes)),
                 Quantity::printDecimal,
                 Sizes::words,
                 List.of(),
@@ -126,7 +146,7 @@ public record FieldType<T>(
     static FieldType<Duration> duration(Duration most, String suggestion) {
         return duration(
                 node -> {
-                    Duration value = node.duration();
+                    Duration value = readDuration(node);
                     if (value.compareTo(most) > 0) {
                         node.report(
                                 node.path() + " '" + node.text() + "' is longer than " + Quantity.print(most) + ".",
@@ -144,7 +164,7 @@ public record FieldType<T>(
 
     static FieldType<Duration> oneOf(List<Duration> permitted) {
         Function<YamlNode, Duration> reader = node -> {
-            Duration value = node.duration();
+            Duration value = readDuration(node);
             if (!permitted.contains(value)) {
                 node.report(
                         node.path() + " '" + node.text() + "' is not a supported value.",
@@ -164,13 +184,18 @@ public record FieldType<T>(
                 List.of(type.getEnumConstants()));
     }
 
-    /// Of several links, such as `2 x 25 GbE`, one counts: see [LinkSizing#ONE_LINK_COUNTS].
-    private static long readSpeed(YamlNode node) {
-        return Optional.of(node)
-                .filter(YamlNode::isText)
-                .flatMap(speed -> Quantity.oneOfSeveralLinks(speed.text()))
-                .flatMap(BANDWIDTH::parse)
-                .orElseGet(node::bitsPerSecond);
+    private static Duration readDuration(YamlNode node) {
+        return Duration.of(QuantityParser.read(Kind.DURATION, node).orElse(0L), ChronoUnit.MICROS);
+    }
+
+    private static long readBetween(Kind kind, YamlNode node, long least, long most, LongFunction<String> limit) {
+        long value = QuantityParser.read(kind, node).orElse(least);
+        if (value < least || value > most) {
+            node.report(
+                    node.path() + " '" + node.text() + "' is not between " + limit.apply(least) + " and " + limit.apply(most) + ".",
+                    "Check the value and its unit.");
+        }
+        return value;
     }
 
     private static String yesOrNo(boolean yes) {

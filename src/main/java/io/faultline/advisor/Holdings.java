@@ -18,6 +18,9 @@ public final class Holdings {
     public static final Holdings UNKNOWN =
             new Holdings(new Object[ScenarioField.all().size()]);
 
+    /// What a new scenario starts with: its drive sizes are decimal.
+    public static final Holdings NEW = UNKNOWN.with(ScenarioField.DECIMAL_DRIVE_SIZES, true);
+
     public static final List<String> KEYS =
             ScenarioField.all().stream().map(ScenarioField::key).toList();
 
@@ -38,12 +41,37 @@ public final class Holdings {
     }
 
     <T> Holdings withParsed(ScenarioField<T> field, Optional<YamlNode> node) {
-        return with(field, ScenarioReader.answer(node, field.type().reader()));
+        return with(field, ScenarioReader.answer(node, typeOf(field).reader()));
     }
 
     @SuppressWarnings("unchecked") // only with(field, value) stores a value, and it is of the field's type
     public <T> Optional<T> get(ScenarioField<T> field) {
         return Optional.ofNullable((T) values[field.index()]);
+    }
+
+    /// Returns how these holdings read and write a field. Values are in bytes whatever the unit of drive sizes is.
+    @SuppressWarnings("unchecked") // drive sizes are of the type Long
+    public <T> FieldType<T> typeOf(ScenarioField<T> field) {
+        return field.isDriveSize() && told(ScenarioField.DECIMAL_DRIVE_SIZES) == Told.YES
+                ? (FieldType<T>) FieldType.DECIMAL_SIZE
+                : field.type();
+    }
+
+    /// Changes `decimalDriveSizes` as an edit of the file would: a `4TB` drive stays `4TB`, and its bytes change.
+    public Holdings withDriveSizesReadAsDecimal(Told decimal) {
+        Holdings changed = with(ScenarioField.DECIMAL_DRIVE_SIZES, decimal);
+        for (var size : List.of(ScenarioField.CAPACITY_DRIVE_SIZE, ScenarioField.CACHE_DRIVE_SIZE)) {
+            changed = changed.stored(size, text(size).flatMap(changed.typeOf(size)::parse).orElse(null));
+        }
+        return changed;
+    }
+
+    /// Returns whether a field is stated and matters. The unit of drive sizes matters only with a drive size.
+    public boolean isRelevant(ScenarioField<?> field) {
+        return has(field)
+                && (!field.equals(ScenarioField.DECIMAL_DRIVE_SIZES)
+                        || has(ScenarioField.CAPACITY_DRIVE_SIZE)
+                        || has(ScenarioField.CACHE_DRIVE_SIZE));
     }
 
     public boolean has(ScenarioField<?> field) {
@@ -60,12 +88,12 @@ public final class Holdings {
 
     /// Returns a value with its unit, for people.
     public <T> Optional<String> display(ScenarioField<T> field) {
-        return get(field).map(field.type().formatter());
+        return get(field).map(typeOf(field).formatter());
     }
 
     /// Returns a value as a scenario file writes it.
     public <T> Optional<String> text(ScenarioField<T> field) {
-        return get(field).map(field.type().writer());
+        return get(field).map(typeOf(field).writer());
     }
 
     public <T> Holdings with(ScenarioField<T> field, T value) {

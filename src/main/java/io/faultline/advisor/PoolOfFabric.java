@@ -24,6 +24,7 @@ final class PoolOfFabric {
                 .mapToLong(disk -> state.volume(disk.volume()).sizeBytes())
                 .sum();
         return Holdings.UNKNOWN
+                .with(ScenarioField.DECIMAL_DRIVE_SIZES, false)
                 .with(ScenarioField.CAPACITY_DRIVES, perServer(drives, capacity))
                 .with(
                         ScenarioField.CAPACITY_DRIVE_SIZE,

@@ -183,6 +183,10 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Boolean> LOCAL_DRIVES =
             field("localDrives", Group.STORAGE, "Local drives in every host", FieldType.YES_NO);
 
+    /// Precedes the drive sizes, because it determines how they are read.
+    public static final ScenarioField<Boolean> DECIMAL_DRIVE_SIZES = field(
+            "decimalDriveSizes", Group.POOL, "Drive sizes are decimal, as on data sheets", FieldType.YES_NO);
+
     public static final ScenarioField<Integer> CAPACITY_DRIVES = field(
             "capacityDrives", Group.POOL, "Capacity drives per host", FieldType.count(1, 400), "4, 6, 8, 12, 16, 24");
     public static final ScenarioField<Long> CAPACITY_DRIVE_SIZE = field(
@@ -192,13 +196,11 @@ public final class ScenarioField<T> {
             FieldType.size(LARGEST_TOTAL),
             "1 TB, 2 TB, 4 TB, 8 TB, 16 TB");
     public static final ScenarioField<MediaType> CAPACITY_MEDIA =
-            field("capacityMedia", Group.POOL, "Capacity drive type", FieldType.oneOf(MediaType.class));
+            field("capacityMedia", Group.POOL, "Capacity drive type", FieldType.MEDIA);
     public static final ScenarioField<Integer> CACHE_DRIVES =
             field("cacheDrives", Group.POOL, "Cache drives per host", FieldType.count(0, 100), "0, 2, 4, 6");
     public static final ScenarioField<Long> CACHE_DRIVE_SIZE =
             field("cacheDriveSize", Group.POOL, "Cache drive size", FieldType.size(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
-    public static final ScenarioField<Boolean> DECIMAL_DRIVE_SIZES = field(
-            "decimalDriveSizes", Group.POOL, "Drive sizes are decimal, as on data sheets", FieldType.YES_NO);
     public static final ScenarioField<Resiliency> RESILIENCY =
             field("resiliency", Group.POOL, "Volume resiliency", FieldType.oneOf(Resiliency.class));
     public static final ScenarioField<Long> USABLE_CAPACITY = field(
@@ -357,6 +359,11 @@ public final class ScenarioField<T> {
 
     public FieldType<T> type() {
         return type;
+    }
+
+    /// Returns whether [#DECIMAL_DRIVE_SIZES] determines the unit of this field.
+    public boolean isDriveSize() {
+        return equals(CAPACITY_DRIVE_SIZE) || equals(CACHE_DRIVE_SIZE);
     }
 
     /// Returns common values, as a user would type them.

@@ -8,6 +8,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "units",
+            "typed",
             "source",
             "ledger",
             "precondition",

@@ -100,7 +100,7 @@ public class Facilitation {
                 .add(
                         owner.id(),
                         requireText(title, "the workshop name", LONGEST_TITLE),
-                        ScenarioText.of(new Scenario("", demands, Holdings.UNKNOWN, List.of())),
+                        ScenarioText.of(new Scenario("", demands, Holdings.NEW, List.of())),
                         BrowserToken.randomText(),
                         store.now());
     }

@@ -212,8 +212,8 @@ public final class RandomScenarios {
         return switch (field.type().kind()) {
             case YES_NO -> random.nextInt(6) > 0 != RARELY_TRUE.contains(field) ? "yes" : "no";
             case CHOICE -> choice(field);
-            case COUNT -> String.valueOf(random.nextInt(1, 9));
-            case SIZE -> random.nextInt(1, 9) + "TB";
+            case COUNT, PERCENT -> String.valueOf(random.nextInt(1, 9));
+            case SIZE, DECIMAL_SIZE -> random.nextInt(1, 9) + "TB";
             case BANDWIDTH -> random.nextInt(1, 11) + "Gbit/s";
             case WRITE_RATE -> random.nextInt(1, 100) + "MB/s";
             case DURATION -> random.nextInt(1, 25) + "h";

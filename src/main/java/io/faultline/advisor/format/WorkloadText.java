@@ -26,7 +26,7 @@ final class WorkloadText {
                         .map(kind -> kind.oneOf(Workload.Kind.class))
                         .orElse(Workload.Kind.OTHER),
                 node.optional("needs").map(ScenarioReader::demands).orElse(Map.of()),
-                ScenarioReader.answer(node.optional("writes"), YamlNode::bytesPerSecond),
+                ScenarioReader.answer(node.optional("writes"), FieldType.WRITE_RATE.reader()),
                 ScenarioReader.answer(
                         node.optional("memory"), ScenarioField.VM_MEMORY.type().reader()),
                 ScenarioReader.answer(

@@ -67,7 +67,7 @@ final class MissingValuesForm extends Div {
                     .filter(field -> given.has(field) || !COUNTED.contains(field))
                     .toList();
             var details = new NativeDetails(group.title(), grid(others));
-            details.setOpen(others.stream().anyMatch(given::has));
+            details.setOpen(others.stream().anyMatch(given::isRelevant));
             optional.add(details);
         }
         fields.add(grid(asked), new NativeDetails("More values", optional));
@@ -92,8 +92,9 @@ final class MissingValuesForm extends Div {
                 "Saved.",
                 () -> context.editScenario(scenario -> {
                     Holdings have = scenario.have();
-                    for (ScenarioInput input : inputs.values()) {
-                        have = input.applyTo(have);
+                    for (ScenarioField<?> field : ScenarioField.all()) { // the unit of drive sizes comes before them
+                        ScenarioInput input = inputs.get(field);
+                        have = input == null ? have : input.applyTo(have);
                     }
                     shown = have;
                     return scenario.withHoldings(have);

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Scenario;
 import io.faultline.source.Problem;
-import io.faultline.ui.advisor.text.QuantityParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NetworkSpeedTest {
-    private static final QuantityParser<Long> FORM = new QuantityParser<>(FieldType.BANDWIDTH, "X");
 
     private static String file(String have) {
         return "format: faultline/scenario/1\nneeds: {}\nhave:\n  " + have + "\n";
@@ -40,7 +38,7 @@ class NetworkSpeedTest {
 
         assertThat(Scenario.of("s.yaml", file).have().storageNetwork().or(0L)).isEqualTo(megabits * 1_000_000);
         assertThat(ScenarioReader.warnings("s.yaml", file)).hasSize(warnings);
-        assertThat(FORM.parse(text).value()).contains(megabits * 1_000_000);
+        assertThat(QuantityParser.parse(FieldType.BANDWIDTH, text, "X").value()).contains(megabits * 1_000_000);
     }
 
     @ParameterizedTest
@@ -49,7 +47,7 @@ class NetworkSpeedTest {
             })
     void anAmbiguousSpeedIsRefused(String text) {
         assertThat(FieldType.BANDWIDTH.parse(text)).isEmpty();
-        assertThat(FORM.parse(text).fault()).isPresent();
+        assertThat(QuantityParser.parse(FieldType.BANDWIDTH, text, "X").fault()).isPresent();
     }
 
     @Test

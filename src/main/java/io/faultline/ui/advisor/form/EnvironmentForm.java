@@ -66,7 +66,7 @@ final class EnvironmentForm extends Div {
                 .filter(field -> field.group() == group && !inputs.containsKey(field))
                 .toList();
         var details = new NativeDetails(group.title(), grid(fields));
-        details.setOpen(fields.stream().anyMatch(initial::has));
+        details.setOpen(fields.stream().anyMatch(initial::isRelevant));
         return details;
     }
 

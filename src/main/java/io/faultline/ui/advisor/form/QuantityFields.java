@@ -4,9 +4,9 @@ import io.faultline.advisor.Answer;
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.format.QuantityParser;
 import io.faultline.source.Quantity;
 import io.faultline.ui.advisor.text.QuantityFormat;
-import io.faultline.ui.advisor.text.QuantityParser;
 import io.faultline.ui.field.SuggestionField;
 import java.util.List;
 
@@ -28,7 +28,7 @@ public final class QuantityFields {
         String example = suggestions.get(suggestions.size() / 2);
         var field = new SuggestionField<T>(
                 label,
-                new QuantityParser<>(type, example)::parse,
+                text -> QuantityParser.parse(type, text, example),
                 value -> QuantityFormat.format(type, value),
                 suggestions);
         field.setId(id);

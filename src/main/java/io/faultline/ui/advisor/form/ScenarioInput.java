@@ -3,6 +3,10 @@ package io.faultline.ui.advisor.form;
 import com.vaadin.flow.component.Component;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.format.QuantityParser;
+import io.faultline.typed.Typed;
+import io.faultline.ui.advisor.text.QuantityFormat;
+import io.faultline.ui.field.SuggestionField;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -16,7 +20,8 @@ public record ScenarioInput(Component component, UnaryOperator<Holdings> writer,
         return switch (field.type().kind()) {
             case YES_NO -> yesOrNo(cast(field), initial);
             case CHOICE -> choice(field, initial);
-            case COUNT, SIZE, BANDWIDTH, WRITE_RATE, DURATION -> quantity(field, initial);
+            case SIZE, DECIMAL_SIZE -> field.isDriveSize() ? driveSize(cast(field), initial) : quantity(field, initial);
+            case COUNT, PERCENT, BANDWIDTH, WRITE_RATE, DURATION -> quantity(field, initial);
             case PROCESSOR -> ProcessorInputs.single(cast(field), initial);
             case PROCESSOR_LIST -> ProcessorInputs.list(cast(field), initial);
             case PURCHASE_LIST -> PurchasesInput.of(cast(field), initial);
@@ -35,7 +40,9 @@ public record ScenarioInput(Component component, UnaryOperator<Holdings> writer,
         var buttons = new Tell(field.key(), field.label(), initial.told(field));
         return new ScenarioInput(
                 buttons,
-                holdings -> holdings.with(field, buttons.getValue()),
+                holdings -> field.equals(ScenarioField.DECIMAL_DRIVE_SIZES)
+                        ? holdings.withDriveSizesReadAsDecimal(buttons.getValue())
+                        : holdings.with(field, buttons.getValue()),
                 listener -> buttons.addValueChangeListener(_ -> listener.run()));
     }
 
@@ -56,6 +63,28 @@ public record ScenarioInput(Component component, UnaryOperator<Holdings> writer,
         var input = QuantityFields.of(field.key(), field.label(), field, initial.answer(field));
         return new ScenarioInput(
                 input, holdings -> holdings.with(field, QuantityFields.value(input)), input::addCommitListener);
+    }
+
+    /// Keeps the text as it was typed, because another input determines whether its unit is decimal.
+    private static ScenarioInput driveSize(ScenarioField<Long> field, Holdings initial) {
+        String example = "3.84 TB";
+        var input = new SuggestionField<String>(
+                field.label(),
+                text -> QuantityParser.parse(field.type(), text, example)
+                        .then(_ -> QuantityParser.parse(Holdings.NEW.typeOf(field), text, example))
+                        .then(_ -> new Typed.Read<>(text)),
+                String::strip,
+                field.suggestions());
+        input.setId(field.key());
+        input.setPlaceholder("e.g. " + example);
+        input.show(initial.get(field).map(bytes -> QuantityFormat.format(initial.typeOf(field), bytes)));
+        return new ScenarioInput(
+                input,
+                holdings -> QuantityParser.parse(holdings.typeOf(field), input.getValue(), example)
+                        .value()
+                        .map(bytes -> holdings.with(field, bytes))
+                        .orElseGet(() -> holdings.without(field)),
+                input::addCommitListener);
     }
 
     @SuppressWarnings("unchecked") // a field's kind determines the type of its value

@@ -1,6 +1,7 @@
 package io.faultline.ui.advisor.link;
 
 import com.vaadin.flow.router.QueryParameters;
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -87,7 +88,7 @@ public sealed interface Asking {
     }
 
     private static Scenario blank() {
-        return Scenario.of("the form", "format: faultline/scenario/1\nneeds: {}\n");
+        return Scenario.of("the form", "format: faultline/scenario/1\nneeds: {}\n").withHoldings(Holdings.NEW);
     }
 
     private static ProblemException unknown(String key) {

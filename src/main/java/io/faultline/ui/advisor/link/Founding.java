@@ -1,5 +1,6 @@
 package io.faultline.ui.advisor.link;
 
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
 import java.util.Arrays;
 import java.util.Locale;
@@ -30,7 +31,7 @@ public enum Founding {
             needs: { noExternalSan: yes }
             have:
               { windows: 2025, hosts: 2, datacenterEdition: yes, localDrives: yes, storageNetwork: 10Gbit/s,
-                capacityDrives: 4, capacityDriveSize: 4TB, usableCapacity: 10TB }""", """
+                decimalDriveSizes: yes, capacityDrives: 4, capacityDriveSize: 4TB, usableCapacity: 10TB }""", """
             <rect class="f" x="3" y="4" width="46" height="50" rx="2"/><rect class="f" x="63" y="4" width="46" height="50" rx="2"/>
             <path class="b" d="M9 32h9v16H9zM22 32h9v16h-9zM69 32h9v16h-9zM82 32h9v16h-9z"/><path class="o" d="M35 32h9v16h-9zM95 32h9v16h-9z"/>
             <path class="l" d="M49 18h14M49 23h14"/>"""),
@@ -98,7 +99,8 @@ public enum Founding {
     }
 
     public Scenario scenario() {
-        return Scenario.of(key(), "format: faultline/scenario/1\nname: '" + title + "'\n" + facts + "\n");
+        Scenario scenario = Scenario.of(key(), "format: faultline/scenario/1\nname: '" + title + "'\n" + facts + "\n");
+        return scenario.withHoldings(Holdings.NEW.overriddenBy(scenario.have()));
     }
 
     public String svg() {

@@ -47,7 +47,8 @@ public record Asked(List<Row> rows) {
 
     private static <T> Row row(ScenarioField<T> field, Holdings have) {
         String answer = have.get(field)
-                .map(value -> QuantityFormat.format(field.type(), value))
+                .filter(_ -> have.isRelevant(field))
+                .map(value -> QuantityFormat.format(have.typeOf(field), value))
                 .orElse("");
         return new Row(field.key(), field.label(), answer);
     }

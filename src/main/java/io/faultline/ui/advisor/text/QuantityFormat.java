@@ -2,6 +2,8 @@ package io.faultline.ui.advisor.text;
 
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Times;
+import io.faultline.advisor.format.QuantityParser;
+import io.faultline.advisor.format.QuantityText;
 import io.faultline.typed.Writing;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -48,11 +50,22 @@ public final class QuantityFormat {
         return switch (type.kind()) {
             case SIZE -> shortest((Long) value, SIZES, "0 GB");
             case BANDWIDTH -> shortest((Long) value, LINK_SPEEDS, "0 Mbit/s");
-            case WRITE_RATE -> shortest((Long) value, WRITE_RATES, "0 MB/s");
+            case DECIMAL_SIZE -> spaced(QuantityText.decimalSize((Long) value));
+            case WRITE_RATE -> rate((Long) value);
             case DURATION -> duration((Duration) value);
-            case COUNT, YES_NO, CHOICE, PROCESSOR, PROCESSOR_LIST, PURCHASE_LIST ->
+            case COUNT, PERCENT, YES_NO, CHOICE, PROCESSOR, PROCESSOR_LIST, PURCHASE_LIST ->
                 type.formatter().apply(value);
         };
+    }
+
+    private static String rate(long bytesPerSecond) {
+        String text = QuantityText.rate(bytesPerSecond);
+        return text.endsWith("/s") ? shortest(bytesPerSecond, WRITE_RATES, "0 MB/s") : spaced(text);
+    }
+
+    private static String spaced(String fileText) {
+        String[] parts = fileText.split("(?=\\p{L})", 2);
+        return NUMBERS.shown(new BigDecimal(parts[0])) + " " + parts[1];
     }
 
     static String duration(Duration value) {

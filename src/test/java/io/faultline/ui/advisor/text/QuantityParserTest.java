@@ -3,7 +3,9 @@ package io.faultline.ui.advisor.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.FieldType;
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.format.QuantityParser;
 import io.faultline.typed.Typed;
 import java.time.Duration;
 import java.util.Random;
@@ -39,6 +41,9 @@ class QuantityParserTest {
             writes       | 12 MB/s             | 12MB/s            | 12 MB/s
             writes       | 12 MBps             | 12MB/s            | 12 MB/s
             writes       | 80 Mb/s             | 10000000B/s       | 80 Mbit/s
+            averageWrites| 500 GB per day      | 6213784B/s        | 500 GB/day
+            restoreRate  | 2TB/h               | 610839793B/s      | 2 TB/h
+            growthPercent| 20 %                | 20                | 20%
             writes       | 0                   | 0B/s              | 0 MB/s
             """)
     void readsAFigureWithItsUnit(String key, String typed, String inFile, String shown) {
@@ -67,17 +72,20 @@ class QuantityParserTest {
             vmMemory     | 1 TB 512 GB                | is not a size
             betweenSites | 500 MB/s                   | is in bytes
             betweenSites | 500 GB                     | is not a link speed
+            writes       | 500 Gb/day                 | is ambiguous. Enter GB/day for bytes
+            growthPercent| 0.2                        | is not a whole percentage
+            hosts        | 5%                         | is not a whole number
             writes       | 80 mb/s                    | is ambiguous. Enter MB/s for bytes or Mbit/s for bits
             """)
     void quotesWhatItCannotReadAndSaysWhy(String key, String typed, String problem) {
         var type = ScenarioField.findByKey(key).orElseThrow().type();
-        assertThat(new QuantityParser<>(type, "X").parse(typed).fault().orElseThrow())
+        assertThat(QuantityParser.parse(type, typed, "X").fault().orElseThrow())
                 .startsWith("“" + typed + "” " + problem);
     }
 
     @Test
     void blankTextIsUnknown() {
-        assertThat(new QuantityParser<>(FieldType.DURATION, "").parse(" \u00a0"))
+        assertThat(QuantityParser.parse(FieldType.DURATION, " \u00a0", ""))
                 .isInstanceOf(Typed.Blank.class);
     }
 
@@ -85,7 +93,7 @@ class QuantityParserTest {
     void everySuggestionIsValid() {
         for (ScenarioField<?> field : ScenarioField.all()) {
             for (String suggestion : field.suggestions()) {
-                assertThat(new QuantityParser<>(field.type(), "").parse(suggestion))
+                assertThat(QuantityParser.parse(field.type(), suggestion, ""))
                         .as("%s: %s", field, suggestion)
                         .isInstanceOf(Typed.Read.class);
             }
@@ -98,6 +106,7 @@ class QuantityParserTest {
         for (int i = 0; i < 300; i++) {
             long value = random.nextLong(1L << random.nextInt(1, 49));
             assertRoundTrip(ScenarioField.VM_STORAGE.type(), (1L << 30) + 31 * value);
+            assertRoundTrip(Holdings.NEW.typeOf(ScenarioField.CACHE_DRIVE_SIZE), (1L << 30) + value);
             assertRoundTrip(FieldType.BANDWIDTH, value);
             assertRoundTrip(FieldType.WRITE_RATE, value);
             assertRoundTrip(FieldType.DURATION, Duration.ofNanos(value * 1_000));
@@ -106,12 +115,13 @@ class QuantityParserTest {
 
     private static <T> void assertReads(FieldType<T> type, String typed, String inFile, String shown) {
         T expected = type.parse(inFile).orElseThrow();
-        assertThat(new QuantityParser<>(type, "").parse(typed)).isEqualTo(new Typed.Read<>(expected));
+        assertThat(QuantityParser.parse(type, typed, "")).isEqualTo(new Typed.Read<>(expected));
         assertThat(QuantityFormat.format(type, expected)).isEqualTo(shown);
     }
 
     private static <T> void assertRoundTrip(FieldType<T> type, T value) {
+        assertThat(type.parse(type.writer().apply(value))).contains(value);
         String shown = QuantityFormat.format(type, value);
-        assertThat(new QuantityParser<>(type, "").parse(shown)).as(shown).isEqualTo(new Typed.Read<>(value));
+        assertThat(QuantityParser.parse(type, shown, "")).as(shown).isEqualTo(new Typed.Read<>(value));
     }
 }
