@@ -8,3 +8,4 @@ have:
   sharedStorage: yes
   spareMemoryForOneHost: yes
   witness: yes
+  decimalDriveSizes: yes

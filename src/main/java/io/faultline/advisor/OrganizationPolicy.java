@@ -5,10 +5,12 @@ import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.spaces.Resiliency;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The limits that an organization sets for every design. A policy is data, which the design rules read.
 ///
@@ -41,6 +43,29 @@ public record OrganizationPolicy(
     public OrganizationPolicy withName(String other) {
         return new OrganizationPolicy(other, spareHosts, headroomPercent, vcpusPerCore, allowCloudServices,
                 oldestWindows, requireSupportedWindows, witnessTypes, resiliencyTypes);
+    }
+
+    /// Returns the stricter of each pair of values. Where two lists have no type in common, this policy's list applies.
+    public OrganizationPolicy tightenedBy(OrganizationPolicy other) {
+        return new OrganizationPolicy(
+                name,
+                both(spareHosts, other.spareHosts).max(Comparator.naturalOrder()),
+                both(headroomPercent, other.headroomPercent).max(Comparator.naturalOrder()),
+                both(vcpusPerCore, other.vcpusPerCore).min(Comparator.naturalOrder()),
+                allowCloudServices && other.allowCloudServices,
+                both(oldestWindows, other.oldestWindows).max(Comparator.naturalOrder()),
+                requireSupportedWindows || other.requireSupportedWindows,
+                narrowed(witnessTypes, other.witnessTypes),
+                narrowed(resiliencyTypes, other.resiliencyTypes));
+    }
+
+    private static <T> Stream<T> both(Optional<T> first, Optional<T> second) {
+        return Stream.concat(first.stream(), second.stream());
+    }
+
+    private static <T> List<T> narrowed(List<T> allowed, List<T> other) {
+        List<T> common = other.stream().filter(type -> allowed.isEmpty() || allowed.contains(type)).toList();
+        return common.isEmpty() ? allowed : common;
     }
 
     /// Returns a short phrase for each value that is set, such as `N+2` and `no cloud services`.

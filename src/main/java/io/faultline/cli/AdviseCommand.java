@@ -4,6 +4,7 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.format.IsoDate;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.assessment.Assessment;
@@ -21,8 +22,12 @@ import io.faultline.report.ReportMarkdown;
 import io.faultline.report.ReportText;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import io.faultline.source.Yaml;
+import io.faultline.source.YamlNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,9 +55,7 @@ final class AdviseCommand implements Callable<Integer> {
         MARKDOWN
     }
 
-    private enum FailOn {
-        NOT_MET
-    }
+    private static final VerdictState[] FAIL_ON = {VerdictState.NOT_MET, VerdictState.UNKNOWN, VerdictState.MET_IF};
 
     @Parameters(
             paramLabel = "FILE",
@@ -89,9 +92,9 @@ final class AdviseCommand implements Callable<Integer> {
 
     @Option(
             names = "--fail-on",
-            paramLabel = "not-met",
-            description = "exit with code 3 if the recommended design, with its required changes, has a verdict of "
-                    + "Not met; Unknown does not fail, and the output is still printed")
+            paramLabel = "VERDICT",
+            description = "not-met, unknown or met-if: exit with code 3 if the recommended design has that verdict "
+                    + "or a worse one; the output is still printed")
     private @Nullable String failOn;
 
     @Option(
@@ -106,6 +109,18 @@ final class AdviseCommand implements Callable<Integer> {
             description = "the cluster of the inventory; default: the one with the most VMs")
     private @Nullable String cluster;
 
+    @Option(
+            names = "--policy",
+            paramLabel = "FILE",
+            description = "the organization's policy, which the scenario can tighten but not loosen")
+    private @Nullable Path policy;
+
+    @Option(
+            names = "--date",
+            paramLabel = "YYYY-MM-DD",
+            description = "the assessment date; default: the scenario's assessmentDate (not with --policy), or today")
+    private @Nullable String date;
+
     private int verdictCode;
 
     @Override
@@ -116,7 +131,7 @@ final class AdviseCommand implements Callable<Integer> {
 
     private void advise() {
         Format output = choice("--format", format, Format.values());
-        boolean failIfNotMet = failOn != null && choice("--fail-on", failOn, FailOn.values()) == FailOn.NOT_MET;
+        Optional<VerdictState> failing = Optional.ofNullable(failOn).map(value -> choice("--fail-on", value, FAIL_ON));
         if (cluster != null && inventory.isEmpty()) {
             throw ProblemException.of(Problem.at("--cluster", 0, cluster, "A cluster is selected from an inventory.")
                     .maybe("Add --inventory FILE."));
@@ -126,14 +141,14 @@ final class AdviseCommand implements Callable<Integer> {
         ScenarioReader.warnings(file.toString(), text).forEach(Answers::warn);
         Advisor advisor = rules == null ? Advisor.shipped() : Advisor.of(RuleLibrary.in(rules));
         ProductLimits limits = advisor.library().limits();
-        Scenario scenario = without(given, advisor.library());
+        Scenario scenario = withOptions(given, Yaml.read(file.toString(), text), advisor.library());
         Optional<InventoryAdvice> imported = inventory.isEmpty()
                 ? Optional.empty()
                 : Optional.of(InventoryAdvice.read(file, scenario, inventory, cluster == null ? "" : cluster, limits));
         Assessor assessor = new Assessor(advisor);
         Assessment calculated =
                 assessor.assess(imported.map(InventoryAdvice::scenario).orElse(scenario));
-        given.warnings().forEach(warning -> Answers.warn(file + ": " + warning));
+        scenario.warnings().forEach(warning -> Answers.warn(file + ": " + warning));
         List<DesignProof> proofs = prove
                 ? calculated.designs().stream()
                         .map(design -> DesignProof.run(design, limits, seed))
@@ -155,8 +170,9 @@ final class AdviseCommand implements Callable<Integer> {
                         .getBytes(StandardCharsets.UTF_8));
         }
         System.out.flush();
-        if (failIfNotMet && assessment.recommended().state() == VerdictState.NOT_MET) {
-            System.err.println("Not met: " + assessment.recommended().count(VerdictState.NOT_MET) + " of "
+        VerdictState worst = assessment.recommended().state();
+        if (failing.isPresent() && worst.compareTo(failing.get()) >= 0) {
+            System.err.println(worst.title() + ": " + assessment.recommended().count(worst) + " of "
                     + assessment.recommended().requirements().size() + " requirements in the recommended design.");
             verdictCode = REQUIREMENT_NOT_MET;
         }
@@ -203,16 +219,25 @@ final class AdviseCommand implements Callable<Integer> {
         return constants[index];
     }
 
-    /// Off by the file or by the command line; a rule that is not there cannot be.
-    private Scenario without(Scenario scenario, RuleLibrary library) {
+    /// Applies `--policy`, `--date` and `--off`.
+    private Scenario withOptions(Scenario given, YamlNode source, RuleLibrary library) {
+        EnforcedPolicy.requireKnownRules(source, library);
         List<String> ids = library.cards().stream().map(RuleCard::id).toList();
-        List<String> all = Stream.concat(scenario.off().stream(), off.stream()).toList();
-        for (String id : all) {
+        for (String id : off) {
             if (!ids.contains(id)) {
-                throw ProblemException.of(
-                        Problem.unknown(off.contains(id) ? "--off" : file.toString(), 0, "The rule", id, ids));
+                throw ProblemException.of(Problem.unknown("--off", 0, "The rule", id, ids));
             }
         }
-        return scenario.withOff(all);
+        Scenario governed = policy == null ? given : EnforcedPolicy.read(policy, library).applyTo(given, source, library);
+        Scenario dated = date == null
+                ? governed.withDefaultDate(LocalDate.now(ZoneId.systemDefault()))
+                : governed.withAssessmentDate(parseDate(date));
+        return dated.withOff(Stream.concat(dated.off().stream(), off.stream()).toList());
+    }
+
+    private static LocalDate parseDate(String text) {
+        return IsoDate.parse(text)
+                .orElseThrow(() -> ProblemException.of(
+                        Problem.at("--date", 0, text, "'" + text + "' is not a date.").maybe(IsoDate.SUGGESTION)));
     }
 }

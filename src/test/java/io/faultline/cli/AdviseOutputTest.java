@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -24,7 +26,7 @@ class AdviseOutputTest {
 
     private Ran advise(String scenario, String... options) throws IOException {
         Path file = Files.writeString(folder.resolve("s.yaml"), "format: faultline/scenario/1\n" + scenario);
-        return Ran.by(Stream.concat(Stream.of("advise", file.toString()), Stream.of(options))
+        return Ran.by(Stream.concat(Stream.of("advise", file.toString(), "--date", "2027-01-15"), Stream.of(options))
                 .toArray(String[]::new));
     }
 
@@ -79,10 +81,23 @@ class AdviseOutputTest {
         assertThat(ran.code()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"yes, met-if, 0", "no, met-if, 3", "no, unknown, 0", "unknown, unknown, 3", "unknown, met-if, 3"})
+    void failOnCoversItsVerdictAndWorseOnes(String secondVolume, String failOn, int code) throws IOException {
+        String scenario = "needs: {storageMoveWithoutDowntime: yes}\nhave: {secondVolume: " + secondVolume + "}";
+        assertThat(advise(scenario, "--fail-on", failOn).code()).isEqualTo(code);
+    }
+
+    @Test
+    void anInventorySuppliesTheVcpusAndKeepsThePolicy() throws IOException {
+        assertThat(withInventory(HOST_FAILURE + "policy: {spareHosts: N+2}", "--format", "markdown").out())
+                .contains("vcpus: 6", "spareHosts: 2", "assessmentDate: 2027-01-15");
+    }
+
     @Test
     void invalidOptionsNameTheFix() throws IOException {
         assertRefused(advise(HOST_FAILURE, "--format", "html"), "Valid values: json, text, markdown.");
-        assertRefused(advise(HOST_FAILURE, "--fail-on", "never"), "Valid values: not-met.");
+        assertRefused(advise(HOST_FAILURE, "--fail-on", "never"), "Valid values: not-met, unknown, met-if.");
         assertRefused(advise(HOST_FAILURE, "--cluster", "Prod"), "Add --inventory FILE.");
         assertRefused(withInventory(HOST_FAILURE, "--cluster", "Prud"), "Did you mean Prod?");
         assertRefused(

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Writes a policy in the notation that [PolicyReader] reads.
+/// Writes a policy in the notation that [OrganizationPolicyReader] reads.
 public final class PolicyText {
 
     private PolicyText() {}

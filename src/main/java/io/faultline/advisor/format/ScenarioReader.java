@@ -103,7 +103,7 @@ public final class ScenarioReader {
                         .orElse(List.of()),
                 ExemptionText.read(root),
                 ActualEnvironment.NONE,
-                root.optional("policy").map(PolicyReader::section).orElse(OrganizationPolicy.NONE),
+                root.optional("policy").map(OrganizationPolicyReader::section).orElse(OrganizationPolicy.NONE),
                 root.optional("assessmentDate").flatMap(IsoDate::read));
     }
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads policy files and the `policy:` section of a scenario.
-public final class PolicyReader {
+public final class OrganizationPolicyReader {
 
     /// The content of a policy file.
     public record PolicyFile(OrganizationPolicy policy, List<RuleExemption> exemptions) {}
@@ -26,7 +26,7 @@ public final class PolicyReader {
     private static final Pattern PERCENT = Pattern.compile("([1-8]?\\d|90) ?%?");
     private static final Pattern RATIO = Pattern.compile("(\\d{1,2}(?:[.,]\\d{1,2})?)(?: ?: ?1)?");
 
-    private PolicyReader() {}
+    private OrganizationPolicyReader() {}
 
     /// Reads a policy file.
     ///
@@ -56,9 +56,9 @@ public final class PolicyReader {
     private static OrganizationPolicy values(YamlNode node) {
         return new OrganizationPolicy(
                 node.optional("name").map(YamlNode::text).orElse("").replaceAll("\\s+", " ").strip(),
-                limit(node, "spareHosts").flatMap(PolicyReader::spareHosts),
-                limit(node, "headroomPercent").flatMap(PolicyReader::headroomPercent),
-                limit(node, "vcpusPerCore").flatMap(PolicyReader::vcpusPerCore),
+                limit(node, "spareHosts").flatMap(OrganizationPolicyReader::spareHosts),
+                limit(node, "headroomPercent").flatMap(OrganizationPolicyReader::headroomPercent),
+                limit(node, "vcpusPerCore").flatMap(OrganizationPolicyReader::vcpusPerCore),
                 limit(node, "allowCloudServices").map(YamlNode::bool).orElse(true),
                 limit(node, "oldestWindows").map(ScenarioReader::windows),
                 limit(node, "requireSupportedWindows").map(YamlNode::bool).orElse(false),
