@@ -7,6 +7,7 @@ import io.faultline.environment.InventoryClusters;
 import io.faultline.inventory.Inventory;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
 /// @param given       the scenario as the facilitator entered it
 /// @param clusters    those of the inventory
 /// @param environment empty without an inventory, or if `problem` says why it cannot be built
+/// @param today       the assessment date, unless the scenario states one
 public record WorkshopInputs(
         int revision,
         Scenario given,
@@ -22,14 +24,15 @@ public record WorkshopInputs(
         Optional<Inventory> inventory,
         List<InventoryClusters.Summary> clusters,
         Optional<Environment> environment,
-        String problem) {
+        String problem,
+        LocalDate today) {
 
-    static WorkshopInputs of(int revision, Scenario given, EnvironmentOptions options, Optional<Inventory> inventory) {
+    static WorkshopInputs of(int revision, Scenario given, EnvironmentOptions options, Optional<Inventory> inventory, LocalDate today) {
         Optional<InventoryClusters> clusters = inventory.map(InventoryClusters::of);
         Optional<Environment> environment = Optional.empty();
         String problem = "";
         try {
-            environment = clusters.map(all -> all.environment(options, given));
+            environment = clusters.map(all -> all.environment(options, given.withDefaultDate(today)));
         } catch (ProblemException invalid) {
             problem = describe(invalid);
         }
@@ -40,7 +43,8 @@ public record WorkshopInputs(
                 inventory,
                 clusters.map(InventoryClusters::summaries).orElse(List.of()),
                 environment,
-                problem);
+                problem,
+                today);
     }
 
     static String describe(ProblemException invalid) {
@@ -50,7 +54,7 @@ public record WorkshopInputs(
 
     /// Returns the scenario that is assessed.
     public Scenario scenario() {
-        return environment.map(Environment::scenario).orElse(given);
+        return environment.map(Environment::scenario).orElseGet(() -> given.withDefaultDate(today));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.inventory.InventoryJson;
 import io.faultline.workshop.WorkshopRepository.Header;
+import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +28,10 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
     }
 
     /// Returns the inputs at the revision of the header or a later one.
-    synchronized WorkshopInputs get(Header workshop) {
-        WorkshopInputs cached = inputs.get(workshop.id());
+    synchronized WorkshopInputs get(Header workshop, LocalDate today) {
+        WorkshopInputs cached = inputs.computeIfPresent(workshop.id(), (_, known) -> known.today().equals(today)
+                ? known
+                : WorkshopInputs.of(known.revision(), known.given(), known.options(), known.inventory(), today));
         if (cached != null && cached.revision() == workshop.revision()) {
             return cached;
         }
@@ -43,7 +46,8 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
                 stored.revision(),
                 Scenario.of("the scenario", stored.scenario()),
                 stored.options(),
-                stored.inventory().map(StoredText::unpack).map(InventoryJson::read));
+                stored.inventory().map(StoredText::unpack).map(InventoryJson::read),
+                today);
         inputs.put(workshop.id(), loaded);
         if (inputs.size() > CAPACITY) {
             inputs.pollFirstEntry();

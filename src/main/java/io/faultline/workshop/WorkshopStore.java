@@ -6,6 +6,8 @@ import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workshop.WorkshopRepository.Header;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -78,7 +80,7 @@ final class WorkshopStore {
 
     /// Returns the inputs at the given revision or a later one.
     WorkshopInputs inputs(Header workshop) {
-        return inputs.get(workshop);
+        return inputs.get(workshop, LocalDate.ofInstant(now(), ZoneId.systemDefault()));
     }
 
     void forget(WorkshopId id) {

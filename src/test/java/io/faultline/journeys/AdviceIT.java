@@ -142,6 +142,7 @@ class AdviceIT extends Journey {
         open("/advisor?case=host-failure");
         design().getByText("FC-040").click();
         button("Disable this rule").click();
+        button("Disable rule").click();
         assertThat(design()).containsText("Disabled rules");
         assertThat(design())
                 .containsText(

@@ -48,6 +48,7 @@ class AdvisorFormIT extends Journey {
                         "expected",
                         HEADER + "needs: { siteDisaster: { rpo: 10m, rto: 2h } }\n"
                                 + "have: { hosts: 5, secondSite: yes, secondSiteHosts: 2, vmCount: 140,"
+                                + " decimalDriveSizes: yes,"
                                 + " betweenSites: 500Mbit/s, processors: '" + XEON + "' }"),
                 Scenario.of("saved", Files.readString(download.path())));
         button("Get recommendation").click();

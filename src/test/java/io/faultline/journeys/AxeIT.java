@@ -57,6 +57,7 @@ class AxeIT extends Journey {
         page.getByText("Disable this rule").waitFor();
         inBothLights("a rule over an answer");
         page.getByText("Disable this rule").click();
+        JoinIT.button(page, "Disable rule").click();
         page.getByText("Disabled rules").waitFor();
         JoinIT.button(page, "Projector mode").click();
         inBothLights("an answer without a rule, for a room");

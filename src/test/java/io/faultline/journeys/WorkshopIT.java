@@ -101,7 +101,7 @@ class WorkshopIT extends Journey {
         return path;
     }
 
-    private static void join(Page person, String invitation, String name) {
+    static void join(Page person, String invitation, String name) {
         person.navigate(invitation);
         person.getByLabel("Your name").fill(name);
         JoinIT.button(person, "Join").click();
@@ -176,7 +176,7 @@ class WorkshopIT extends Journey {
     }
 
     /// Writes an RVTools export of 3 hosts, 23 running VMs and one that is off.
-    private static Path workbook(Path folder) throws IOException {
+    static Path workbook(Path folder) throws IOException {
         Path file = folder.resolve("export.xlsx");
         try (var out = Files.newOutputStream(file);
                 var workbook = new Workbook(out, "Test", "1.0")) {

@@ -13,6 +13,7 @@ import io.faultline.account.PersonId;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import io.faultline.course.store.GuestTables;
@@ -52,6 +53,18 @@ class WorkshopsTest {
     @AfterEach
     void signOut() {
         accounts.actAsNobody();
+    }
+
+    @Test
+    void anExceptionExpiresWithoutAnEdit() {
+        var today = services.workshops.inputs(id, ann).scenario().assessmentDate();
+        facilitation.editScenario(id, given -> given.withExemptions(List.of(new RuleExemption("FC-040", "", today))));
+        assertThat(services.workshops.inputs(id, ann).scenario().off()).containsExactly("FC-040");
+
+        accounts.clock.pass(Duration.ofDays(2));
+
+        assertThat(services.workshops.inputs(id, ann).scenario().off()).isEmpty();
+        assertThat(services.workshops.inputs(id, ann).given().assessmentDate()).isEmpty();
     }
 
     @Test

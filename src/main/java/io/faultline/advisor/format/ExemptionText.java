@@ -8,10 +8,16 @@ import java.util.List;
 /// Reads and writes the `off:` list of scenarios and policy files.
 final class ExemptionText {
 
+    private static final int MOST_ENTRIES = 1_000;
+
     private ExemptionText() {}
 
     static List<RuleExemption> read(YamlNode root) {
-        return root.optional("off").stream().flatMap(off -> off.list().stream()).map(ExemptionText::entry).toList();
+        List<YamlNode> entries = root.optional("off").map(YamlNode::list).orElse(List.of());
+        if (entries.size() > MOST_ENTRIES) {
+            root.required("off").report("off has " + entries.size() + " entries.", "List at most " + MOST_ENTRIES + " rules.");
+        }
+        return entries.stream().map(ExemptionText::entry).toList();
     }
 
     private static RuleExemption entry(YamlNode node) {

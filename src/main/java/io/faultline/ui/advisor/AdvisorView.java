@@ -24,11 +24,13 @@ import io.faultline.ui.advisor.link.ScenarioLink;
 import io.faultline.ui.advisor.simulation.RunPlayer;
 import io.faultline.ui.exam.ScenarioExamBanners;
 import io.faultline.ui.shell.HasHead;
+import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.workbench.Errands;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
+import java.time.InstantSource;
 import java.util.List;
 
 /// A scenario in, an answer out. The address carries all of it, so that it can be reloaded and shared.
@@ -43,6 +45,7 @@ public class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicT
     private final Errands errands;
     private final RunPlayer player;
     private final Visitor visitor;
+    private final InstantSource clock;
     private final ScenarioExamBanners banners;
     private final Projector projector = new Projector();
     private final Anchor give = new Anchor("", "Assign to a class");
@@ -54,12 +57,14 @@ public class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicT
             Errands errands,
             Workbench workbench,
             Visitor visitor,
+            InstantSource clock,
             ScenarioExamBanners banners) {
         this.banners = banners;
         this.advisors = advisors;
         this.queue = queue;
         this.errands = errands;
         this.visitor = visitor;
+        this.clock = clock;
         give.addClassName("btn");
         this.player = new RunPlayer(workbench, visitor);
         addClassName("advisor");
@@ -87,6 +92,7 @@ public class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicT
 
     private void show(Asking asking) {
         removeAll();
+        Pieces.scrollToTop(this);
         banners.addTo(this);
         title = "Advisor";
         projector.setVisible(false);
@@ -110,8 +116,9 @@ public class AdvisorView extends Div implements BeforeEnterObserver, HasDynamicT
     private void answer(Asking.Answered asked) {
         var scenario = asked.scenario();
         title = scenario.name().isEmpty() ? "Recommendation" : scenario.name();
+        var today = LocalTimes.ofBrowser().local(clock.instant()).toLocalDate();
         var services =
-                new AnswerBody.Services(advisors.current(), queue, errands, player, this::ask, AdvisorView::edit);
+                new AnswerBody.Services(advisors.current(), queue, errands, player, this::ask, AdvisorView::edit, today);
         add(new AnswerPage(asked, services, shown -> give.setHref("/give?s=" + ScenarioLink.of(shown))));
         give.setVisible(visitor.teaches());
         projector.setVisible(true);

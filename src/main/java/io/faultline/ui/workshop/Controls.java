@@ -85,11 +85,6 @@ final class Controls {
         return region;
     }
 
-    /// A view that stays on the screen while its address changes would otherwise keep its scroll position.
-    static void scrollToTop(Component view) {
-        view.getElement().executeJs("this.closest('main')?.scrollTo(0, 0); window.scrollTo(0, 0)");
-    }
-
     static String count(long count, String noun) {
         return Units.count(count) + " " + noun + (count == 1 ? "" : "s");
     }

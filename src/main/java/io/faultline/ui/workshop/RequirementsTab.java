@@ -22,6 +22,7 @@ final class RequirementsTab extends Div implements LivePart {
 
     private final WorkshopContext context;
     private final Div general = new Div();
+    private final PolicyPane policy;
     private final TierList tiers;
     private final TierAssignment assignment;
     private Map<Need, Demand> shown = Map.of();
@@ -30,7 +31,8 @@ final class RequirementsTab extends Div implements LivePart {
         this.context = context;
         tiers = new TierList(context);
         assignment = new TierAssignment(context);
-        add(general, tiers, assignment);
+        policy = new PolicyPane(context);
+        add(general, policy, tiers, assignment);
     }
 
     @Override
@@ -38,6 +40,8 @@ final class RequirementsTab extends Div implements LivePart {
         boolean imported = inputs.environment().isPresent();
         tiers.setVisible(imported || !context.facilitating());
         tiers.show(inputs);
+        policy.setVisible(tiers.isVisible()); // otherwise the scenario form includes the policy
+        policy.show(inputs.given());
         assignment.setVisible(imported);
         inputs.environment().ifPresent(environment -> assignment.show(environment, inputs.given()));
         if (!context.facilitating()) {

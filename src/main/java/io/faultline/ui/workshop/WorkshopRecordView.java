@@ -51,7 +51,7 @@ class WorkshopRecordView extends Div implements BeforeEnterObserver {
         WorkshopId id = found.orElseThrow();
         var back = new Anchor("/" + WorkshopTab.DECISION.path(id), "‹ Back to the workshop");
         add(Pieces.div("workshop-back", back, Pieces.span("tag", "Version " + version)), new ReportPane(report.get()));
-        Controls.scrollToTop(this);
+        Pieces.scrollToTop(this);
         SerializableRunnable check = () -> {
             if (services.workshops()
                     .find(id, browser)

@@ -67,7 +67,7 @@ class WorkshopView extends Div implements BeforeEnterObserver {
         add(Pieces.div("workshop-head", title, role), tabs(workshop.id(), tab));
         addPart(new InjectedFailurePane(opened));
         addTab(tab, opened);
-        Controls.scrollToTop(this);
+        Pieces.scrollToTop(this);
         UI ui = event.getUI();
         unsubscribe = services.changes().subscribe(workshop.id(), ui.accessLater(() -> refresh(ui), () -> {}));
         refresh(ui);

@@ -25,6 +25,8 @@ import java.util.Optional;
 
 /// Opens advisor pages on a queue whose background work the test runs itself.
 public final class AnswerFixture {
+    public static final LocalDate TODAY = LocalDate.of(2027, 1, 15);
+
     private final Deque<Errands.Steps> work = new ArrayDeque<>();
     private final AnalysisQueue queue = new AnalysisQueue(work::add);
     private final List<Scenario> asked = new ArrayList<>();
@@ -55,13 +57,13 @@ public final class AnswerFixture {
     }
 
     public AnalysisQueue.Job open(Scenario scenario) {
-        return queue.open(Advisor.shipped(), scenario);
+        return queue.open(Advisor.shipped(), scenario.withDefaultDate(TODAY));
     }
 
     /// Returns the services of a page, without those for failure tests and replay, which the journeys cover.
     @SuppressWarnings("NullAway")
     public AnswerBody.Services services() {
-        return new AnswerBody.Services(Advisor.shipped(), queue, null, null, asked::add, asked::add);
+        return new AnswerBody.Services(Advisor.shipped(), queue, null, null, asked::add, asked::add, TODAY);
     }
 
     /// Returns the scenarios that pages asked to open or to edit.

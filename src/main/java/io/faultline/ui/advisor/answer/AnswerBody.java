@@ -20,6 +20,7 @@ import io.faultline.ui.advisor.simulation.RunPlayer;
 import io.faultline.ui.advisor.simulation.SimulationStatus;
 import io.faultline.ui.report.SaveMarkdown;
 import io.faultline.workbench.Errands;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,13 +33,15 @@ public final class AnswerBody extends Div {
     ///
     /// @param ask  opens the answer to another scenario at a new address
     /// @param edit opens the form with a scenario
+    /// @param today the assessment date of a scenario that states none
     public record Services(
             Advisor advisor,
             AnalysisQueue queue,
             Errands errands,
             RunPlayer player,
             Consumer<Scenario> ask,
-            Consumer<Scenario> edit) {}
+            Consumer<Scenario> edit,
+            LocalDate today) {}
 
     private final Services services;
     private final Consumer<Map<String, List<String>>> mark;
@@ -62,7 +65,7 @@ public final class AnswerBody extends Div {
         this.services = services;
         this.mark = mark;
         Scenario scenario = asked.scenario();
-        AnalysisQueue.Job job = services.queue().open(services.advisor(), scenario);
+        AnalysisQueue.Job job = services.queue().open(services.advisor(), scenario.withDefaultDate(services.today()));
         selection = DesignSelection.of(job.analysis(), asked);
         Runnable edit = () -> services.edit().accept(scenario);
         NativeButton editButton = new NativeButton("Edit scenario", _ -> edit.run());
@@ -76,7 +79,7 @@ public final class AnswerBody extends Div {
                 save,
                 new ShareButton("recommendation"));
         comparison = new DesignComparison(job.analysis().designs(), this::select);
-        sensitivity = new SensitivityPane(follow);
+        sensitivity = new SensitivityPane(changed -> follow.accept(selection.withGivenDate(changed)));
         if (selection.design().requirements().isEmpty()) {
             add(Pieces.div(
                     "summary",
@@ -116,7 +119,19 @@ public final class AnswerBody extends Div {
         details.add(new AnswerPane(
                 selection.design(),
                 services,
-                off -> services.ask().accept(selection.scenario().withOff(off))));
+                this::setDisabledRules));
+    }
+
+    /// Enables rules at once, and asks for the details of an exception before it disables one.
+    private void setDisabledRules(List<String> ids) {
+        Scenario assessed = selection.scenario();
+        ids.stream()
+                .filter(id -> !assessed.off().contains(id))
+                .findFirst()
+                .ifPresentOrElse(
+                        id -> new ExemptionDialog(id, selection.withGivenDate(assessed),
+                                assessed.assessmentDate().orElseThrow(), services.ask()).open(),
+                        () -> services.ask().accept(selection.withGivenDate(assessed.withOff(ids))));
     }
 
     /// Redraws only what the simulation has changed, so that focus and open dialogs stay.

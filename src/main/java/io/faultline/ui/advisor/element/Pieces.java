@@ -61,4 +61,9 @@ public final class Pieces {
         }
         return paragraph;
     }
+
+    /// A view that stays on the screen while its address changes would otherwise keep its scroll position.
+    public static void scrollToTop(Component view) {
+        view.getElement().executeJs("this.closest('main')?.scrollTo(0, 0); window.scrollTo(0, 0)");
+    }
 }

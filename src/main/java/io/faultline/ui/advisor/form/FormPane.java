@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// The scenario form: requirements, environment and workloads.
+/// The scenario form: requirements, environment, workloads and policy.
 public final class FormPane extends Div {
 
     private static final int LONGEST_NAME = 60;
@@ -35,7 +35,7 @@ public final class FormPane extends Div {
 
     /// The inputs for one scenario; opening a file replaces them.
     private record Inputs(
-            List<NeedRow> needs, EnvironmentForm environment, WorkloadsForm workloads, List<String> off) {}
+            List<NeedRow> needs, EnvironmentForm environment, WorkloadsForm workloads, PolicyForm policy) {}
 
     public FormPane(Scenario scenario, Consumer<Scenario> answered) {
         this.answered = answered;
@@ -72,6 +72,7 @@ public final class FormPane extends Div {
         var needs = scenario.demands().values().stream().map(NeedRow::new).toList();
         var environment = new EnvironmentForm(scenario.have());
         var workloads = new WorkloadsForm(scenario.workloads());
+        var policy = new PolicyForm(scenario);
         var requirements = Pieces.div("needs");
         needs.forEach(requirements::add);
         body.removeAll();
@@ -89,20 +90,21 @@ public final class FormPane extends Div {
                         new H2("Workloads"),
                         Pieces.span(
                                 "dim", "Optional. Add a workload that has its own requirements, such as a database."),
-                        workloads));
-        return new Inputs(needs, environment, workloads, scenario.off());
+                        workloads),
+                Pieces.section("block", new H2("Policy"), policy));
+        return new Inputs(needs, environment, workloads, policy);
     }
 
     /// What the form says now.
     Scenario told() {
         Map<Need, Demand> demands = new EnumMap<>(Need.class);
         inputs.needs().stream().map(NeedRow::told).forEach(demand -> demands.put(demand.need(), demand));
-        return new Scenario(
+        return inputs.policy().applyTo(new Scenario(
                 name.getValue().strip(),
                 demands,
                 inputs.environment().value(),
                 inputs.workloads().told(),
-                inputs.off());
+                List.of()));
     }
 
     private boolean validate() {

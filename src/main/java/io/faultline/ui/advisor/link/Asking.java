@@ -69,7 +69,7 @@ public sealed interface Asking {
     }
 
     static String query(DesignSelection selection, Seal seal) {
-        return address(selection.scenario(), false).getQueryString() + "&" + SEAL + "=" + seal.text() + "&" + AIM + "="
+        return address(selection.withGivenDate(selection.scenario()), false).getQueryString() + "&" + SEAL + "=" + seal.text() + "&" + AIM + "="
                 + selection.word();
     }
 

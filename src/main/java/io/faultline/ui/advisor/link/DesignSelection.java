@@ -10,6 +10,7 @@ import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.Report;
 import io.faultline.ui.advisor.analysis.ScenarioAnalysis;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -17,10 +18,15 @@ import java.util.stream.IntStream;
 /// The designs for a scenario, and the one that the page is about.
 ///
 /// @param index into [ScenarioAnalysis#designs()]
-public record DesignSelection(ScenarioAnalysis analysis, int index) {
+/// @param givenDate the assessment date that the user stated; empty if it defaults to today
+public record DesignSelection(ScenarioAnalysis analysis, int index, Optional<LocalDate> givenDate) {
 
     /// In a link, the design that needs no purchases.
     static final String NO_PURCHASES = "no-purchases";
+
+    public DesignSelection(ScenarioAnalysis analysis, int index) {
+        this(analysis, index, Optional.empty());
+    }
 
     /// Selects the design that a link names. A link of an earlier release names none when it shows the design without
     /// purchases; any other address without one opens the recommended design.
@@ -36,7 +42,8 @@ public record DesignSelection(ScenarioAnalysis analysis, int index) {
                                 : designs.get(index).aims().stream()
                                         .anyMatch(aim -> word(aim).equals(word)))
                         .findFirst()
-                        .orElse(0));
+                        .orElse(0),
+                asked.scenario().assessmentDate());
     }
 
     /// Keeps this selection if its design has the key, and otherwise takes another design that has it.
@@ -49,11 +56,16 @@ public record DesignSelection(ScenarioAnalysis analysis, int index) {
     }
 
     public DesignSelection select(int other) {
-        return new DesignSelection(analysis, other);
+        return new DesignSelection(analysis, other, givenDate);
     }
 
     public Scenario scenario() {
         return analysis.assessment().scenario();
+    }
+
+    /// Removes a defaulted date, with which the exceptions in a link or a file would never expire.
+    public Scenario withGivenDate(Scenario assessed) {
+        return assessed.withAssessmentDate(givenDate);
     }
 
     /// Returns what the rules say about the scenario as it is given.

@@ -6,6 +6,7 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Aside;
 import com.vaadin.flow.component.html.Div;
+import io.faultline.advisor.Scenario;
 import io.faultline.proof.DesignProof;
 import io.faultline.ui.advisor.AdvisorView;
 import io.faultline.ui.advisor.analysis.AnalysisQueue;
@@ -22,6 +23,8 @@ import io.faultline.ui.report.SaveMarkdown;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The record as it will be printed, and beside it what people say of the decision. The design is measured while they
 /// write.
@@ -37,6 +40,7 @@ public final class RecordPage extends Div {
     private Seal seal;
     private Decision decision;
     private String origin = "";
+    private Consumer<Decision> updateHandler = _ -> anew();
 
     /// Whether the record was opened from a link and has not been updated since.
     private boolean earlier;
@@ -53,7 +57,7 @@ public final class RecordPage extends Div {
         seal = said.flatMap(_ -> asked.shared()).orElseGet(() -> Seal.of(selection.advice()));
         decision = said.orElseGet(() -> Decision.of(selection.design(), today));
         form = new DecisionForm(decision, this::told);
-        revisited = new Revisited(this::anew);
+        revisited = new Revisited(() -> updateHandler.accept(decision));
         save = new SaveMarkdown(selection.report(decision.notes()));
         addClassName("record");
         var back = new Anchor("/" + AdvisorView.ROUTE + "?" + Asking.query(selection), "‹ Back to the recommendation");
@@ -76,6 +80,11 @@ public final class RecordPage extends Div {
     /// As it is now, with the address that brings it back.
     public String markdown() {
         return save.text();
+    }
+
+    /// Sets what "Update the record" does, since a new assessment date needs another analysis.
+    void setUpdateHandler(Consumer<Decision> handler) {
+        updateHandler = handler;
     }
 
     /// What else can be done with the record.
@@ -112,12 +121,19 @@ public final class RecordPage extends Div {
             revisited.show(
                     decision,
                     selection.design(),
-                    seal.changes(Seal.of(selection.advice())),
+                    Stream.concat(seal.changes(Seal.of(selection.advice())).stream(), expiredSinceRecorded()).toList(),
                     selection.proof().map(_ -> current()));
             show();
         } else {
             anew();
         }
+    }
+
+    private Stream<String> expiredSinceRecorded() {
+        Scenario recorded = selection.scenario();
+        List<String> known = recorded.warnings();
+        return selection.withGivenDate(recorded).withDefaultDate(today).warnings().stream()
+                .filter(warning -> !known.contains(warning));
     }
 
     private Decision current() {
@@ -126,7 +142,8 @@ public final class RecordPage extends Div {
     }
 
     /// What is true today is recorded in the place of what was.
-    private void anew() {
+    void anew() {
+        revisited.setVisible(false);
         earlier = false;
         decision = current();
         seal = Seal.of(selection.advice());

@@ -20,6 +20,8 @@ import io.faultline.ui.shell.Visitor;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
 import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.Optional;
 
 /// The record of a decision. Its address carries all of it, so that it can be kept anywhere; what opens it judges
 /// it anew.
@@ -73,21 +75,29 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
         removeAll();
         var query = event.getLocation().getQueryParameters();
         if (Asking.of(query) instanceof Asking.Answered asked) {
-            var today = LocalTimes.ofBrowser().local(clock.instant()).toLocalDate();
-            var page = new RecordPage(
-                    queue.open(advisors.current(), asked.scenario()),
-                    asked,
-                    query.getSingleParameter(SAID).flatMap(Decision::read),
-                    today);
-            if (visitor.isIn()) {
-                page.beside(new HandIn(assignments, workbench, page::markdown));
-            }
-            title = page.title();
-            banners.addTo(this);
-            add(page);
+            Optional<Decision> decision = query.getSingleParameter(SAID).flatMap(Decision::read);
+            show(asked, decision, decision.flatMap(Decision::on));
         } else {
             event.forwardTo(AdvisorView.ROUTE, query);
         }
+    }
+
+    /// @param recordedOn the assessment date of a scenario that states none; empty for today
+    private RecordPage show(Asking.Answered asked, Optional<Decision> decision, Optional<LocalDate> recordedOn) {
+        var today = LocalTimes.ofBrowser().local(clock.instant()).toLocalDate();
+        var job = queue.open(advisors.current(), asked.scenario().withDefaultDate(recordedOn.orElse(today)));
+        var page = new RecordPage(job, asked, decision, today);
+        page.setUpdateHandler(edited -> {
+            removeAll();
+            show(asked, Optional.of(edited), Optional.empty()).anew();
+        });
+        if (visitor.isIn()) {
+            page.beside(new HandIn(assignments, workbench, page::markdown));
+        }
+        title = page.title();
+        banners.addTo(this);
+        add(page);
+        return page;
     }
 
     @Override

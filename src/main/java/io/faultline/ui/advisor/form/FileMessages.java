@@ -1,0 +1,50 @@
+package io.faultline.ui.advisor.form;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
+import io.faultline.source.SavedText;
+import io.faultline.ui.advisor.element.Pieces;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Shows the result of opening a file, with its errors or warnings.
+final class FileMessages extends Div {
+
+    private static final int MOST_MESSAGES = 10;
+
+    FileMessages() {
+        addClassName("file-messages");
+        getElement().setAttribute("role", "alert");
+    }
+
+    /// Confirms that a file was read, and returns whether any warning is shown.
+    boolean confirm(String name, SavedText file, List<String> contentWarnings) {
+        List<String> warnings = new ArrayList<>(contentWarnings);
+        file.guessed()
+                .ifPresent(page -> warnings.add(
+                        "The file is not Unicode and was read as " + page.words() + ". Check the names in it."));
+        show("ours", "Opened " + name + (warnings.isEmpty() ? "." : " with warnings."), warnings);
+        return !warnings.isEmpty();
+    }
+
+    void refuse(String name, List<String> errors) {
+        show("error", name + " could not be opened.", errors);
+    }
+
+    private void show(String style, String summary, List<String> details) {
+        var box = Pieces.div("told " + style, Pieces.span("summary", summary));
+        int omitted = details.size() - MOST_MESSAGES;
+        Stream.concat(
+                        details.stream().limit(MOST_MESSAGES),
+                        omitted > 0
+                                ? Stream.of(omitted
+                                        + (omitted == 1
+                                                ? " more message is not shown."
+                                                : " more messages are not shown."))
+                                : Stream.empty())
+                .forEach(detail -> box.add(new Paragraph(detail)));
+        removeAll();
+        add(box);
+    }
+}
