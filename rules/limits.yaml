@@ -46,3 +46,13 @@ limits:
   fastestRestore: { value: 1h, chosen: The shortest restore of any VM from backup. }
   restoreToSecondSite: { value: 4h, chosen: Time to restore all VMs from backup to hosts that are ready. }
   restoreToNewHardware: { value: 24h, chosen: The same when replacement hardware must be obtained first. }
+
+  vcpusPerCore: { value: 4, chosen: A common planning ratio for mixed server workloads; Hyper-V enforces none. A policy replaces it. }
+  cpuLoadPercent: { value: 90, source: 'https://learn.microsoft.com/windows-server/administration/performance-tuning/role/hyper-v-server/detecting-virtualized-environment-bottlenecks' }
+  lowMemoryPercent: { value: 10, chosen: Less free memory than this after a failure gives a warning. }
+  s2dCacheMemoryPerTb: { value: 4GB, source: 'https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-direct-hardware-requirements' }
+  redirectedIoFactor: { value: 10, chosen: A network this many times faster than live migration requires also carries redirected I/O. }
+  concurrentVmStarts: { value: 20, chosen: VMs that one host boots at the same time without slowing them down. }
+  drainWindow: { value: 8h, chosen: A host must be drained within one shift. }
+  initialReplicationWindow: { value: 7d, chosen: The longest time that VMs may wait for their first complete replica. }
+  supportWarningDays: { value: 365, chosen: Time to budget and carry out an upgrade. }

@@ -33,7 +33,7 @@ class InnerPackagesTest {
         "workbench, model library replay store live .",
         "lab, view . reader",
         "advisor, . format library lint",
-        "assessment, check .",
+        "assessment, check figures remedy .",
         "ui.fabric, view . pool text",
         "ui.advisor, analysis element text link form simulation answer . record",
         "ui.shell, . signin start"

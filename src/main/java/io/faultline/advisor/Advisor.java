@@ -1,5 +1,9 @@
 package io.faultline.advisor;
 
+import java.util.Collection;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.RuleResult;
+import java.util.TreeSet;
 import io.faultline.advisor.drools.Conclusion;
 import io.faultline.advisor.drools.DesignChoice;
 import io.faultline.advisor.drools.Fact;
@@ -29,11 +33,12 @@ public final class Advisor {
 
     private final RuleLibrary library;
     private final boolean hasDesignRules;
+private final Set<String> superseded;
     private final Object compiling = new Object();
     private volatile @Nullable RuleBase base;
 
     private Advisor(RuleLibrary library) {
-        this.library = library;
+        this.library = library; superseded = library.rules().stream().filter(RuleFile::isSuperseded).map(RuleFile::id).collect(Collectors.toCollection(TreeSet::new));
         hasDesignRules = library.rules().stream().anyMatch(Advisor::isDesignRule);
     }
 
@@ -56,6 +61,15 @@ public final class Advisor {
     public Advisor warm() {
         compiled();
         return this;
+    }
+
+    /// Returns whether design rules decide the subject of a rule, so that an assessment ignores it.
+public boolean isSuperseded(String rule) { return superseded.contains(rule); }
+
+    /// Runs the design rules. A complete library of an older fact model gets the shipped ones, with its own limits.
+    public List<RuleResult> check(Collection<DesignFact> facts, List<String> off) {
+        RuleBase rules = library.inheritsDesignRules() ? shipped().compiled().withLimits(library.limits()) : compiled();
+        return rules.check(facts, Set.copyOf(off));
     }
 
     public Advice review(Scenario scenario) {
@@ -89,7 +103,7 @@ public final class Advisor {
                 facts.add(new DesignChoice(one.need(), one.technology(), one.kind(), one.applicationReplicated())));
         Set<String> off = Set.copyOf(built.off());
         List<Conclusion> conclusions =
-                new ArrayList<>(compiled().judge(facts, off).conclusions());
+                new ArrayList<>(compiled().ignoring(superseded).judge(facts, off).conclusions());
         if (!hasDesignRules) {
             conclusions.addAll(ShippedDesignRules.BASE.judge(facts, off).conclusions());
         }

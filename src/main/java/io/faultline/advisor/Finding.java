@@ -5,8 +5,9 @@ import java.util.List;
 /// Something that a rule found about the scenario or a running fabric as a whole, rather than about one technology.
 ///
 /// @param needs those that the rule matched; none if it applies whatever is required
+/// @param technologies those that it concerns; none if it concerns every design
 public record Finding(
-        About about, Weight weight, String text, String rule, List<String> inputs, String source, List<Need> needs)
+        About about, Weight weight, String text, String rule, List<String> inputs, String source, List<Need> needs, List<Technology> technologies)
         implements Sentence {
 
     /// What it is about.
@@ -37,4 +38,7 @@ public record Finding(
         inputs = List.copyOf(inputs);
         needs = List.copyOf(needs);
     }
+
+public Finding(About about, Weight weight, String text, String rule, List<String> inputs, String source, List<Need> needs) {
+ this(about, weight, text, rule, inputs, source, needs, List.of()); }
 }

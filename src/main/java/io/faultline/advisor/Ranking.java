@@ -70,7 +70,7 @@ final class Ranking {
                 promises.add(new Promise(said.need().orElseThrow(), claim, said));
             case Conclusion.Loses beaten -> loses.add(beaten);
             case Conclusion.Weighed _ -> weigh(line);
-            case Conclusion.Corrects _, Conclusion.Found _, Conclusion.Crosses _ -> {}
+            case Conclusion.Corrects _, Conclusion.Checked _, Conclusion.Found _, Conclusion.Crosses _ -> {}
         }
     }
 

@@ -15,7 +15,10 @@ public record RuleCard(
         String example,
         String source) {
 
-    private static final Pattern ID = Pattern.compile("[A-Z][A-Z0-9]{1,2}-\\d{3}");
+    /// Begins the `@fact` of a rule that cites an internal document instead of a row of `facts.csv`.
+public static final String INTERNAL_SOURCE = "policy/";
+
+private static final Pattern ID = Pattern.compile("[A-Z][A-Z0-9]{1,2}-\\d{3}");
 
     public static boolean isId(String text) {
         return ID.matcher(text).matches();

@@ -3,7 +3,7 @@ package io.faultline.advisor;
 import java.util.List;
 
 /// Something that a person reads in an answer. It is always the conclusion of a rule.
-public sealed interface Sentence permits Line, Finding {
+public interface Sentence {
 
     String text();
 

@@ -153,9 +153,7 @@ final class ArchitectureCandidates {
     }
 
     private boolean isCampus() {
-        return have.get(ROUND_TRIP)
-                .filter(roundTrip -> roundTrip.compareTo(limits.get(ProductLimit.CAMPUS_ROUND_TRIP)) <= 0)
-                .isPresent();
+        return have.has(ROUND_TRIP) && advice.option(Technology.CAMPUS_CLUSTER).blockedBy().isEmpty();
     }
 
     /// Backup alone is proposed only to someone who has said how much may be lost and for how long.

@@ -1,5 +1,9 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.assessment.check.DesignFinding;
+import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
 import io.faultline.advisor.Technology;
@@ -16,7 +20,8 @@ import java.util.stream.IntStream;
 /// A design with its required changes and a verdict on every requirement.
 ///
 /// @param aims   for which no other design is better; none for the design without purchases
-/// @param sizing the calculations that passed
+/// @param findings everything that the scenario rules found about it
+/// @param facts  the figures that the design rules judged
 /// @param advice what the rules say about the design's technologies once it is built
 public record AssessedDesign(
         List<DesignAim> aims,
@@ -25,7 +30,7 @@ public record AssessedDesign(
         List<RequirementVerdict> requirements,
         TopicVerdict cpuCompatibility,
         TopicVerdict quorum,
-        List<Check> sizing,
+        List<DesignFinding> findings, List<DesignFact> facts,
         Cost cost,
         Advice advice) {
 
@@ -56,10 +61,18 @@ public record AssessedDesign(
     }
 
     public List<Check> questions() {
-        return requirements.stream()
-                .flatMap(verdict -> verdict.questions().stream())
-                .distinct()
-                .toList();
+        return Check.select(requirements.stream().flatMap(verdict -> verdict.questions().stream()), CheckOutcome.OPEN);
+    }
+
+    /// Returns the checks of all requirements that ended in one way, by topic.
+    public List<Check> checks(CheckOutcome outcome) {
+        return Check.select(requirements.stream().flatMap(verdict -> verdict.trace().stream()), outcome).stream().sorted(Comparator.comparing(Check::topic)).toList();
+    }
+
+    /// Returns the capacity checks that passed.
+    public List<Check> sizing() {
+        Set<DesignTopic> topics = EnumSet.of(DesignTopic.CPU_CAPACITY, DesignTopic.MEMORY, DesignTopic.STORAGE, DesignTopic.LIVE_MIGRATION, DesignTopic.REPLICATION, DesignTopic.BACKUP);
+        return checks(CheckOutcome.PASSED).stream().filter(check -> topics.contains(check.topic())).toList();
     }
 
     /// Returns the recommendation in one sentence.
@@ -78,8 +91,7 @@ public record AssessedDesign(
                 changes,
                 verdicts,
                 cpuCompatibility,
-                quorum,
-                sizing,
+                quorum, findings, facts,
                 cost,
                 VerdictBuilder.about(advice, verdicts));
     }

@@ -1,22 +1,20 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.facts.CapacityCase;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.MemoryCapacity;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 
 import io.faultline.advisor.Advice;
-import io.faultline.advisor.Claim;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Line;
-import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Prerequisite;
-import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.advisor.Promise;
-import io.faultline.advisor.Range;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
@@ -25,19 +23,15 @@ import io.faultline.advisor.Workload;
 import io.faultline.advisor.format.AdviceJson;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.MemoryChecks;
-import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
-import io.faultline.design.GroupFigure;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.VmGroup;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +57,8 @@ public final class AssessmentJson {
         root.set("cpuCompatibility", topic(current.cpuCompatibility()));
         root.set("quorum", topic(current.quorum()));
         root.set("workloads", workloads(assessment.scenario(), current));
-        ArrayNode warnings = root.putArray("warnings");
+        EvidenceJson.addTo(root, assessment);
+ArrayNode warnings = root.putArray("warnings");
         assessment.scenario().warnings().forEach(warnings::add);
         ArrayNode designs = root.putArray("designs");
         assessment.designs().forEach(design -> designs.add(design(design, limits)));
@@ -113,7 +108,7 @@ public final class AssessmentJson {
         node.set("quorum", topic(assessed.quorum()));
         node.set("toGet", changes(assessed.changes()));
         node.set("toCheck", questions(assessed));
-        node.set("claims", claims(assessed));
+        node.set("claims", claims(assessed)); EvidenceJson.addTo(node, assessed);
         node.set(
                 "doesNotProtectFrom",
                 AdviceJson.lines(assessed.advice().design().doesNotProtect().stream()
@@ -127,7 +122,7 @@ public final class AssessmentJson {
                         .put("kind", reason.kind())
                         .put("class", reason.grade())
                         .put("text", reason.text()));
-        node.set("sizing", sizing(assessed.design(), limits));
+        node.set("sizing", sizing(assessed, limits));
         ObjectNode values = node.putObject("values");
         DesignValues all = assessed.design().values();
         Holdings resolved = all.resolved();
@@ -166,8 +161,8 @@ public final class AssessmentJson {
                             result.worstRpo(),
                             result.worstRto()));
             node.set("conditions", changes(verdict.conditions()));
-            node.set("questions", checks(verdict.questions()));
-            node.set("reasons", checks(verdict.reasons()));
+            node.set("questions", EvidenceJson.checks(verdict.questions()));
+            node.set("reasons", EvidenceJson.checks(verdict.reasons())); node.set("trace", EvidenceJson.checks(verdict.trace()));
         }
         return array;
     }
@@ -180,7 +175,7 @@ public final class AssessmentJson {
     private static ObjectNode topic(TopicVerdict verdict) {
         return JSON.objectNode()
                 .put("verdict", verdict.state().map(AdviceJson::word).orElse("not-applicable"))
-                .put("text", verdict.text());
+                .put("text", verdict.text()).set("trace", EvidenceJson.checks(verdict.trace()));
     }
 
     private static ArrayNode changes(List<Change> changes) {
@@ -190,25 +185,17 @@ public final class AssessmentJson {
                     .put("piece", change.piece().key())
                     .put("text", change.text())
                     .put("reason", change.reason());
-            ObjectNode have = node.putObject("have");
+            node.set("trace", EvidenceJson.checks(change.causes()));
+ObjectNode have = node.putObject("have");
             ScenarioField.all()
                     .forEach(field -> change.values().text(field).ifPresent(value -> have.put(field.key(), value)));
         }
         return array;
     }
 
-    private static ArrayNode checks(List<Check> checks) {
-        ArrayNode array = JSON.arrayNode();
-        checks.forEach(check -> array.add(check(check)));
-        return array;
-    }
 
-    private static ObjectNode check(Check check) {
-        return JSON.objectNode()
-                .put("text", check.text())
-                .put("rule", check.rule())
-                .put("source", check.source());
-    }
+
+
 
     private static ArrayNode questions(AssessedDesign design) {
         Map<Check, List<RequirementVerdict>> askedFor = new LinkedHashMap<>();
@@ -218,14 +205,14 @@ public final class AssessmentJson {
                                 .add(verdict)));
         ArrayNode array = JSON.arrayNode();
         askedFor.forEach((question, verdicts) -> {
-            ObjectNode node = check(question)
+            ObjectNode node = EvidenceJson.check(question)
                     .put("state", Told.UNKNOWN.state())
                     .put("piece", question.piece().key());
             if (question.rule().isEmpty()) {
                 relatedRule(design.advice(), verdicts.getFirst(), question.piece())
                         .ifPresent(line -> node.put("rule", line.rule()).put("source", line.source()));
             }
-            node.putArray("inputs");
+            
             ArrayNode keys = node.putArray("needs");
             verdicts.stream().map(RequirementVerdict::need).distinct().forEach(need -> keys.add(need.key()));
             array.add(node);
@@ -233,7 +220,7 @@ public final class AssessmentJson {
         return array;
     }
 
-    /// Every entry of `toCheck` names a rule. For a calculated question it is the technology's prerequisite of the same
+    /// Every entry of `toCheck` names a rule. Where no rule reported, it is the technology's prerequisite of the same
     /// kind, or else the rule that names the technology.
     private static Optional<Line> relatedRule(Advice advice, RequirementVerdict verdict, Piece piece) {
         Technology technology = verdict.technology().orElseThrow();
@@ -249,48 +236,21 @@ public final class AssessmentJson {
                 .findFirst();
     }
 
-    /// The sentence of a claim is the rule's; its figures are those calculated for this design.
     private static ArrayNode claims(AssessedDesign design) {
         ArrayNode array = JSON.arrayNode();
-        for (Promise promise : design.advice().design().promises()) {
-            design.requirements().stream()
-                    .filter(verdict -> verdict.need() == promise.need()
-                            && verdict.technology()
-                                    .map(VerdictBuilder::asInRules)
-                                    .equals(Optional.of(promise.line().technology())))
-                    .flatMap(verdict -> verdict.expected().stream())
-                    .max(Comparator.comparing(RecoveryEstimate::rto).thenComparing(RecoveryEstimate::rpo))
-                    .ifPresent(expected ->
-                            array.add(AdviceJson.claim(new Promise(promise.need(), claim(expected), promise.line()))));
-        }
+        design.advice().design().promises().forEach(promise -> array.add(AdviceJson.claim(promise)));
         return array;
     }
 
-    private static Claim claim(RecoveryEstimate expected) {
-        return new Claim(
-                Range.of(Duration.ZERO, expected.rpo()),
-                Range.of(expected.rto(), expected.rto()),
-                expected.phases().stream()
-                        .map(part -> new Claim.Part(part.phase().title(), part.length(), part.assumed()))
-                        .toList());
-    }
 
-    private static ObjectNode sizing(InfrastructureDesign design, ProductLimits limits) {
+
+    private static ObjectNode sizing(AssessedDesign assessed, ProductLimits limits) { InfrastructureDesign design = assessed.design();
         ObjectNode node = JSON.objectNode();
         DesignValues values = design.values();
-        GroupFigure.Total memory = design.memory(_ -> true);
-        boolean needsSpareHost = design.groups().stream()
-                .anyMatch(group -> group.technologies().containsValue(Technology.FAILOVER_CLUSTERING)
-                        || group.technologies().containsKey(Need.PLANNED_HOST_MAINTENANCE)
-                        || group.replicaTarget() == ReplicaTarget.LOCAL_HOST);
-        if (needsSpareHost && values.isStated(HOSTS) && values.isStated(HOST_MEMORY) && memory.complete()) {
-            long reserve = limits.get(ProductLimit.HOST_MEMORY_RESERVE);
-            node.putObject("memory")
-                    .put("hosts", design.hostIndexes(DesignHost::runsProduction).size())
-                    .put("usable", Quantity.print(MemoryChecks.usableAfterHostLoss(design, reserve)))
-                    .put("wanted", Quantity.print(memory.amount()))
-                    .put("fits", MemoryChecks.survivesHostLoss(design, reserve));
-        }
+        for (DesignFact fact : assessed.facts()) {
+ if (fact instanceof MemoryCapacity memory && memory.situation() == CapacityCase.SPARE_HOSTS_DOWN && values.isStated(HOSTS) && values.isStated(HOST_MEMORY) && memory.vmsSized()) {
+  node.putObject("memory").put("hosts", design.hostIndexes(DesignHost::runsProduction).size()).put("usable", Quantity.print(memory.availableBytes()))
+   .put("wanted", Quantity.print(memory.requiredBytes())).put("fits", memory.unplacedVms() == 0 && memory.freePercent() >= 0); } }
         design.storage()
                 .pool()
                 .filter(_ -> values.isStated(CAPACITY_DRIVES) && values.isStated(CAPACITY_DRIVE_SIZE))

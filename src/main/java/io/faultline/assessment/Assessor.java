@@ -26,8 +26,7 @@ public final class Assessor {
     /// Returns the cheapest design, the one that recovers best and the one that changes least, with calculated
     /// verdicts.
     public Assessment assess(Scenario scenario) {
-        Advice advice = advisor.review(scenario);
-        DesignEvaluator evaluator = new DesignEvaluator(advisor);
+        DesignEvaluator evaluator = new DesignEvaluator(advisor); Advice advice = evaluator.advice(scenario);
         List<Architecture> candidates = new ArchitectureCandidates(advice, evaluator.limits()).list();
         Optional<List<Piece>> listed = scenario.have().get(BUY);
         DesignPlanner planner = new DesignPlanner(
@@ -46,7 +45,8 @@ public final class Assessor {
                             ? plan
                             : RankedPlan.of(frugal.plan(candidate), advice));
         }
-        VerdictBuilder verdicts = verdictBuilder(evaluator, advice, plans);
+        AssessedOptions options = new AssessedOptions(advisor, plans);
+VerdictBuilder verdicts = verdictBuilder(options, evaluator, advice, plans);
         Map<RankedPlan, List<DesignAim>> winners = new LinkedHashMap<>();
         for (DesignAim aim : DesignAim.values()) {
             winners.computeIfAbsent(Collections.min(plans, RankedPlan.orderFor(aim)), _ -> new ArrayList<>())
@@ -55,7 +55,7 @@ public final class Assessor {
         RankedPlan withoutPurchases = Collections.min(frugalPlans, RankedPlan.orderFor(DesignAim.LEAST_COST));
         return new Assessment(
                 scenario,
-                verdictBuilder(evaluator, advice, frugalPlans).build(withoutPurchases, List.of(), true),
+                verdictBuilder(options, evaluator, advice, frugalPlans).build(withoutPurchases, List.of(), true),
                 winners.entrySet().stream()
                         .map(winner -> verdicts.build(winner.getKey(), List.copyOf(winner.getValue()), false))
                         .toList());
@@ -63,8 +63,7 @@ public final class Assessor {
 
     /// Assesses one architecture, with whatever changes it requires within the scenario's budget.
     public AssessedDesign assess(Scenario scenario, Architecture architecture) {
-        Advice advice = advisor.review(scenario);
-        DesignEvaluator evaluator = new DesignEvaluator(advisor);
+        DesignEvaluator evaluator = new DesignEvaluator(advisor); Advice advice = evaluator.advice(scenario);
         DesignPlanner planner = new DesignPlanner(
                 evaluator,
                 scenario,
@@ -73,7 +72,7 @@ public final class Assessor {
                         .map(pieces -> pieces.contains(piece))
                         .orElse(true));
         RankedPlan plan = RankedPlan.of(planner.plan(architecture), advice);
-        return verdictBuilder(evaluator, advice, List.of(plan)).build(plan, List.of(), false);
+        return verdictBuilder(new AssessedOptions(advisor, List.of(plan)), evaluator, advice, List.of(plan)).build(plan, List.of(), false);
     }
 
     /// Starts the search for the values at which a design stops meeting a requirement.
@@ -81,8 +80,7 @@ public final class Assessor {
         return new ThresholdSearch(new DesignEvaluator(advisor), design.design());
     }
 
-    private VerdictBuilder verdictBuilder(DesignEvaluator evaluator, Advice advice, List<RankedPlan> plans) {
-        return new VerdictBuilder(
-                advisor, evaluator, advice, plans.stream().map(RankedPlan::plan).toList());
+    private static VerdictBuilder verdictBuilder(AssessedOptions options, DesignEvaluator evaluator, Advice advice, List<RankedPlan> plans) {
+        return new VerdictBuilder(options, evaluator, advice, plans.stream().map(RankedPlan::plan).toList());
     }
 }

@@ -1,73 +1,96 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.ProductLimits;
+import java.util.ArrayList;
+import java.util.BitSet;
+import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.CheckContext;
-import io.faultline.assessment.check.LinkChecks;
-import io.faultline.assessment.check.MemoryChecks;
-import io.faultline.assessment.check.MigrationChecks;
-import io.faultline.assessment.check.PlatformChecks;
-import io.faultline.assessment.check.PoolChecks;
-import io.faultline.assessment.check.ProtectionChecks;
-import io.faultline.assessment.check.QuorumChecks;
-import io.faultline.assessment.check.RecoveryEstimate;
-import io.faultline.assessment.check.RecoveryEstimator;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.assessment.figures.DesignFigures;
+import io.faultline.assessment.check.DesignFinding;
+import io.faultline.design.InfrastructureDesign;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.faultline.assessment.check.RemediableCheck;
+import io.faultline.assessment.remedy.RemedyRequest;
+import io.faultline.assessment.remedy.RemedySizer;
+import io.faultline.assessment.check.RequiredEvidence;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
-import io.faultline.assessment.check.RoleChecks;
 import io.faultline.assessment.check.RuleChecks;
-import io.faultline.assessment.check.TargetChecks;
+import io.faultline.advisor.facts.RuleResult;
+import io.faultline.advisor.Scenario;
 import io.faultline.assessment.check.VerdictState;
-import io.faultline.design.InfrastructureDesign;
-import java.util.ArrayList;
-import java.util.List;
-
-/// All checks on one design: the calculated ones at once, and the rules when the results are first asked for.
+/// All checks on one design: the design rules at once, and the scenario rules when the results are first asked for.
 final class DesignEvaluation {
 
     private final CheckContext context;
-    private final RuleChecks.Reviewer reviewer;
+    private final DesignEvaluator evaluator;
+    private final DesignFigures figures;
+    private final List<RuleResult> ruleResults;
+    private final List<RemediableCheck> checks = new ArrayList<>();
     private final List<RequirementResult> results = new ArrayList<>();
-    private boolean reviewed;
+    private @Nullable RuleChecks scenarioRules;
 
-    DesignEvaluation(InfrastructureDesign design, ProductLimits limits, RuleChecks.Reviewer reviewer) {
-        this.reviewer = reviewer;
-        context = new CheckContext(design, limits);
-        // The planner resolves checks in this order: what is structural comes before what is sized on it.
-        new PlatformChecks(context).run();
-        new MemoryChecks(context).run();
-        new RoleChecks(context).run();
-        new PoolChecks(context).run();
-        new QuorumChecks(context).run();
-        new MigrationChecks(context).run();
-        new LinkChecks(context).run();
-        new ProtectionChecks(context).run();
-        RecoveryEstimator estimator = new RecoveryEstimator(context);
-        TargetChecks targets = new TargetChecks(context, estimator);
+    DesignEvaluation(InfrastructureDesign design, DesignEvaluator evaluator) {
+        this.evaluator = evaluator;
+        context = new CheckContext(design, evaluator.limits());
+        figures = DesignFigures.of(context);
+        ruleResults = evaluator.check(figures.facts(), design.scenario().off());
+        List<List<RemediableCheck>> byRequirement = new ArrayList<>();
+        context.requirements.forEach(_ -> byRequirement.add(new ArrayList<>()));
+        for (RuleResult result : ruleResults) {
+            BitSet affected = figures.affectedBy(result);
+            RemediableCheck check = new RemediableCheck(result, name -> evaluator.reads(result.rule(), name), () -> remedies(result, affected));
+            checks.add(check);
+            for (int index = affected.nextSetBit(0); index >= 0; index = affected.nextSetBit(index + 1)) {
+                byRequirement.get(index).add(check);
+            }
+        }
         for (Requirement requirement : context.requirements) {
-            RecoveryEstimate estimate = estimator.estimate(requirement);
-            results.add(new RequirementResult(
-                    requirement, estimate, context.checksOf(requirement), targets.run(requirement, estimate)));
+            List<RemediableCheck> own = byRequirement.get(results.size());
+            own.addAll(RequiredEvidence.missing(requirement, own, context));
+            results.add(new RequirementResult(requirement, figures.estimator().estimate(requirement), own));
         }
     }
 
-    InfrastructureDesign design() {
-        return context.design;
+    private List<Change> remedies(RuleResult result, BitSet affected) {
+        List<Requirement> requirements = affected.stream().mapToObj(context.requirements::get).toList();
+        return new RemedySizer(new RemedyRequest(context, figures.estimator(), result, requirements, change -> recheck(result, change))).changes();
     }
 
-    /// Returns the results without running the rules.
-    List<RequirementResult> calculatedResults() {
-        return results;
+    private List<RuleResult> recheck(RuleResult result, Change change) {
+        Scenario changed = Change.applyAll(design().scenario(), List.of(change));
+        DesignFigures after = figures.recalculate(result, new CheckContext(context.rebuild(changed), context.limits));
+        return evaluator.check(after.facts(), changed.off()).stream()
+                .filter(other -> other.remedy() == result.remedy() && !after.affectedBy(other).isEmpty()).toList();
     }
+
+    InfrastructureDesign design() { return context.design; }
+
+    List<DesignFact> facts() { return figures.facts(); }
+
+    /// Returns everything that the design rules report, also where no requirement depends on it.
+    List<RemediableCheck> checks() { return checks; }
+
+    boolean hasResultOf(String rule) { return ruleResults.stream().anyMatch(result -> result.rule().equals(rule)); }
+
+    /// Returns the results without running the scenario rules.
+    List<RequirementResult> designResults() { return results; }
 
     List<RequirementResult> results() {
-        if (!reviewed) {
-            reviewed = true;
-            new RuleChecks(context, reviewer).addTo(results);
-        }
+        review();
         return results;
     }
 
-    long count(VerdictState state) {
-        return results().stream().filter(result -> result.state() == state).count();
+    List<DesignFinding> findings() { return review().findings(); }
+
+    private RuleChecks review() {
+        if (scenarioRules == null) {
+            scenarioRules = new RuleChecks(context, evaluator::review);
+            scenarioRules.addTo(results, evaluator.findings(design().scenario()));
+        }
+        return scenarioRules;
     }
+
+    long count(VerdictState state) { return results().stream().filter(result -> result.state() == state).count(); }
 }

@@ -1,15 +1,16 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.ActualEnvironment;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
-import io.faultline.assessment.check.RoleChecks;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.Architecture;
 import java.time.temporal.ChronoUnit;
@@ -124,7 +125,7 @@ final class DesignPlanner {
             Scenario built = evaluation.design().scenario();
             Predicate<Change> usable = change -> permits(change) && !tried.contains(change) && alters(change, built);
             Map<Change, Set<Need>> offered =
-                    offers(evaluation.calculatedResults(), RequirementResult::calculated, usable);
+                    offers(evaluation.designResults(), RequirementResult::designChecks, usable);
             if (offered.isEmpty()) {
                 offered = offers(evaluation.results(), RequirementResult::reported, usable);
             }
@@ -138,7 +139,9 @@ final class DesignPlanner {
             offered.forEach((change, its) -> needs.addAll(change.topic().equals(next.topic()) ? its : Set.of()));
             evaluation = evaluator.evaluate(scenario, architecture, changes.values());
         }
-        Optional<Change> roles = RoleChecks.missingRoles(evaluation.design());
+        // The design simulates every VM as a clustered role, even if no requirement depends on it.
+Optional<Change> roles = evaluation.checks().stream().filter(check -> check.topic() == DesignTopic.PLATFORM && check.piece().isFree()).flatMap(check -> check.remedies().stream())
+ .filter(change -> change.topic().equals(ActualEnvironment.FailoverRestriction.NOT_CLUSTERED.name())).findFirst();
         if (roles.isPresent()) {
             changes.put(roles.get().topic(), roles.get());
             evaluation = evaluator.evaluate(scenario, architecture, changes.values());
@@ -162,11 +165,11 @@ final class DesignPlanner {
                 check, _ -> check.remedies().stream().filter(usable).findFirst());
         Map<Change, Set<Need>> offered = new LinkedHashMap<>();
         for (RequirementResult result : results.stream().sorted(STRICTEST_FIRST).toList()) {
-            boolean hopeless = result.calculated().stream()
+            boolean hopeless = result.designChecks().stream()
                     .anyMatch(check ->
-                            check.is(Check.Result.FAILED) && remedy.apply(check).isEmpty());
+                            check.is(CheckOutcome.FAILED) && remedy.apply(check).isEmpty());
             if (!hopeless) {
-                checks.apply(result).stream()
+                checks.apply(result).stream().filter(RemediableCheck::isUnresolved)
                         .flatMap(check -> remedy.apply(check).stream())
                         .forEach(change -> offered.computeIfAbsent(change, _ -> EnumSet.noneOf(Need.class))
                                 .add(result.requirement().need()));

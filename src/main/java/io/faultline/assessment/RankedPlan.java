@@ -1,5 +1,7 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
 import io.faultline.advisor.Need;
@@ -7,7 +9,6 @@ import io.faultline.advisor.Option;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
-import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.check.VerdictState;
@@ -56,13 +57,13 @@ record RankedPlan(
                 .forEach(option -> options.put(option.technology(), option));
         for (RequirementResult result : plan.evaluation().results()) {
             Requirement requirement = result.requirement();
-            for (Check open : result.checks(Check.Result.OPEN)) {
+            for (RemediableCheck open : result.all().filter(check -> check.is(CheckOutcome.OPEN)).toList()) {
                 exposure = Math.max(
                         exposure, open.piece() == Piece.OTHER ? 0 : open.piece().cost());
             }
             Option option = options.get(requirement.technology());
             boolean doubted = option == null || !option.meets(requirement.need());
-            preference += (isOwnReplication(requirement) ? 0 : TECHNOLOGIES.indexOf(requirement.technology()))
+            preference += (isOwnReplication(requirement) ? 0 : rank(requirement.technology()))
                     + (doubted ? TECHNOLOGIES.size() : 0);
             rpo += result.estimate().rpo().toSeconds();
             manual += result.estimate().isManual() ? 1 : 0;
@@ -84,7 +85,10 @@ record RankedPlan(
                 rto);
     }
 
-    /// Microsoft recommends that Exchange and Active Directory replicate by their own means.
+    /// A campus cluster needs no replication, so it comes before a stretch cluster.
+private static int rank(Technology technology) { return technology == Technology.CAMPUS_CLUSTER ? TECHNOLOGIES.indexOf(Technology.STRETCHED_CLUSTER) - 1 : TECHNOLOGIES.indexOf(technology); }
+
+/// Microsoft recommends that Exchange and Active Directory replicate by their own means.
     private static boolean isOwnReplication(Requirement requirement) {
         Workload.Kind kind = requirement.group().kind();
         return requirement.uses(Technology.APPLICATION_AVAILABILITY)

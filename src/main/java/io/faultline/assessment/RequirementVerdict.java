@@ -1,8 +1,10 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
+import java.util.stream.Stream;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
-import io.faultline.advisor.Piece;
 import io.faultline.advisor.Technology;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.Check;
@@ -21,6 +23,7 @@ import java.util.Optional;
 /// @param conditions the changes that it depends on
 /// @param questions  what must be known first; not empty for `UNKNOWN`
 /// @param reasons    why it is not met; not empty for `NOT_MET`
+/// @param trace      every check that counts for it, after its changes
 /// @param simulated  empty until the simulation has finished
 public record RequirementVerdict(
         int group,
@@ -31,7 +34,7 @@ public record RequirementVerdict(
         Optional<RecoveryEstimate> expected,
         List<Change> conditions,
         List<Check> questions,
-        List<Check> reasons,
+        List<Check> reasons, List<Check> trace,
         Optional<SimulatedResult> simulated) {
 
     public Need need() {
@@ -48,9 +51,7 @@ public record RequirementVerdict(
     public RequirementVerdict with(SimulatedResult result) {
         boolean refuted = result.missed() > 0 && state.compareTo(VerdictState.UNKNOWN) < 0;
         List<Check> why = refuted
-                ? List.of(Check.calculated(
-                        Check.Result.FAILED,
-                        Piece.OTHER,
+                ? List.of(Check.withoutRule(CheckOutcome.FAILED, DesignTopic.OTHER,
                         "The target was missed in " + result.missed() + " of "
                                 + Phrases.count(result.runs(), "simulated run") + "."))
                 : reasons;
@@ -63,7 +64,8 @@ public record RequirementVerdict(
                 expected,
                 conditions,
                 questions,
-                why,
-                Optional.of(result));
+                why, refuted ? Stream.concat(why.stream(), trace.stream()).toList() : trace, Optional.of(result));
     }
+
+public List<Check> notChecked() { return Check.select(trace.stream(), CheckOutcome.NOT_CHECKED); }
 }

@@ -1,5 +1,6 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.facts.CheckOutcome;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
@@ -26,7 +27,6 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
-import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.check.RequirementResult;
@@ -242,7 +242,7 @@ public final class ThresholdSearch {
                             .distinct()
                             .sorted()
                             .toList(),
-                    lost.getFirst().checks(Check.Result.FAILED).getFirst().text(),
+                    lost.getFirst().checks(CheckOutcome.FAILED).getFirst().text(),
                     axis.scenario().apply(boundary),
                     beyond));
         }

@@ -1,131 +1,49 @@
 package io.faultline.assessment;
 
-import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
-import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
-import static io.faultline.advisor.ScenarioField.HOSTS;
-import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
-import static io.faultline.advisor.ScenarioField.PROCESSORS;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
-import static io.faultline.advisor.ScenarioField.WITNESS;
-import static io.faultline.advisor.ScenarioField.WITNESS_APART;
-import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
-
-import io.faultline.advisor.Need;
-import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
-import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.Technology;
 import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.CpuAssessment;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.assessment.check.QuorumChecks;
-import io.faultline.assessment.check.Remedies;
-import io.faultline.assessment.check.VerdictState;
-import io.faultline.design.DesignValues;
-import io.faultline.design.InfrastructureDesign;
-import io.faultline.design.StorageLayout;
-import io.faultline.design.Topology;
-import io.faultline.quorum.QuorumPlan;
+import io.faultline.assessment.check.Check;
+import io.faultline.advisor.facts.CheckOutcome;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import io.faultline.advisor.facts.DesignTopic;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import io.faultline.assessment.check.RemediableCheck;
+import io.faultline.assessment.check.RequiredEvidence;
 import java.util.stream.Stream;
-
-/// The verdict on CPU compatibility or on quorum.
+import io.faultline.assessment.check.VerdictState;
+/// The verdict on CPU compatibility or on quorum: the checks of a design, filtered by topic.
 ///
 /// @param state empty when the topic does not apply to the design
-public record TopicVerdict(Optional<VerdictState> state, String text) {
+/// @param trace the checks that decided it, and those that asked for its changes
+public record TopicVerdict(Optional<VerdictState> state, String text, List<Check> trace) {
 
-    private static TopicVerdict of(VerdictState state, String text) {
-        return new TopicVerdict(Optional.of(state), text);
+    static TopicVerdict of(DesignTopic topic, DesignPlan plan, List<RequirementVerdict> verdicts) {
+        List<Check> blocking = verdicts.stream().flatMap(verdict -> verdict.reasons().stream()).filter(check -> check.topic() == topic).distinct().toList();
+        if (!blocking.isEmpty()) {
+            return new TopicVerdict(Optional.of(VerdictState.NOT_MET), blocking.getFirst().text(), blocking);
+        }
+        if (topic == DesignTopic.QUORUM && !plan.design().topology().clustered()) {
+            return new TopicVerdict(Optional.empty(), "No requirement that the design meets uses a failover cluster.", List.of());
+        }
+        List<RemediableCheck> checks = plan.evaluation().checks().stream().filter(check -> check.topic() == topic).toList();
+        List<Change> changes = plan.changes().stream().filter(change -> change.causes().stream().anyMatch(cause -> cause.topic() == topic)).toList();
+        List<Check> trace = Stream.concat(changes.stream().flatMap(change -> change.causes().stream()), checks.stream().map(RemediableCheck::check)).toList();
+        Optional<RemediableCheck> worst = checks.stream().filter(RemediableCheck::isUnresolved).max(Comparator.comparing(RemediableCheck::outcome));
+        if (worst.isPresent()) { return unresolved(worst.get(), verdicts, trace); }
+        if (checks.stream().noneMatch(check -> check.is(CheckOutcome.PASSED))) {
+            return new TopicVerdict(Optional.of(VerdictState.UNKNOWN), RequiredEvidence.question(topic).text(), trace);
+        }
+        String text = Stream.concat(changes.stream().map(change -> change.text() + "."), checks.stream().map(check -> check.check().text())).collect(Collectors.joining(" "));
+        return new TopicVerdict(Optional.of(changes.isEmpty() ? VerdictState.MET : VerdictState.MET_IF), text, trace);
     }
 
-    static TopicVerdict cpuCompatibility(InfrastructureDesign design, List<Change> changes) {
-        DesignValues values = design.values();
-        CpuAssessment now = CpuAssessment.of(values.given(), design.scenario().actual());
-        CpuAssessment built =
-                CpuAssessment.of(values.stated(), design.scenario().actual());
-        boolean migrates = design.groups().stream()
-                        .flatMap(group -> group.demands().stream())
-                        .anyMatch(demand -> demand.need() == Need.PLANNED_HOST_MAINTENANCE)
-                || design.technologies().contains(Technology.LIVE_MIGRATION);
-        String remark = migrates ? "" : " No requirement depends on it: a VM that restarts can use any processor.";
-        return switch (built.outcome()) {
-            case COMPATIBLE ->
-                now.outcome() == CpuAssessment.Outcome.COMPATIBLE
-                        ? of(VerdictState.MET, built.text())
-                        : of(
-                                VerdictState.MET_IF,
-                                instructions(changes, COMPATIBILITY_MODE, PROCESSORS, NEW_HOSTS) + built.text());
-            case NEEDS_COMPATIBILITY_MODE ->
-                values.isStated(PROCESSORS)
-                        ? of(VerdictState.MET_IF, Remedies.compatibilityMode().text() + ". " + built.text() + remark)
-                        : of(VerdictState.UNKNOWN, built.text() + " Which processors do the others have?" + remark);
-            case MODELS_UNKNOWN, GENERATION_UNKNOWN -> of(VerdictState.UNKNOWN, built.text() + remark);
-            case DIFFERENT_VENDORS -> of(VerdictState.NOT_MET, built.text() + remark);
-        };
-    }
-
-    static TopicVerdict quorum(InfrastructureDesign design, List<Change> changes, ProductLimits limits) {
-        QuorumPlan votes = design.quorum().orElse(null);
-        if (votes == null) {
-            return new TopicVerdict(Optional.empty(), "No requirement that the design meets uses a failover cluster.");
-        }
-        DesignValues values = design.values();
-        Topology topology = design.topology();
-        if (!values.isStated(HOSTS) || (topology.stretched() && !values.isStated(SECOND_SITE_HOSTS))) {
-            return of(
-                    VerdictState.UNKNOWN, "How many hosts are there" + (topology.stretched() ? " at each site?" : "?"));
-        }
-        if (topology.nodes() > limits.get(ProductLimit.CLUSTER_NODES)) {
-            return of(VerdictState.UNKNOWN, "How are the " + topology.nodes() + " hosts divided into clusters?");
-        }
-        String count = votes.needed() + " of " + Phrases.count(votes.total(), "vote") + " required ("
-                + Phrases.count(votes.nodes(), "voting node")
-                + design.witness()
-                        .map(kind -> " and a " + (values.isStated(WITNESS_KIND) ? QuorumChecks.name(kind) : "witness"))
-                        .orElse(", no witness")
-                + (votes.total() < votes.nodes() + (votes.witness() ? 1 : 0)
-                        ? "; dynamic quorum removes one vote to keep the total odd"
-                        : "")
-                + "). ";
-        boolean splitEvenly =
-                design.hostIndexes(host -> host.votes() && host.primarySite()).size() * 2 == votes.nodes();
-        boolean survivesSite = splitEvenly && votes.witness() && !values.isNo(WITNESS_APART);
-        boolean needed = design.technologies().contains(Technology.FAILOVER_CLUSTERING)
-                || topology.storage() == StorageLayout.Kind.POOL;
-        if (votes.lostAtOnce() == 0 && !needed && values.isNo(WITNESS)) {
-            return of(
-                    VerdictState.MET_IF,
-                    "Configure a witness. " + count
-                            + "The failure of one node can stop the cluster; no requirement depends on it.");
-        }
-        if (votes.lostAtOnce() == 0) {
-            return of(
-                    values.isStated(WITNESS) ? VerdictState.NOT_MET : VerdictState.UNKNOWN,
-                    count
-                            + (values.isStated(WITNESS)
-                                    ? "The failure of one node can stop the cluster."
-                                    : "Is there a witness?"));
-        }
-        boolean claimsSite = design.technologies().contains(Technology.STRETCHED_CLUSTER) || topology.campus();
-        String survives = "Quorum is kept if " + Phrases.count(votes.lostAtOnce(), "node")
-                + (votes.lostAtOnce() == 1 ? " fails" : " fail at once")
-                + (topology.stretched() && survivesSite ? ", or either site." : ".")
-                + (topology.stretched() && !survivesSite ? " It can be lost with a site." : "")
-                + (votes.witness() ? "" : " A witness is recommended.");
-        String required = instructions(changes, WITNESS, BALANCED_VOTES);
-        return of(
-                claimsSite && !survivesSite
-                        ? VerdictState.NOT_MET
-                        : required.isEmpty() ? VerdictState.MET : VerdictState.MET_IF,
-                required + count + survives);
-    }
-
-    private static String instructions(List<Change> changes, ScenarioField<?>... fields) {
-        return changes.stream()
-                .filter(change -> Stream.of(fields).anyMatch(change.values()::has))
-                .map(change -> change.text() + ". ")
-                .collect(Collectors.joining());
+    /// The planner leaves a check unresolved if it is a question, or if no requirement depends on it.
+    private static TopicVerdict unresolved(RemediableCheck worst, List<RequirementVerdict> verdicts, List<Check> trace) {
+        boolean needed = verdicts.stream().anyMatch(verdict -> verdict.trace().contains(worst.check()));
+        String text = worst.check().text() + (needed ? "" : " No requirement that the design meets depends on it.");
+        return worst.remedies().stream().filter(change -> worst.is(CheckOutcome.FAILED) && change.piece().isFree()).findFirst()
+                .map(change -> new TopicVerdict(Optional.of(VerdictState.MET_IF), change.text() + ". " + text, trace))
+                .orElseGet(() -> new TopicVerdict(Optional.of(VerdictState.of(worst.outcome())), text, trace));
     }
 }

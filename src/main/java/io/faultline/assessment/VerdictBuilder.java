@@ -1,11 +1,11 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.advisor.Advice;
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Demand;
-import io.faultline.advisor.Finding;
 import io.faultline.advisor.Need;
-import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.assessment.check.Change;
@@ -32,14 +32,14 @@ import java.util.stream.IntStream;
 /// Turns a plan into verdicts, and finds out which of its changes each requirement depends on.
 final class VerdictBuilder {
 
-    private final Advisor advisor;
+    private final AssessedOptions options;
     private final DesignEvaluator evaluator;
     private final Advice given;
     private final Map<Architecture.WorkloadNeed, Map<Technology, RequirementResult>> rejections = new HashMap<>();
 
     /// @param alternatives the plans that were tried; they explain why a requirement is left uncovered
-    VerdictBuilder(Advisor advisor, DesignEvaluator evaluator, Advice given, List<DesignPlan> alternatives) {
-        this.advisor = advisor;
+    VerdictBuilder(AssessedOptions options, DesignEvaluator evaluator, Advice given, List<DesignPlan> alternatives) {
+        this.options = options;
         this.evaluator = evaluator;
         this.given = given;
         for (DesignPlan plan : alternatives) {
@@ -67,21 +67,13 @@ final class VerdictBuilder {
                                 covered.containsKey(key) ? covered.get(key) : uncovered(key, group, demand)));
             }
         }
-        Advice advice = asGiven || plan.changes().isEmpty() ? given : advisor.review(design.scenario());
-        List<RequirementResult> results = plan.evaluation().results();
+        Advice advice = options.applyTo(asGiven ? given : evaluator.advice(design.scenario()), plan);
         return new AssessedDesign(
                 aims,
                 design,
                 plan.changes(),
                 List.copyOf(verdicts),
-                TopicVerdict.cpuCompatibility(design, plan.changes()),
-                TopicVerdict.quorum(design, plan.changes(), evaluator.limits()),
-                results.stream()
-                        .flatMap(result -> result.checks(Check.Result.PASSED).stream())
-                        .distinct()
-                        .toList(),
-                ranked.cost(),
-                about(advice.withFindings(relevantFindings(advice, verdicts)), verdicts));
+                TopicVerdict.of(DesignTopic.CPU_COMPATIBILITY, plan, verdicts), TopicVerdict.of(DesignTopic.QUORUM, plan, verdicts), plan.evaluation().findings(), plan.evaluation().facts(), ranked.cost(), about(advice, verdicts));
     }
 
     private Map<Architecture.WorkloadNeed, RequirementVerdict> coveredVerdicts(DesignPlan plan) {
@@ -116,8 +108,8 @@ final class VerdictBuilder {
                             Optional.of(result.estimate())
                                     .filter(_ -> state != VerdictState.NOT_MET || result.missesTarget()),
                             needed,
-                            state == VerdictState.UNKNOWN ? result.checks(Check.Result.OPEN) : List.of(),
-                            result.checks(Check.Result.FAILED),
+                            state == VerdictState.UNKNOWN ? result.checks(CheckOutcome.OPEN) : List.of(),
+                            result.checks(CheckOutcome.FAILED), result.all().map(RemediableCheck::check).toList(),
                             Optional.empty()));
         }
         return verdicts;
@@ -133,8 +125,8 @@ final class VerdictBuilder {
 
     private static boolean isAsGood(RequirementResult result, RequirementResult reference) {
         return result.state().compareTo(reference.state()) <= 0
-                && result.checks(Check.Result.OPEN).size()
-                        <= reference.checks(Check.Result.OPEN).size();
+                && result.checks(CheckOutcome.OPEN).size()
+                        <= reference.checks(CheckOutcome.OPEN).size();
     }
 
     /// Returns the changes that were made for a need if they suffice by themselves, and otherwise all changes.
@@ -162,8 +154,7 @@ final class VerdictBuilder {
             tried.obstacle().ifPresent(reasons::add);
         }
         if (reasons.isEmpty()) {
-            reasons.add(Check.calculated(
-                    Check.Result.FAILED, Piece.OTHER, "No rule recommends a technology for this requirement."));
+            reasons.add(Check.withoutRule(CheckOutcome.FAILED, DesignTopic.OTHER, "No rule recommends a technology for this requirement."));
         }
         return new RequirementVerdict(
                 group.index(),
@@ -174,25 +165,10 @@ final class VerdictBuilder {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                reasons,
-                Optional.empty());
+                reasons, reasons, Optional.empty());
     }
 
-    /// The rules found nothing against a requirement that the finished design meets, so a bad finding about it concerns
-    /// a technology or a value that the design does not use.
-    private static List<Finding> relevantFindings(Advice advice, List<RequirementVerdict> verdicts) {
-        Set<Need> unresolved = EnumSet.noneOf(Need.class);
-        verdicts.stream()
-                .filter(verdict -> verdict.state().compareTo(VerdictState.UNKNOWN) >= 0)
-                .forEach(verdict -> unresolved.add(verdict.need()));
-        return advice.findings().stream()
-                .filter(finding -> finding.weight() != Finding.Weight.BAD
-                        || verdicts.isEmpty()
-                        || (finding.needs().isEmpty()
-                                ? !unresolved.isEmpty()
-                                : finding.needs().stream().anyMatch(unresolved::contains)))
-                .toList();
-    }
+
 
     /// Returns the advice about the technologies that the verdicts rest on. A need counts as carried only if no
     /// workload misses it, and a stretch cluster counts as Failover Clustering, as it does in the rules.

@@ -1,6 +1,6 @@
 /// Plans designs for a scenario and gives each requirement a verdict: Met, Met if, Not met or Unknown.
 ///
-/// A design is sized by calculated checks and then reviewed by the rules. A failed check or a blocking finding either
+/// Java calculates the figures of a design, and the rules judge them. A failed check or a blocking finding either
 /// adds a required change, after which the design is built again, or decides the verdict. The simulation is in `proof`.
 /// Start at [io.faultline.assessment.Assessor].
 @NullMarked

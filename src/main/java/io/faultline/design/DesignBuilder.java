@@ -87,7 +87,7 @@ final class DesignBuilder {
         stated = scenario.have();
         actual = scenario.actual();
         values = new Assumptions(stated);
-        reserveBytes = limits.get(ProductLimit.HOST_MEMORY_RESERVE);
+        reserveBytes = HostMemoryReserve.bytes(stated, architecture.pooled() || actual.clusterStorage() == ClusterStorage.POOL, limits);
         outlines = GroupOutline.of(scenario);
         technologies = outlines.stream().map(this::technologiesOf).toList();
         technologies.forEach(ofGroup -> used.addAll(ofGroup.values()));

@@ -51,4 +51,6 @@ public record VmGroup(
         return technologies.containsKey(Need.PLANNED_SITE_MOVE)
                 || (siteFailure != Technology.BACKUP && siteFailure != Technology.AZURE_SITE_RECOVERY);
     }
+
+public boolean usesBackup() { return technologies.containsValue(Technology.BACKUP); }
 }

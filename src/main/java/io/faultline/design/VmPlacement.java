@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
@@ -98,52 +97,49 @@ public final class VmPlacement {
                         .count();
     }
 
-    /// Returns whether every host holds its own VMs and keeps the reserve free.
-    public static boolean fitsAsPlaced(InfrastructureDesign design, long reserveBytes) {
-        return Arrays.stream(new Occupancy(design).free).allMatch(free -> free >= reserveBytes);
+    /// Returns how many VMs exceed the memory that their hosts have beyond the reserve.
+    public static long unplacedAsBuilt(InfrastructureDesign design, long reserveBytes) {
+        long[] free = memoryOf(design.hosts());
+        long unplaced = 0;
+        for (DesignVm vm : design.vms()) {
+            free[vm.host()] -= vm.memoryBytes();
+            unplaced += free[vm.host()] < reserveBytes ? 1 : 0;
+        }
+        return unplaced;
     }
 
-    /// Returns whether the selected VMs of any one host fit on the other production hosts.
-    public static boolean survivesHostLoss(InfrastructureDesign design, Predicate<DesignVm> moved, long reserveBytes) {
+    /// Returns the most selected VMs that fit on no other production host when some hosts are down. Each host is
+    /// failed together with the fullest others, and with the largest others.
+    public static long unplacedAfterHostLoss(InfrastructureDesign design, int hostsDown, Predicate<DesignVm> moved, long reserveBytes) {
         Occupancy occupancy = new Occupancy(design);
         List<Integer> fullestFirst = design.hostIndexes(DesignHost::runsProduction).stream()
-                .sorted(Comparator.comparingLong(
-                        host -> occupancy.free[host] - design.hosts().get(host).memoryBytes()))
-                .toList();
-        Stream<Integer> largestFirst = fullestFirst.stream()
-                .sorted(Comparator.comparingLong(
-                        host -> -design.hosts().get(host).memoryBytes()));
-        return Stream.concat(fullestFirst.stream().limit(MOST_LOSSES), largestFirst.limit(MOST_LOSSES))
+                .sorted(Comparator.comparingLong(host -> occupancy.free[host] - design.hosts().get(host).memoryBytes())).toList();
+        List<Integer> largestFirst = fullestFirst.stream()
+                .sorted(Comparator.comparingLong(host -> -design.hosts().get(host).memoryBytes())).toList();
+        return Stream.of(fullestFirst, largestFirst)
+                .flatMap(order -> order.stream().limit(MOST_LOSSES)
+                        .map(host -> Stream.concat(Stream.of(host), order.stream()).distinct().limit(hostsDown).toList()))
                 .distinct()
-                .allMatch(host -> occupancy.survives(List.of(host), moved, reserveBytes));
+                .mapToLong(lost -> occupancy.unplaced(lost, moved, reserveBytes)).max().orElse(0);
     }
 
-    /// Returns whether each site has enough memory for its own VMs after the loss of its largest host.
-    public static boolean survivesHostLossWithinSites(InfrastructureDesign design, long reserveBytes) {
-        return Stream.of(true, false).allMatch(primary -> {
-            LongSummaryStatistics hosts = design.hosts().stream()
-                    .filter(host -> host.primarySite() == primary)
-                    .mapToLong(host -> host.memoryBytes() - reserveBytes)
-                    .summaryStatistics();
-            long used = design.vms().stream()
-                    .filter(vm -> design.hosts().get(vm.host()).primarySite() == primary)
-                    .mapToLong(DesignVm::memoryBytes)
-                    .sum();
-            return used <= hosts.getSum() - hosts.getMax();
-        });
-    }
 
-    /// Returns whether all VMs of a stretch cluster fit on the nodes of the site that remains.
-    public static boolean survivesSiteLoss(InfrastructureDesign design, boolean primaryLost, long reserveBytes) {
+
+    /// Returns how many VMs of a stretch cluster fit on no node of the site that remains.
+    public static long unplacedAfterSiteLoss(InfrastructureDesign design, boolean primaryLost, long reserveBytes) {
         return new Occupancy(design)
-                .survives(design.hostIndexes(host -> host.primarySite() == primaryLost), _ -> true, reserveBytes);
+                .unplaced(design.hostIndexes(host -> host.primarySite() == primaryLost), _ -> true, reserveBytes);
     }
 
-    /// Returns whether the VMs that are recovered at the second site fit on its hosts.
-    public static boolean fitsAtSecondSite(InfrastructureDesign design, long reserveBytes) {
+    /// Returns how many of the VMs that are recovered at the second site do not fit on its hosts.
+    public static long unplacedAtSecondSite(InfrastructureDesign design, long reserveBytes) {
         long[] free = memoryOf(design.hosts());
-        secondSiteHosts(design).forEach((vm, host) -> free[host] -= vm.memoryBytes());
-        return design.hostIndexes(host -> !host.primarySite()).stream().allMatch(host -> free[host] >= reserveBytes);
+        long unplaced = 0;
+        for (Map.Entry<DesignVm, Integer> placed : secondSiteHosts(design).entrySet()) {
+            free[placed.getValue()] -= placed.getKey().memoryBytes();
+            unplaced += free[placed.getValue()] < reserveBytes ? 1 : 0;
+        }
+        return unplaced;
     }
 
     /// Returns the second-site host of each VM that is recovered there.
@@ -203,13 +199,12 @@ public final class VmPlacement {
         }
 
         /// The cluster itself does not keep the reserve, and so may place the VMs differently: both ways must work.
-        boolean survives(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) {
-            return evacuate(lost, moved, reserveBytes, Map.of(), (_, _) -> {})
-                    && evacuate(lost, moved, 0, Map.of(), (_, _) -> {});
-        }
+        long unplaced(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) { return Math.max(evacuate(lost, moved, reserveBytes, Map.of(), (_, _) -> {}), evacuate(lost, moved, 0, Map.of(), (_, _) -> {})); }
 
         /// Places VMs as a failover cluster does: on the node with the fewest roles that has enough memory.
-        boolean evacuate(
+        ///
+/// @return how many fit nowhere
+long evacuate(
                 List<Integer> lost,
                 Predicate<DesignVm> moved,
                 long reserveBytes,
@@ -221,7 +216,7 @@ public final class VmPlacement {
                     .toArray();
             long[] left = free.clone();
             int[] roles = residents.stream().mapToInt(List::size).toArray();
-            boolean allPlaced = true;
+            long unplaced = 0;
             for (DesignVm vm : lost.stream()
                     .flatMap(host -> residents.get(host).stream())
                     .filter(moved)
@@ -237,14 +232,14 @@ public final class VmPlacement {
                     }
                 }
                 if (best < 0) {
-                    allPlaced = false;
+                    unplaced++;
                 } else {
                     left[best] -= vm.memoryBytes();
                     roles[best]++;
                     placed.accept(vm, best);
                 }
             }
-            return allPlaced;
+            return unplaced;
         }
     }
 }

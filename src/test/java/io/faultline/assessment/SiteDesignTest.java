@@ -161,7 +161,7 @@ class SiteDesignTest {
     void aRestoreNeedsHosts(String have, VerdictState state) {
         AssessedDesign design = assess(
                         "siteDisaster: { rpo: 24h, rto: 24h }",
-                        "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, buy: nothing, "
+                        "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, backupLink: 55Mbit/s, buy: nothing, "
                                 + have)
                 .recommended();
 
@@ -201,20 +201,20 @@ class SiteDesignTest {
     void theInitialReplicationIsSized() {
         AssessedDesign design = assess(
                         "siteDisaster: yes",
-                        "secondSite: no, azure: yes, toAzure: 100Mbit/s, writes: 2500000B/s, vmStorage: 10TB")
+                        "secondSite: no, azure: yes, toAzure: 100Mbit/s, writes: 2500000B/s, vmStorage: 10TB, initialReplicationWindow: 13d")
                 .recommended();
 
         // 10 TB at the 10,000,000 B/s that the writes leave take 305.4 h.
         assertThat(design.sizing())
                 .extracting(Check::text)
-                .anyMatch(text -> text.contains("10 TB takes up to 12 d 18 h"));
+                .anyMatch(text -> text.contains("10 TB takes up to 12 d 17 h 26 min"));
     }
 
     @Test
     void eachWorkloadGetsTheTechnologyThatItsTargetsNeed() {
         AssessedDesign design = assess(
                         "",
-                        "secondSite: yes, azure: no, betweenSites: 50Mbit/s, buy: nothing",
+                        "secondSite: yes, azure: no, betweenSites: 50Mbit/s, backupLink: 440Mbit/s, buy: nothing",
                         "{ name: ERP, writes: 2MB/s, needs: { siteDisaster: { rpo: 15m, rto: 1h } } }",
                         "{ name: Archive, writes: 40MB/s, needs: { siteDisaster: { rpo: 24h, rto: 72h } } }")
                 .recommended();

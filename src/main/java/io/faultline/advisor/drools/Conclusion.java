@@ -1,5 +1,6 @@
 package io.faultline.advisor.drools;
 
+import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.Claim;
 import io.faultline.advisor.DesignReview;
 import io.faultline.advisor.Finding;
@@ -37,7 +38,9 @@ public sealed interface Conclusion {
     /// `better` does the same better; it counts only while `better` answers the need, and no worse.
     record Loses(Technology better, Line sentence) implements Conclusion {}
 
-    record Found(Finding sentence) implements Conclusion {}
+    record Checked(RuleResult sentence) implements Conclusion {}
+
+record Found(Finding sentence) implements Conclusion {}
 
     record Crosses(Processor from, Processor to, Finding sentence) implements Conclusion {}
 

@@ -1,5 +1,7 @@
 package io.faultline.advisor.drools;
 
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.DesignLimits;
 import io.faultline.source.Problem;
 import io.faultline.source.YamlEntry;
 import io.faultline.source.YamlNode;
@@ -17,8 +19,8 @@ import java.util.stream.Stream;
 /// so that a suite outlives a fact that gets another field.
 public final class FactText {
 
-    private static final List<Class<?>> KINDS = Arrays.stream(Fact.class.getPermittedSubclasses())
-            .filter(kind -> Stream.of(kind.getRecordComponents()).allMatch(one -> isPlain(one.getType())))
+    private static final List<Class<?>> KINDS = Stream.of(Fact.class, DesignFact.class).flatMap(root -> Arrays.stream(root.getPermittedSubclasses())).filter(kind -> kind.isRecord() && kind != DesignLimits.class)
+            .filter(kind -> DesignFact.class.isAssignableFrom(kind) || Stream.of(kind.getRecordComponents()).allMatch(one -> isPlain(one.getType())))
             .collect(Collectors.toUnmodifiableList());
 
     private FactText() {}
@@ -65,7 +67,7 @@ public final class FactText {
         node.onlyKeys(Arrays.stream(fields).map(RecordComponent::getName).toList());
         Object[] values = Arrays.stream(fields)
                 .map(field -> node.optional(field.getName())
-                        .map(value(field.getType()))
+                        .map(DesignFact.class.isAssignableFrom(kind) ? figure(field) : value(field.getType()))
                         .orElseGet(() -> usual(field.getType())))
                 .toArray();
         try {
@@ -85,9 +87,31 @@ public final class FactText {
                 || type.isEnum();
     }
 
+    /// Reads a figure of a design with the unit that its name ends in, or as a plain number.
+    private static Function<YamlNode, Object> figure(RecordComponent field) {
+        String name = field.getName();
+        return node -> {
+            if (field.getType() == List.class) {
+                return node.list().stream().map(YamlNode::text).toList();
+            }
+            if (field.getType() == double.class) {
+                return node.decimal();
+            }
+            if (field.getType() != long.class || node.text().matches("-?\\d+")) {
+                return value(field.getType()).apply(node);
+            }
+            if (name.endsWith("PerSecond")) {
+                return name.endsWith("BitsPerSecond") ? node.bitsPerSecond() : node.bytesPerSecond();
+            }
+            return name.endsWith("Bytes") ? node.bytes() : name.endsWith("Seconds") ? node.duration().toSeconds() : node.number();
+        };
+    }
+
     private static Object usual(Class<?> type) {
-        if (type == int.class) {
-            return 0;
+        if (type == List.class) {
+            return List.of();
+        }
+        if (type == int.class || type == double.class) { return 0;
         }
         if (type == long.class) {
             return 0L;

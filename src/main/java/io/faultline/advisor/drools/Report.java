@@ -1,5 +1,10 @@
 package io.faultline.advisor.drools;
 
+import io.faultline.advisor.facts.Affects;
+import io.faultline.advisor.facts.CheckSteps;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.DesignReview;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Finding.About;
@@ -134,6 +139,20 @@ public final class Report extends DefaultAgendaEventListener {
         add(new Conclusion.Crosses(pair.from(), pair.to(), finding(About.PROCESSORS, weight, text)));
     }
 
+    /// Starts the check of a design rule.
+    public CheckSteps check(DesignTopic topic, Affects affects) {
+        String rule = rule(topic.title());
+        List<DesignFact> facts = new ArrayList<>(4);
+        for (Object fact : speaking == null ? List.of() : speaking.getObjects()) {
+            if (fact instanceof DesignFact matched) {
+                facts.add(matched);
+            }
+        }
+        return new CheckSteps(
+                new RuleResult.Firing(rule, sources.apply(rule), topic, affects, facts, off.contains(rule)),
+                result -> conclusions.add(new Conclusion.Checked(result)));
+    }
+
     List<Conclusion> conclusions() {
         return conclusions;
     }
@@ -162,7 +181,7 @@ public final class Report extends DefaultAgendaEventListener {
 
     private Finding finding(About about, Weight weight, String text) {
         String rule = rule(text);
-        return new Finding(about, weight, text, rule, inputs(), sources.apply(rule), matchedNeeds());
+        return new Finding(about, weight, text, rule, inputs(), sources.apply(rule), matchedNeeds(), FindingSubjects.of(rule, speaking == null ? List.of() : speaking.getObjects()));
     }
 
     private String rule(String text) {

@@ -1,5 +1,8 @@
 package io.faultline.advisor.drools;
 
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.DesignLimits;
+import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Line;
@@ -30,7 +33,7 @@ import org.drools.kiesession.rulebase.KnowledgeBaseFactory;
 import org.kie.api.KieBase;
 import org.kie.api.io.Resource;
 import org.kie.api.io.ResourceType;
-import org.kie.api.runtime.StatelessKieSession;
+import org.kie.api.runtime.KieSession;
 import org.kie.internal.builder.CompositeKnowledgeBuilder;
 import org.kie.internal.builder.KnowledgeBuilder;
 import org.kie.internal.builder.KnowledgeBuilderConfiguration;
@@ -53,13 +56,14 @@ public final class RuleBase {
     private final LibraryLimits limits;
     private final Function<String, FactModel> modelByRule;
     private final Set<FactModel> models;
+private final Set<String> ignored;
 
     private RuleBase(
             KieBase base,
             UnaryOperator<String> sources,
             LibraryLimits limits,
             Function<String, FactModel> modelByRule,
-            Set<FactModel> models) {
+            Set<FactModel> models, Set<String> ignored) { this.ignored = ignored;
         this.base = base;
         this.sources = sources;
         this.limits = limits;
@@ -105,25 +109,28 @@ public final class RuleBase {
                 sources,
                 new LibraryLimits(ProductLimits.shipped()),
                 _ -> FactModel.CURRENT,
-                Set.of(FactModel.CURRENT));
+                Set.of(FactModel.CURRENT), Set.of());
     }
 
     /// Returns the same compiled rules with other limits.
     public RuleBase withLimits(ProductLimits other) {
-        return new RuleBase(base, sources, new LibraryLimits(other), modelByRule, models);
+        return new RuleBase(base, sources, new LibraryLimits(other), modelByRule, models, ignored);
     }
 
     /// Returns the same compiled rules with one fact model for all of them.
     public RuleBase withModel(FactModel model) {
-        return new RuleBase(base, sources, limits, _ -> model, Set.of(model));
+        return new RuleBase(base, sources, limits, _ -> model, Set.of(model), ignored);
     }
 
     /// Returns the same compiled rules with a fact model for each rule id.
     public RuleBase withModels(Map<String, FactModel> byRule) {
         Map<String, FactModel> copy = Map.copyOf(byRule);
         return new RuleBase(
-                base, sources, limits, id -> copy.getOrDefault(id, FactModel.CURRENT), Set.copyOf(copy.values()));
+                base, sources, limits, id -> copy.getOrDefault(id, FactModel.CURRENT), Set.copyOf(copy.values()), ignored);
     }
+
+    /// Returns the same compiled rules, of which those with the given IDs do not fire.
+    public RuleBase ignoring(Set<String> ids) { return new RuleBase(base, sources, limits, modelByRule, models, ids); }
 
     public ProductLimits limits() {
         return limits.values();
@@ -167,12 +174,28 @@ public final class RuleBase {
     ///
     /// Each rule sees the facts in its own model.
     public Judgement judge(Collection<? extends Fact> facts, Set<String> off) {
+        if (!facts.isEmpty() && facts.iterator().next() instanceof DesignFact) {
+            return new Judgement(check(facts, off).stream().<Conclusion>map(Conclusion.Checked::new).sorted(ORDER).toList(), Set.of());
+        }
         Collection<? extends Fact> current = withLimitsFact(facts);
         if (!models.contains(FactModel.V1)) {
             return execute(current, off);
         }
         Judgement ofV1 = execute(V1Facts.translate(current, limits()), off);
         return models.size() == 1 ? ofV1 : merge(ofV1, execute(current, off));
+    }
+
+    /// Runs the design rules on the facts of one design and the limits. The results are in no particular order.
+    public List<RuleResult> check(Collection<? extends Fact> facts, Set<String> off) {
+        List<Fact> all = new ArrayList<>(facts);
+        all.add(DesignLimits.of(limits()));
+        List<RuleResult> results = new ArrayList<>();
+        for (Conclusion conclusion : fire(all, off).conclusions()) {
+            if (conclusion instanceof Conclusion.Checked(RuleResult result)) {
+                results.add(result);
+            }
+        }
+        return results;
     }
 
     private Collection<? extends Fact> withLimitsFact(Collection<? extends Fact> facts) {
@@ -201,12 +224,22 @@ public final class RuleBase {
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
 
-    private Judgement execute(Collection<? extends Fact> facts, Set<String> off) {
+    private Report fire(Collection<? extends Fact> facts, Set<String> off) {
         Report report = new Report(off, sources);
-        StatelessKieSession session = base.newStatelessKieSession();
-        session.setGlobal("advice", report);
-        session.addEventListener(report);
-        session.execute(facts);
+        KieSession session = base.newKieSession();
+        try {
+            session.setGlobal("advice", report);
+            session.addEventListener(report);
+            facts.forEach(session::insert);
+            session.fireAllRules(match -> !ignored.contains(String.valueOf(match.getRule().getMetaData().get("id"))));
+        } finally {
+            session.dispose();
+        }
+        return report;
+    }
+
+    private Judgement execute(Collection<? extends Fact> facts, Set<String> off) {
+        Report report = fire(facts, off);
         List<Conclusion> sorted = report.conclusions();
         sorted.sort(ORDER);
         return new Judgement(sorted, report.muted());
@@ -231,7 +264,7 @@ public final class RuleBase {
             case Line line ->
                 line.technology().ordinal() * 16
                         + line.need().map(need -> need.ordinal() + 1).orElse(0);
-            case Finding finding -> finding.about().ordinal();
+            case Finding finding -> finding.about().ordinal(); default -> 0;
         };
     }
 

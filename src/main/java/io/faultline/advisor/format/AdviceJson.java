@@ -63,7 +63,7 @@ public final class AdviceJson {
         return array;
     }
 
-    private static ObjectNode finding(Finding finding) {
+    public static ObjectNode finding(Finding finding) {
         ObjectNode node = JSON.objectNode();
         node.put("about", word(finding.about()));
         node.put("weight", word(finding.weight()));

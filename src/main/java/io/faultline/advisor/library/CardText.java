@@ -36,7 +36,7 @@ final class CardText {
                 section(file, sections, "Why"),
                 section(file, sections, "Recommendation"),
                 section(file, sections, "Example"),
-                link(file, section(file, sections, "Source")));
+                link(file, section(file, sections, "Source"), rule));
     }
 
     private static Map<String, String> sections(String card) {
@@ -58,9 +58,10 @@ final class CardText {
         return text;
     }
 
-    private static String link(String file, String text) {
+    private static String link(String file, String text, String rule) {
         Matcher link = LINK.matcher(text);
         if (!link.find()) {
+ if (rule.contains("@fact(\"" + RuleCard.INTERNAL_SOURCE)) { return text.replaceAll("\\s+", " "); }
             throw missing(file, "a public https link under '## Source'");
         }
         return link.group();

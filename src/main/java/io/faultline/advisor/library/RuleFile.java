@@ -48,4 +48,10 @@ public record RuleFile(String path, String rule, RuleCard card, String suite) {
     public RuleSuite cases() {
         return RuleSuite.read(beside(".suite.yaml"), suite);
     }
+
+    /// Returns whether the rule judges the facts of a design.
+    public boolean isDesignRule() { return rule.contains("io.faultline.advisor.facts."); }
+
+    /// Returns whether design rules decide this rule's subject, so that assessments ignore it.
+    public boolean isSuperseded() { return rule.contains("@supersededBy("); }
 }

@@ -32,9 +32,9 @@ public final class RuleLibrary {
     private final Map<String, FactModel> declaredModels;
     private final ProductLimits limits;
     private final String revision;
+private final Optional<RuleLibrary> designRuleSource;
 
-    private RuleLibrary(Map<String, RuleFile> rules, Map<String, FactModel> declaredModels, ProductLimits limits) {
-        this.limits = limits;
+    private RuleLibrary(Map<String, RuleFile> rules, Map<String, FactModel> declaredModels, ProductLimits limits, Optional<RuleLibrary> designRuleSource) { this.limits = limits; this.designRuleSource = designRuleSource;
         this.rules = Collections.unmodifiableMap(rules);
         this.declaredModels = Collections.unmodifiableMap(new TreeMap<>(declaredModels));
         List<String> parts =
@@ -52,7 +52,7 @@ public final class RuleLibrary {
         FactModel model = RuleManifest.readFactModel("rules/" + RuleManifest.FILE, resource(RuleManifest.FILE));
         Map<String, FactModel> models = new TreeMap<>();
         rules.keySet().forEach(id -> models.put(id, model));
-        return new RuleLibrary(rules, models, ProductLimits.shipped());
+        return new RuleLibrary(rules, models, ProductLimits.shipped(), Optional.empty());
     }
 
     /// A folder of rules. With an `index.txt` it is a whole library and stands alone; without one its rules join those
@@ -82,7 +82,9 @@ public final class RuleLibrary {
             FactModel model = RuleManifest.readFactModel(shown(manifest), reader.apply(RuleManifest.FILE));
             own.keySet().forEach(id -> models.put(id, model));
         }
-        return new RuleLibrary(all, models, limits);
+        boolean hasDesignRules = !standsAlone || models.containsValue(FactModel.V4);
+own.values().forEach(rule -> DesignRuleForm.validate(rule, hasDesignRules));
+return new RuleLibrary(all, models, limits, hasDesignRules ? Optional.empty() : Optional.of(shipped()));
     }
 
     /// `topic/name` of every rule that lies in a folder, sorted.
@@ -113,8 +115,15 @@ public final class RuleLibrary {
     }
 
     public Optional<RuleCard> card(String id) {
-        return Optional.ofNullable(rules.get(id)).map(RuleFile::card);
+        return find(id).map(RuleFile::card); }
+
+    /// Returns a rule of this library, or a shipped design rule that it inherits.
+    public Optional<RuleFile> find(String id) {
+        return Optional.ofNullable(rules.get(id)).or(() -> designRuleSource.flatMap(shipped -> shipped.find(id)).filter(RuleFile::isDesignRule));
     }
+
+    /// Returns whether this is a complete library of an older fact model, whose designs the shipped rules judge.
+    public boolean inheritsDesignRules() { return designRuleSource.isPresent(); }
 
     /// Changes when any rule, limit or declared fact model does: a short hash of them all.
     public String revision() {

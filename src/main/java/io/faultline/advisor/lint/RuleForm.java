@@ -1,5 +1,6 @@
 package io.faultline.advisor.lint;
 
+import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleFinding;
 import io.faultline.advisor.library.RuleText;
@@ -34,7 +35,7 @@ public final class RuleForm {
     public static List<RuleFinding> check(RuleFile file, Facts facts) {
         RuleForm form = new RuleForm(file);
         form.rule();
-        form.source(facts);
+        if (!file.card().fact().startsWith(RuleCard.INTERNAL_SOURCE)) { form.source(facts); }
         return form.findings;
     }
 

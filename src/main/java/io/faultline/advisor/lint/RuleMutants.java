@@ -99,7 +99,7 @@ final class RuleMutants {
         List<Mutant> mutants = new ArrayList<>();
         COMPARISON
                 .matcher(bare)
-                .region(when, then)
+                .region(when, bare.contains("advice.check") ? bare.length() : then)
                 .results()
                 .forEach(found -> TURNED.getOrDefault(found.group(), List.of())
                         .forEach(turned -> mutants.add(mutant(text, found, turned))));

@@ -1,5 +1,6 @@
 package io.faultline.advisor.lint;
 
+import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Finding.About;
@@ -160,7 +161,7 @@ public final class RuleSpace {
     /// and the shipped limits, so they may miss a rule of another library that does report in its suite.
     private void idle() {
         RuleBase base = advisor.compiled();
-        boolean drawnForLibrary = model == FactModel.CURRENT && base.limits().hasShippedValues();
+        boolean drawnForLibrary = model.compareTo(FactModel.V3) >= 0 && base.limits().hasShippedValues();
         for (RuleFile file : advisor.library().rules()) {
             if (spoke.contains(file.id())) {
                 continue;
@@ -169,7 +170,7 @@ public final class RuleSpace {
             boolean aboutFabric = suite.cases().stream()
                     .filter(one -> one.scenario().isEmpty()
                             && (one.facts().stream().allMatch(FactText::isOfFabric)
-                                    || one.facts().stream().anyMatch(DesignChoice.class::isInstance)))
+                                    || one.facts().stream().anyMatch(fact -> fact instanceof DesignChoice || fact instanceof DesignFact)))
                     .flatMap(one -> base.judge(one.facts(), Set.of()).conclusions().stream())
                     .map(Conclusion::rule)
                     .anyMatch(file.id()::equals);

@@ -1,5 +1,8 @@
 package io.faultline.assessment.check;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.ActualEnvironment.FailoverRestriction;
 import io.faultline.advisor.Holdings;
@@ -14,44 +17,49 @@ import java.util.List;
 /// Something to buy or configure for a design, with the scenario values that result.
 ///
 /// @param text                an instruction with exact figures, without a final period
-/// @param reason              the failed check that it resolves; may be empty
+/// @param causes              the checks that asked for it, one for each rule
 /// @param topic               a later change with the same topic replaces this one
 /// @param replicatedWorkloads indexes of the workloads that get `applicationReplication: yes`
 public record Change(
-        Piece piece, String text, String reason, String topic, Holdings values, List<Integer> replicatedWorkloads) {
+        Piece piece, String text, List<Check> causes, String topic, Holdings values, List<Integer> replicatedWorkloads) {
 
     /// Changes no value, but where the VMs of an inventory run.
-    static final Change FREE_HOST = new Change(
+    public static final Change FREE_HOST = new Change(
             Piece.SETTING,
             "Keep one of the largest hosts free for failover: move its VMs, and turn off VM load balancing",
-            "",
+            List.of(),
             "freeHost",
             Holdings.UNKNOWN,
             List.of());
 
-    static <T> Change of(Piece piece, String text, ScenarioField<T> field, T value) {
-        return new Change(piece, text, "", field.key(), Holdings.UNKNOWN.with(field, value), List.of());
+    public static <T> Change of(Piece piece, String text, ScenarioField<T> field, T value) {
+        return new Change(piece, text, List.of(), field.key(), Holdings.UNKNOWN.with(field, value), List.of());
     }
 
     /// Returns a change of no value, which removes a restriction from the VMs of an inventory.
-    static Change removing(FailoverRestriction restriction, String text) {
-        return new Change(Piece.SETTING, text, "", restriction.name(), Holdings.UNKNOWN, List.of());
+    public static Change removing(FailoverRestriction restriction, String text) {
+        return new Change(Piece.SETTING, text, List.of(), restriction.name(), Holdings.UNKNOWN, List.of());
     }
 
-    <T> Change and(ScenarioField<T> field, T value) {
-        return new Change(piece, text, reason, topic, values.with(field, value), replicatedWorkloads);
+    public <T> Change and(ScenarioField<T> field, T value) {
+        return new Change(piece, text, causes, topic, values.with(field, value), replicatedWorkloads);
     }
 
-    Change because(String failedCheck) {
-        return new Change(piece, text, failedCheck, topic, values, replicatedWorkloads);
+    Change because(Check cause) {
+        return new Change(piece, text, List.of(cause), topic, values, replicatedWorkloads);
     }
 
-    /// Returns this change in place of an earlier one on the same topic, which keeps its reason and its other values.
+    /// Returns the failures that it resolves; empty if it only settles a question.
+    public String reason() {
+        return Check.select(causes.stream(), CheckOutcome.FAILED).stream().map(Check::text).collect(Collectors.joining(" "));
+    }
+
+    /// Returns this change in place of an earlier one on the same topic, which keeps its causes and its other values.
     public Change replacing(Change earlier) {
         return new Change(
                 piece,
                 text,
-                earlier.reason.isEmpty() ? reason : earlier.reason,
+                Stream.concat(earlier.causes.stream(), causes.stream().filter(cause -> earlier.causes.stream().noneMatch(known -> known.rule().equals(cause.rule())))).toList(),
                 topic,
                 earlier.values.overriddenBy(values),
                 replicatedWorkloads);

@@ -1,28 +1,36 @@
 package io.faultline.assessment.check;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
+import java.util.HashSet;
+import java.util.List;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Sentence;
-
-/// The result of one calculation or rule about a design.
+import java.util.Set;
+import java.util.stream.Stream;
+/// What one rule or one simulation reported about a design.
 ///
 /// @param piece  what the check is about
-/// @param text   a statement for `PASSED` and `FAILED`; the question to ask for `OPEN`
-/// @param rule   the id of the rule that reported it; empty for a calculation
-/// @param source a link to the documentation; may be empty
-public record Check(Result result, Piece piece, String text, String rule, String source) {
+/// @param text   a statement; the question to ask for `OPEN`
+/// @param rule   the ID of the rule; empty if a simulation decided or no rule reported
+/// @param inputs the values that the rule compared, each with its label
+/// @param source a link, or the name of an internal document; may be empty
+public record Check(CheckOutcome result, DesignTopic topic, Piece piece, String text, String rule, List<String> inputs, String source) implements Sentence {
 
-    /// How a check ended.
-    public enum Result {
-        PASSED,
-        OPEN,
-        FAILED
+    /// Returns the result of a simulation, or the statement that no rule reported.
+    public static Check withoutRule(CheckOutcome result, DesignTopic topic, String text) {
+        return new Check(result, topic, Piece.OTHER, text, "", List.of(), "");
     }
 
-    public static Check calculated(Result result, Piece piece, String text) {
-        return new Check(result, piece, text, "", "");
+    static Check reported(CheckOutcome result, DesignTopic topic, Piece piece, String text, Sentence sentence) {
+        return new Check(result, topic, piece, text, sentence.rule(), sentence.inputs(), sentence.source());
     }
 
-    static Check reported(Result result, Piece piece, String text, Sentence sentence) {
-        return new Check(result, piece, text, sentence.rule(), sentence.source());
+    /// Returns the checks with an outcome, without those that repeat an earlier text.
+    public static List<Check> select(Stream<Check> checks, CheckOutcome outcome) {
+        Set<String> seen = new HashSet<>();
+        return checks.filter(check -> check.result == outcome && seen.add(check.text)).toList();
     }
+
+    Check withText(String other) { return new Check(result, topic, piece, other, rule, inputs, source); }
 }

@@ -1,10 +1,17 @@
 package io.faultline.assessment.check;
 
+import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
+import io.faultline.design.DesignVm;
+import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
+import io.faultline.design.GroupFigure;
+import io.faultline.advisor.OrganizationPolicy;
+import io.faultline.design.StorageLayout;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
-import io.faultline.advisor.Piece;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
@@ -20,18 +27,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The design under review, and the checks that have been made on it so far, each with the requirements it affects.
+/// The design under review, with its requirements and the limits that it is calculated with.
 public final class CheckContext {
 
-    private record ScopedCheck(Predicate<Requirement> scope, RemediableCheck check) {}
+    
 
     public final InfrastructureDesign design;
-    final DesignValues values;
-    final Topology topology;
-    final ProductLimits limits;
+    public final DesignValues values;
+    public final Topology topology;
+    public final ProductLimits limits;
     public final List<Requirement> requirements = new ArrayList<>();
 
-    private final List<ScopedCheck> checks = new ArrayList<>();
+    
 
     public CheckContext(InfrastructureDesign design, ProductLimits limits) {
         this.design = design;
@@ -48,65 +55,73 @@ public final class CheckContext {
         }
     }
 
-    boolean any(Predicate<Requirement> scope) {
+    public boolean any(Predicate<Requirement> scope) {
         return requirements.stream().anyMatch(scope);
     }
 
-    void add(Predicate<Requirement> scope, RemediableCheck check) {
-        checks.add(new ScopedCheck(scope, check));
-    }
 
-    void fail(Predicate<Requirement> scope, Piece piece, String reason, Change... remedies) {
-        add(scope, RemediableCheck.failed(piece, reason, remedies));
-    }
 
-    void ask(Predicate<Requirement> scope, Piece piece, String question, Change... remedies) {
-        add(scope, RemediableCheck.open(piece, question, remedies));
-    }
 
-    void pass(Predicate<Requirement> scope, Piece piece, String statement) {
-        add(scope, RemediableCheck.passed(piece, statement));
-    }
 
-    /// Fails if the scenario says no, and asks if it says nothing. A remedy that costs nothing is offered for both.
-    void require(
-            Predicate<Requirement> scope, ScenarioField<Boolean> field, String reason, String question, Change remedy) {
-        if (values.isNo(field)) {
-            fail(scope, remedy.piece(), reason, remedy);
-        } else if (!values.isYes(field)) {
-            add(
-                    scope,
-                    remedy.piece().isFree()
-                            ? RemediableCheck.open(remedy.piece(), question, remedy)
-                            : RemediableCheck.open(remedy.piece(), question));
-        }
-    }
 
-    public List<RemediableCheck> checksOf(Requirement requirement) {
-        List<RemediableCheck> found = new ArrayList<>();
-        for (ScopedCheck scoped : checks) {
-            if (scoped.scope().test(requirement)) {
-                found.add(scoped.check());
-            }
-        }
-        return found;
-    }
 
-    <T> T limit(ProductLimit<T> limit) {
+
+
+
+
+
+
+    public <T> T limit(ProductLimit<T> limit) {
         return limits.get(limit);
     }
 
     /// Returns whether the second site is itself a required change, so that its size is proposed and not asked for.
-    boolean isSecondSiteProposed() {
+    public boolean isSecondSiteProposed() {
         return values.origin(SECOND_SITE).equals(Optional.of(Origin.PROPOSED));
     }
 
     /// Returns the same architecture built with one other value.
-    <T> InfrastructureDesign rebuild(ScenarioField<T> field, T value) {
+    public <T> InfrastructureDesign rebuild(ScenarioField<T> field, T value) {
         return rebuild(design.scenario().withChanges(Holdings.UNKNOWN.with(field, value)));
     }
 
-    InfrastructureDesign rebuild(Scenario changed) {
+    public InfrastructureDesign rebuild(Scenario changed) {
         return InfrastructureDesign.build(values.given(), changed, design.architecture(), limits);
+    }
+
+    public OrganizationPolicy policy() { return design.scenario().policy(); }
+
+    public boolean isPooled() { return topology.storage() == StorageLayout.Kind.POOL; }
+
+    /// Returns a stated size or rate; 0 if it is not stated.
+    public long stated(ScenarioField<Long> field) { return values.stated().get(field).orElse(0L); }
+
+    /// Returns how many hosts may be down at once: as the policy says, or one if a requirement needs a spare host.
+    public int spareHosts() { return policy().spareHosts().orElse(any(Requirement::needsSpareHost) ? 1 : 0); }
+
+    /// Returns an amount after the stated growth, rounded up.
+    public long grown(long amount) {
+        return amount + (long) Math.ceil((double) amount * values.stated().get(GROWTH_PERCENT).orElse(0) / 100);
+    }
+
+    /// Returns the size of the disks of some groups; 0 if it is not known.
+    public long diskBytes(Predicate<VmGroup> selected) {
+        if (design.groups().stream().allMatch(selected)) { return stated(VM_STORAGE); }
+        return design.hasActualVms() && values.isStated(VM_STORAGE)
+                ? design.vms().stream().filter(vm -> selected.test(design.group(vm))).mapToLong(DesignVm::diskBytes).sum() : 0;
+    }
+
+    /// Returns the sustained write rate of some groups: the stated average of all VMs, or their own peak if that is
+    /// lower or no average is stated.
+    public GroupFigure.Total sustainedWrites(Predicate<VmGroup> selected) {
+        GroupFigure.Total peak = design.writes(selected);
+        return !values.isStated(AVERAGE_WRITES) || (peak.complete() && peak.amount() < stated(AVERAGE_WRITES) && !design.groups().stream().allMatch(selected))
+                ? peak : new GroupFigure.Total(stated(AVERAGE_WRITES), true);
+    }
+
+    /// Returns the number of VMs in some groups as far as it is stated.
+    public int statedVms(Predicate<VmGroup> selected) {
+        return values.isStated(VM_COUNT) && design.groups().stream().allMatch(selected) ? design.vms().size()
+                : design.groups().stream().filter(selected).filter(VmGroup::countStated).mapToInt(VmGroup::vmCount).sum();
     }
 }

@@ -11,25 +11,25 @@ import io.faultline.design.InfrastructureDesign;
 import java.util.LongSummaryStatistics;
 
 /// The memory of the hosts at one site of a design, which differs between hosts only if they are from an inventory.
-record HostSizes(InfrastructureDesign design, boolean primarySite) {
+public record HostSizes(InfrastructureDesign design, boolean primarySite) {
 
-    ScenarioField<Long> field() {
+    public ScenarioField<Long> field() {
         return primarySite ? HOST_MEMORY : SECOND_SITE_HOST_MEMORY;
     }
 
     /// Returns whether the hosts are from an inventory.
-    boolean areListed() {
+    public boolean areListed() {
         return design.scenario().actual().hasHostsAt(primarySite);
     }
 
     /// Returns the size from which an upgrade starts.
-    long smallest() {
+    public long smallest() {
         // Hosts report up to 1 GB less than is installed.
         return areListed() ? sizes().getMin() + (1L << 30) : design.get(field());
     }
 
     /// Returns `3 hosts of 512 GB` or `3 hosts of 256 GB to 1 TB`.
-    String describe() {
+    public String describe() {
         LongSummaryStatistics sizes = sizes();
         String smallest = Phrases.size(sizes.getMin());
         String largest = Phrases.size(sizes.getMax());
@@ -38,7 +38,7 @@ record HostSizes(InfrastructureDesign design, boolean primarySite) {
     }
 
     /// Returns the change after which every host has at least this much memory.
-    Change upgrade(long bytes) {
+    public Change upgrade(long bytes) {
         String where = primarySite ? "" : " at the second site";
         ActualEnvironment actual = design.scenario().actual();
         long smaller = design.hosts().stream()

@@ -25,14 +25,14 @@ public final class Phrases {
     }
 
     /// Returns a list that names the first few items and counts the rest.
-    static String shortList(List<String> names) {
+    public static String shortList(List<String> names) {
         return names.size() <= MOST_NAMES
                 ? list(names)
                 : String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
     }
 
     /// Formats whole hours as such, as backup schedules do: `24 h`, `47 h`.
-    static String hours(Duration time) {
+    public static String hours(Duration time) {
         return time.toHours() > 0 && time.equals(Duration.ofHours(time.toHours()))
                 ? time.toHours() + " h"
                 : Times.words(time);

@@ -22,7 +22,7 @@ public record RecoveryEstimate(Duration rpo, List<Part> phases) {
         AZURE_PROVISIONING("VM creation in Azure"),
         BACKUP_RESTORE("restore"),
         APPLICATION_FAILOVER("application failover"),
-        VM_BOOT("VM boot");
+        VM_BOOT("VM boot"), VM_START_QUEUE("start of further VMs");
 
         private final String title;
 
@@ -53,4 +53,6 @@ public record RecoveryEstimate(Duration rpo, List<Part> phases) {
         return demand.rpo().holds(target -> rpo.compareTo(target) <= 0) != Told.NO
                 && demand.rto().holds(target -> rto().compareTo(target) <= 0) != Told.NO;
     }
+
+public boolean restartsVms() { for (Part part : phases) { if (part.phase() == Phase.VM_BOOT) { return true; } } return false; }
 }

@@ -1,5 +1,8 @@
 package io.faultline.assessment.check;
 
+import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
+import static io.faultline.advisor.ScenarioField.RESTORE_RATE;
+import io.faultline.design.VmGroup;
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
 import static io.faultline.advisor.ScenarioField.DECISION;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
@@ -36,10 +39,12 @@ public final class RecoveryEstimator {
     private final DesignValues values;
     private final Map<ReplicaTarget, ReplicationLink> links = new EnumMap<>(ReplicaTarget.class);
     private final long replicatedWrites;
+private final long backupBytes;
+private final VmStarts starts;
 
     public RecoveryEstimator(CheckContext context) {
         this.context = context;
-        values = context.values;
+        values = context.values; starts = VmStarts.of(context); backupBytes = context.diskBytes(VmGroup::usesBackup);
         for (ReplicaTarget target : ReplicaTarget.values()) {
             ReplicationLink.to(target, context.design, context.limits).ifPresent(link -> links.put(target, link));
         }
@@ -49,6 +54,37 @@ public final class RecoveryEstimator {
     }
 
     public RecoveryEstimate estimate(Requirement requirement) {
+        return withStartQueue(requirement, ofOneVm(requirement));
+    }
+
+    /// Returns the estimate if a latency that the scenario leaves out is too high for synchronous replication.
+    public RecoveryEstimate atHighLatency(Requirement requirement, RecoveryEstimate usual) {
+        return dependsOnUnknownLatency(requirement) ? withStartQueue(requirement, withReplicationMode(requirement, false)) : usual;
+    }
+
+    /// Returns how many VMs each host starts in the recovery; 0 if that is not known.
+    public int vmsPerHost(Requirement requirement) { return starts.vmsPerHost(requirement); }
+
+    /// Returns in how many batches a host starts its VMs.
+    public int startBatches(Requirement requirement) {
+        return Math.max(1, Math.ceilDiv(vmsPerHost(requirement), values.stated().get(CONCURRENT_VM_STARTS).orElse(context.limit(ProductLimit.CONCURRENT_VM_STARTS))));
+    }
+
+    private RecoveryEstimate withStartQueue(Requirement requirement, RecoveryEstimate single) {
+        if (!single.restartsVms() || startBatches(requirement) == 1) { return single; }
+        Part queue = new Part(Phase.VM_START_QUEUE, values.get(GUEST_BOOT).multipliedBy(startBatches(requirement) - 1L), !values.isStated(CONCURRENT_VM_STARTS));
+        return new RecoveryEstimate(single.rpo(), Stream.concat(single.phases().stream(), Stream.of(queue)).toList());
+    }
+
+    /// Returns the stated restore time or what the stated restore rate needs, whichever is longer.
+    public Part restore() {
+        long rate = context.stated(RESTORE_RATE);
+        if (rate == 0 || backupBytes == 0) { return part(Phase.BACKUP_RESTORE, RESTORE_TIME); }
+        long stated = values.stated().get(RESTORE_TIME).orElse(Duration.ZERO).toSeconds();
+        return new Part(Phase.BACKUP_RESTORE, Duration.ofSeconds(Math.max(stated, Math.min(Integer.MAX_VALUE, Math.ceilDiv(backupBytes, rate)))), false);
+    }
+
+    private RecoveryEstimate ofOneVm(Requirement requirement) {
         boolean planned = requirement.need() == Need.PLANNED_SITE_MOVE;
         return switch (requirement.technology()) {
             case LIVE_MIGRATION, STORAGE_LIVE_MIGRATION, STORAGE_SPACES_DIRECT -> RecoveryEstimate.NO_INTERRUPTION;
@@ -76,14 +112,14 @@ public final class RecoveryEstimator {
                         boot());
             case STORAGE_REPLICA, APPLICATION_AVAILABILITY ->
                 withReplicationMode(requirement, usesSynchronous(requirement));
-            case BACKUP -> of(values.get(BACKUP_INTERVAL), decision(), part(Phase.BACKUP_RESTORE, RESTORE_TIME));
+            case BACKUP -> of(values.get(BACKUP_INTERVAL), decision(), restore());
             case SHARED_NOTHING_LIVE_MIGRATION, QUICK_MIGRATION, COLD_MOVE ->
                 throw new IllegalArgumentException("No design uses " + requirement.technology());
         };
     }
 
     /// Returns whether a requirement is met only by synchronous replication over a link of unknown latency.
-    boolean dependsOnUnknownLatency(Requirement requirement) {
+    private boolean dependsOnUnknownLatency(Requirement requirement) {
         boolean replicates =
                 requirement.uses(Technology.STORAGE_REPLICA) || requirement.uses(Technology.APPLICATION_AVAILABILITY);
         if (!replicates || !requirement.usesSecondSite() || values.isStated(ROUND_TRIP)) {
@@ -123,12 +159,12 @@ public final class RecoveryEstimator {
         return keepsQuorum && (synchronous || exchange) ? of(lost, failover) : of(lost, decision(), failover);
     }
 
-    ReplicationLink link(Requirement requirement) {
+    public ReplicationLink link(Requirement requirement) {
         return Objects.requireNonNull(links.get(requirement.group().replicaTarget()));
     }
 
     /// Returns the frequency plus the time to transfer what was written in one cycle.
-    Duration dataLoss(Requirement requirement, Duration frequency) {
+    public Duration dataLoss(Requirement requirement, Duration frequency) {
         ReplicationLink link = link(requirement);
         if (!link.stated() || !link.writes().complete()) {
             return LinkSizing.dataLoss(frequency, 0, 0, context.limits);

@@ -1,50 +1,64 @@
 package io.faultline.assessment.check;
 
-import io.faultline.advisor.Piece;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-
-/// A check with the changes that would resolve it.
+import io.faultline.advisor.Piece;
+import java.util.function.Predicate;
+import io.faultline.advisor.facts.RuleResult;
+import java.util.function.Supplier;
+/// A check with the changes that would resolve it. Both are produced on demand, since most designs are discarded.
 public final class RemediableCheck {
 
-    private final Check check;
+    private final CheckOutcome outcome;
+    private final DesignTopic topic;
+    private final Piece piece;
+    private final Supplier<Check> writer;
     private final Supplier<List<Change>> finder;
+    private @Nullable Check check;
     private @Nullable List<Change> remedies;
 
-    /// @param finder returns alternatives, the preferred one first; called at most once, as it may search
-    RemediableCheck(Check check, Supplier<List<Change>> finder) {
-        this.check = check;
+    /// Wraps the result of a design rule.
+    ///
+    /// @param compared selects the figures that the rule reads, by name
+    /// @param finder   returns alternatives, the preferred one first; called at most once, as it may search
+    public RemediableCheck(RuleResult result, Predicate<String> compared, Supplier<List<Change>> finder) {
+        outcome = result.outcome();
+        topic = result.firing().topic();
+        piece = result.piece();
+        writer = () -> new Check(outcome, topic, piece, result.text(), result.rule(), result.inputs(compared), result.source());
         this.finder = finder;
     }
 
-    static RemediableCheck failed(Piece piece, String reason, Change... remedies) {
-        return new RemediableCheck(Check.calculated(Check.Result.FAILED, piece, reason), () -> List.of(remedies));
+    RemediableCheck(Check check, Supplier<List<Change>> finder) {
+        outcome = check.result();
+        topic = check.topic();
+        piece = check.piece();
+        writer = () -> check;
+        this.finder = finder;
     }
 
-    static RemediableCheck open(Piece piece, String question, Change... remedies) {
-        return new RemediableCheck(Check.calculated(Check.Result.OPEN, piece, question), () -> List.of(remedies));
-    }
-
-    static RemediableCheck passed(Piece piece, String statement) {
-        return new RemediableCheck(Check.calculated(Check.Result.PASSED, piece, statement), List::of);
-    }
-
-    Check check() {
+    public Check check() {
+        if (check == null) { check = writer.get(); }
         return check;
     }
 
-    public boolean is(Check.Result result) {
-        return check.result() == result;
-    }
+    public CheckOutcome outcome() { return outcome; }
+
+    public DesignTopic topic() { return topic; }
+
+    public Piece piece() { return piece; }
+
+    public boolean is(CheckOutcome other) { return outcome == other; }
+
+    /// Returns whether it keeps a requirement from being met.
+    public boolean isUnresolved() { return is(CheckOutcome.OPEN) || is(CheckOutcome.FAILED); }
 
     public List<Change> remedies() {
-        List<Change> found = remedies;
-        if (found == null) {
-            String reason = is(Check.Result.FAILED) ? check.text() : "";
-            found = finder.get().stream().map(change -> change.because(reason)).toList();
-            remedies = found;
+        if (remedies == null) {
+            remedies = isUnresolved() ? finder.get().stream().map(change -> change.because(check())).toList() : List.of();
         }
-        return found;
+        return remedies;
     }
 }

@@ -44,12 +44,12 @@ public final class Remedies {
 
     private Remedies() {}
 
-    static Change secondSite() {
+    public static Change secondSite() {
         return Change.of(Piece.SECOND_SITE, "Provide a second site", SECOND_SITE, true);
     }
 
     /// Returns the change that places a new second site close enough for synchronous replication.
-    static Change nearbySite(CheckContext context) {
+    public static Change nearbySite(CheckContext context) {
         Duration roundTrip = context.topology.campus()
                 ? context.limit(ProductLimit.CAMPUS_ROUND_TRIP)
                 : context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP).minusMillis(1);
@@ -60,28 +60,28 @@ public final class Remedies {
                 roundTrip);
     }
 
-    static Change sharedStorage(Topology topology) {
+    public static Change sharedStorage(Topology topology) {
         String where = topology.stretched() ? " at each site" : "";
         return Change.of(Piece.SHARED_STORAGE, "Add shared storage (SAN or SMB 3)" + where, SHARED_STORAGE, true);
     }
 
-    static Change joinDomain() {
+    public static Change joinDomain() {
         return Change.of(Piece.OTHER, "Join the hosts to an Active Directory domain", DOMAIN, true);
     }
 
-    static Change datacenterEdition() {
+    public static Change datacenterEdition() {
         return Change.of(Piece.DATACENTER, "License Datacenter edition on every host", DATACENTER_EDITION, true);
     }
 
-    static Change upgrade(WindowsVersion version) {
+    public static Change upgrade(WindowsVersion version) {
         return Change.of(Piece.WINDOWS, "Upgrade the hosts to Windows Server " + version, WINDOWS, version);
     }
 
     public static Change compatibilityMode() {
-        return Change.of(Piece.SETTING, "Enable processor compatibility mode on every VM", COMPATIBILITY_MODE, true);
+        return Change.of(Piece.SETTING, "Enable processor compatibility mode on every VM, which requires shutting each one down", COMPATIBILITY_MODE, true);
     }
 
-    static Change frequency(Duration frequency) {
+    public static Change frequency(Duration frequency) {
         return Change.of(
                 Piece.SETTING,
                 "Set the replication frequency to " + Times.words(frequency),
@@ -90,7 +90,7 @@ public final class Remedies {
     }
 
     /// Returns the change to a total number of hosts at one site.
-    static Change hosts(CheckContext context, boolean primarySite, int total) {
+    public static Change hosts(CheckContext context, boolean primarySite, int total) {
         ScenarioField<Integer> field = primarySite ? HOSTS : SECOND_SITE_HOSTS;
         ScenarioField<Long> memory = primarySite ? HOST_MEMORY : SECOND_SITE_HOST_MEMORY;
         String size = context.values
@@ -116,22 +116,22 @@ public final class Remedies {
                 !primarySite && context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS, text, field, total);
     }
 
-    /// Returns the change to the slowest common Ethernet speed that is fast enough, if there is one.
-    static List<Change> hostNetwork(long bitsPerSecond) {
+    /// Returns a change for each common Ethernet speed that is fast enough, the slowest first.
+    public static List<Change> hostNetwork(long bitsPerSecond) {
         return Arrays.stream(NETWORK_GIGABITS)
                 .map(gigabits -> gigabits * GIGABIT)
                 .filter(speed -> speed >= bitsPerSecond)
-                .limit(1)
+                
                 .mapToObj(speed -> Change.of(
                         Piece.NETWORK, "Connect the hosts at " + LinkSizing.format(speed), STORAGE_NETWORK, speed))
                 .toList();
     }
 
     /// Returns the changes that supply a kind of prerequisite. The planner skips any that would change nothing.
-    static List<Change> supplying(Piece piece, CheckContext context) {
+    public static List<Change> supplying(Piece piece, CheckContext context) {
         return switch (piece) {
             case SETTING -> List.of(compatibilityMode());
-            case WITNESS -> List.of(QuorumChecks.witness(context));
+            case WITNESS -> WitnessChanges.alternatives(context);
             case VOLUME ->
                 List.of(Change.of(
                         Piece.VOLUME, "Add a destination volume with space for the disks", SECOND_VOLUME, true));
@@ -139,7 +139,7 @@ public final class Remedies {
                 context.values.isNo(LOCAL_DRIVES)
                         ? List.of(Change.of(Piece.DRIVES, "Install local drives in every host", LOCAL_DRIVES, true))
                         : List.of();
-            case NETWORK -> hostNetwork(context.limit(ProductLimit.S2D_MINIMUM_NETWORK));
+            case NETWORK -> hostNetwork(context.limit(ProductLimit.S2D_MINIMUM_NETWORK)).stream().limit(1).toList();
             case WINDOWS -> windowsOrDomain(context);
             case DATACENTER -> List.of(datacenterEdition());
             case PROCESSORS -> oneVendor(context);
@@ -162,7 +162,7 @@ public final class Remedies {
     }
 
     /// Keeps the vendor of most hosts in an inventory, or else that of the first processor that the scenario names.
-    static List<Change> oneVendor(CheckContext context) {
+    public static List<Change> oneVendor(CheckContext context) {
         List<ProcessorName> present = context.values.stated().get(PROCESSORS).orElse(List.of());
         if (present.isEmpty()) {
             return List.of();
@@ -196,5 +196,23 @@ public final class Remedies {
                 .flatMap(host -> host.processor().optional().stream())
                 .filter(processor -> vendor.test(processor.maker()))
                 .count();
+    }
+
+    /// Returns what must be bought to change a scenario field.
+    static Piece purchaseFor(ScenarioField<?> field) {
+        return switch (field.key()) {
+            case "hosts", "secondSiteHosts", "secondSiteCapacity" -> Piece.HOSTS;
+            case "hostMemory", "secondSiteHostMemory", "spareMemoryForOneHost" -> Piece.MEMORY;
+            case "hostCores", "secondSiteHostCores", "processors", "newHosts" -> Piece.PROCESSORS;
+            case "windows", "secondSiteWindows" -> Piece.WINDOWS;
+            case "datacenterEdition" -> Piece.DATACENTER;
+            case "sharedStorage" -> Piece.SHARED_STORAGE;
+            case "secondVolume" -> Piece.VOLUME;
+            case "localDrives", "capacityDrives", "capacityDriveSize", "capacityMedia", "cacheDrives", "cacheDriveSize", "secondSiteStorage" -> Piece.DRIVES;
+            case "storageNetwork", "rdma", "clusterNetworks", "ownMigrationNetwork" -> Piece.NETWORK;
+            case "betweenSites", "toAzure", "backupLink" -> Piece.LINE;
+            case "secondSite", "roundTrip" -> Piece.SECOND_SITE;
+            default -> Piece.SETTING;
+        };
     }
 }

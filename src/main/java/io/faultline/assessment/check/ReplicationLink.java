@@ -72,7 +72,7 @@ public record ReplicationLink(
                 Math.max(minimum, LinkSizing.requiredBitsPerSecond(writes.amount(), limits))));
     }
 
-    private static Predicate<VmGroup> crossing(ReplicaTarget target, Topology topology) {
+    public static Predicate<VmGroup> crossing(ReplicaTarget target, Topology topology) {
         return target == ReplicaTarget.SECONDARY_SITE
                 ? group -> topology.stretched() || group.usesSecondSite()
                 : group -> group.replicaTarget() == target;
@@ -102,7 +102,7 @@ public record ReplicationLink(
     }
 
     /// Returns the changes that make the link at least this fast.
-    List<Change> upgrade(long speed, CheckContext context) {
+    public List<Change> upgrade(long speed, CheckContext context) {
         if (field.equals(STORAGE_NETWORK)) {
             return Remedies.hostNetwork(speed);
         }

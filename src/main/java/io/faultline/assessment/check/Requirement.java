@@ -1,5 +1,6 @@
 package io.faultline.assessment.check;
 
+import io.faultline.advisor.facts.Affects;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
@@ -30,23 +31,23 @@ public record Requirement(VmGroup group, Demand demand, Technology technology) {
                 || (uses(Technology.LIVE_MIGRATION) && need() == Need.PLANNED_SITE_MOVE);
     }
 
-    boolean needsCluster() {
+    public boolean needsCluster() {
         return uses(Technology.FAILOVER_CLUSTERING) || uses(Technology.STORAGE_SPACES_DIRECT) || spansSites();
     }
 
-    boolean usesCluster(Topology topology) {
+    public boolean usesCluster(Topology topology) {
         return needsCluster() || (uses(Technology.LIVE_MIGRATION) && topology.clustered());
     }
 
-    boolean replicatesTo(ReplicaTarget target) {
+    public boolean replicatesTo(ReplicaTarget target) {
         return replicatesVms() && group.replicaTarget() == target;
     }
 
-    boolean replicatesVms() {
+    public boolean replicatesVms() {
         return uses(Technology.HYPER_V_REPLICA) || uses(Technology.AZURE_SITE_RECOVERY);
     }
 
-    boolean usesSecondSite() {
+    public boolean usesSecondSite() {
         return spansSites()
                 || uses(Technology.STORAGE_REPLICA)
                 || (uses(Technology.HYPER_V_REPLICA) && replicatesTo(ReplicaTarget.SECONDARY_SITE))
@@ -54,9 +55,24 @@ public record Requirement(VmGroup group, Demand demand, Technology technology) {
     }
 
     /// Returns whether the VMs of one host must fit on the other hosts.
-    boolean needsSpareHost() {
+    public boolean needsSpareHost() {
         return uses(Technology.FAILOVER_CLUSTERING)
                 || need() == Need.PLANNED_HOST_MAINTENANCE
                 || (uses(Technology.HYPER_V_REPLICA) && replicatesTo(ReplicaTarget.LOCAL_HOST));
+    }
+
+    /// Returns whether a check with the given scope counts for this requirement.
+    public boolean isAmong(Affects affected, Topology topology) {
+        boolean application = uses(Technology.APPLICATION_AVAILABILITY);
+        return switch (affected) {
+            case ALL -> true;
+            case SECOND_HOST -> needsCluster() || needsSpareHost() || (application && !usesSecondSite());
+            case FAILOVER -> needsCluster();
+            case CLUSTER -> usesCluster(topology);
+            case STRETCH_CLUSTER -> spansSites();
+            case SECOND_SITE -> usesSecondSite();
+            case CROSS_SITE_VMS -> (usesSecondSite() && !application) || (topology.stretched() && usesCluster(topology));
+            case LIVE_MIGRATION -> uses(Technology.LIVE_MIGRATION);
+        };
     }
 }

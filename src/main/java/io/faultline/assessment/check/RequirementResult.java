@@ -1,113 +1,79 @@
 package io.faultline.assessment.check;
 
-import io.faultline.advisor.Piece;
 import java.util.ArrayList;
+import io.faultline.advisor.facts.CheckOutcome;
+import java.util.stream.Collectors;
 import java.util.Comparator;
+import io.faultline.advisor.facts.DesignTopic;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import io.faultline.advisor.Piece;
 import java.util.stream.Stream;
-
 /// The checks on one requirement of one design.
 public final class RequirementResult {
 
     private final Requirement requirement;
     private final RecoveryEstimate estimate;
-    private final List<RemediableCheck> targetChecks;
-    private final List<RemediableCheck> calculated;
+    private final List<RemediableCheck> designChecks;
     private final List<RemediableCheck> reported = new ArrayList<>();
 
-    public RequirementResult(
-            Requirement requirement,
-            RecoveryEstimate estimate,
-            List<RemediableCheck> designChecks,
-            List<RemediableCheck> targetChecks) {
+    public RequirementResult(Requirement requirement, RecoveryEstimate estimate, List<RemediableCheck> designChecks) {
         this.requirement = requirement;
         this.estimate = estimate;
-        this.targetChecks = targetChecks;
-        calculated = Stream.concat(designChecks.stream(), targetChecks.stream()).toList();
+        this.designChecks = designChecks;
     }
 
-    public Requirement requirement() {
-        return requirement;
-    }
+    public Requirement requirement() { return requirement; }
 
-    public RecoveryEstimate estimate() {
-        return estimate;
-    }
+    public RecoveryEstimate estimate() { return estimate; }
 
-    public List<RemediableCheck> calculated() {
-        return calculated;
-    }
+    /// Returns what the design rules report.
+    public List<RemediableCheck> designChecks() { return designChecks; }
 
-    public List<RemediableCheck> reported() {
-        return reported;
-    }
+    /// Returns what the scenario rules report.
+    public List<RemediableCheck> reported() { return reported; }
 
-    /// Adds what the rules report, except a prerequisite about which a calculation already fails or asks.
+    /// Adds what the scenario rules report, except a prerequisite about which a design rule already fails or asks.
     void addReported(List<RemediableCheck> checks) {
         for (RemediableCheck check : checks) {
-            boolean repeated = check.check().piece() != Piece.OTHER
-                    && calculated.stream()
-                            .anyMatch(other -> other.check().piece()
-                                            == check.check().piece()
-                                    && other.check()
-                                                    .result()
-                                                    .compareTo(check.check().result())
-                                            >= 0);
-            if (!repeated) {
-                reported.add(check);
-            }
+            boolean repeated = check.isUnresolved() && check.piece() != Piece.OTHER
+                    && designChecks.stream().anyMatch(other -> other.piece() == check.piece() && other.outcome().compareTo(check.outcome()) >= 0);
+            if (!repeated) { reported.add(check); }
         }
     }
 
     public boolean missesTarget() {
-        return targetChecks.stream().anyMatch(check -> check.is(Check.Result.FAILED));
+        return designChecks.stream().anyMatch(check -> check.is(CheckOutcome.FAILED) && (check.topic() == DesignTopic.RPO || check.topic() == DesignTopic.RTO));
     }
 
-    public List<Check> checks(Check.Result result) {
-        return Stream.concat(calculated.stream(), reported.stream())
-                .filter(check -> check.is(result))
-                .map(RemediableCheck::check)
-                .distinct()
-                .toList();
+    public Stream<RemediableCheck> all() { return Stream.concat(designChecks.stream(), reported.stream()); }
+
+    public List<Check> checks(CheckOutcome outcome) {
+        return Check.select(all().filter(check -> check.is(outcome)).map(RemediableCheck::check), outcome);
     }
 
     /// Returns why the technology was rejected: a failed check, the one that is hardest to resolve.
     public Optional<Check> obstacle() {
-        return Stream.concat(calculated.stream(), reported.stream())
-                .filter(check -> check.is(Check.Result.FAILED))
-                .max(Comparator.comparingInt(RequirementResult::hardness))
-                .map(failed -> {
-                    Check check = failed.check();
-                    String purchase = failed.remedies().stream()
-                            .limit(1)
-                            .filter(change -> !change.piece().isFree())
-                            .map(change -> " It would require a purchase: " + change.text() + ".")
-                            .collect(Collectors.joining());
-                    String text = requirement.technology().displayName() + ": " + check.text() + purchase;
-                    return new Check(check.result(), check.piece(), text, check.rule(), check.source());
-                });
+        return all().filter(check -> check.is(CheckOutcome.FAILED)).max(Comparator.comparingInt(this::hardness)).map(failed -> {
+            String purchase = failed.remedies().stream().limit(1).filter(change -> !change.piece().isFree())
+                    .map(change -> " It would require a purchase: " + change.text() + ".").collect(Collectors.joining());
+            return failed.check().withText(requirement.technology().displayName() + ": " + failed.check().text() + purchase);
+        });
     }
 
-    private static int hardness(RemediableCheck failed) {
-        int withoutRemedy = failed.check().rule().isEmpty() ? Integer.MAX_VALUE : 0;
-        return failed.remedies().isEmpty()
-                ? withoutRemedy
-                : failed.remedies().getFirst().piece().cost();
+    private int hardness(RemediableCheck failed) {
+        int withoutRemedy = designChecks.contains(failed) ? Integer.MAX_VALUE : 0;
+        return failed.remedies().isEmpty() ? withoutRemedy : failed.remedies().getFirst().piece().cost();
     }
 
     /// Returns the state with the design's changes taken as made, so never `MET_IF`.
     public VerdictState state() {
-        boolean open = false;
-        for (List<RemediableCheck> checks : List.of(calculated, reported)) {
+        CheckOutcome worst = CheckOutcome.PASSED;
+        for (List<RemediableCheck> checks : List.of(designChecks, reported)) {
             for (RemediableCheck check : checks) {
-                if (check.is(Check.Result.FAILED)) {
-                    return VerdictState.NOT_MET;
-                }
-                open |= check.is(Check.Result.OPEN);
+                worst = check.outcome().compareTo(worst) > 0 ? check.outcome() : worst;
             }
         }
-        return open ? VerdictState.UNKNOWN : VerdictState.MET;
+        return VerdictState.of(worst);
     }
 }

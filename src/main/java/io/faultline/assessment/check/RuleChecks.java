@@ -1,5 +1,9 @@
 package io.faultline.assessment.check;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import static io.faultline.advisor.ScenarioField.DECISION;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import static io.faultline.advisor.ScenarioField.GUEST_CLUSTERS;
@@ -31,7 +35,6 @@ import io.faultline.design.DesignValues;
 import io.faultline.design.GroupFigure;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
-import io.faultline.design.Topology;
 import io.faultline.design.VmGroup;
 import io.faultline.fabric.Witness;
 import java.util.ArrayList;
@@ -44,7 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Runs the rules on a finished design and turns what blocks it into checks.
+/// Adapts a finished design to the scenario rules (fact models 1 to 3), and turns what they report into checks.
 ///
 /// The rules see one kind of workload at a time, with only the requirements and technologies that apply to it, so that
 /// a finding about one workload does not block another.
@@ -65,10 +68,15 @@ public final class RuleChecks {
             Map<Need, Technology> technologies,
             boolean withinTargets) {}
 
-    private final CheckContext context;
+    /// In released libraries, these are not marked as superseded.
+private static final List<String> MEMORY_PREREQUISITES = List.of("FC-013", "LM-018", "HR-015");
+
+private final CheckContext context;
     private final DesignValues values;
     private final Reviewer reviewer;
     private final Holdings holdings;
+private final Set<Finding> found = new LinkedHashSet<>();
+private final Set<String> blocking = new HashSet<>();
 
     public RuleChecks(CheckContext context, Reviewer reviewer) {
         this.context = context;
@@ -78,7 +86,12 @@ public final class RuleChecks {
     }
 
     /// Adds the rules' checks to each result.
-    public void addTo(List<RequirementResult> results) {
+    ///
+/// @param ofWhole the findings on the design's scenario with all its workloads
+public void addTo(List<RequirementResult> results, List<Finding> ofWhole) {
+found.addAll(ofWhole);
+Set<String> firedOnWhole = ofWhole.stream().map(Finding::rule).collect(Collectors.toSet());
+Set<String> firedOnSlice = new HashSet<>();
         Set<Integer> missingTargets = results.stream()
                 .filter(RequirementResult::missesTarget)
                 .map(result -> result.requirement().group().index())
@@ -95,12 +108,17 @@ public final class RuleChecks {
         }
         slices.forEach((slice, members) -> {
             DesignReview review = reviewer.review(scenario(slice, members), selections(slice));
+for (Finding finding : review.findings()) { firedOnSlice.add(finding.rule()); if (!firedOnWhole.contains(finding.rule())) { found.add(finding); } }
             Map<Need, List<RemediableCheck>> byNeed = new EnumMap<>(Need.class);
             for (RequirementResult member : members) {
                 member.addReported(
                         byNeed.computeIfAbsent(member.requirement().need(), _ -> checks(review, member.requirement())));
             }
         });
+for (Finding finding : ofWhole) {
+ if (finding.weight() == Finding.Weight.BAD && !firedOnSlice.contains(finding.rule()) && !isAboutUncoveredNeed(finding)) {
+   results.stream().filter(result -> blocks(finding, result.requirement())).forEach(result -> result.addReported(List.of(check(finding))));
+ } }
     }
 
     /// Memory and bandwidth are calculated on the design itself; the rules get the results in place of raw totals.
@@ -111,11 +129,7 @@ public final class RuleChecks {
                 .without(VM_MEMORY)
                 .without(WRITES)
                 .without(USABLE_CAPACITY);
-        if (context.topology.primaryHosts() > 1 || context.topology.stretched()) {
-            have = have.with(SPARE_MEMORY_FOR_ONE_HOST, true);
-        } else if (values.isNo(SPARE_MEMORY_FOR_ONE_HOST)) {
-            have = have.without(SPARE_MEMORY_FOR_ONE_HOST);
-        }
+        
         if (context.design.witness().equals(Optional.of(Witness.Kind.CLOUD)) && !values.isStated(WITNESS_APART)) {
             have = have.with(WITNESS_APART, true);
         }
@@ -135,7 +149,7 @@ public final class RuleChecks {
             demands.putIfAbsent(Need.NO_EXTERNAL_SAN, Demand.of(Need.NO_EXTERNAL_SAN, Told.YES));
         }
         VmGroup first = members.getFirst().requirement().group();
-        Holdings have = holdings;
+        Holdings have = holdings.with(SPARE_MEMORY_FOR_ONE_HOST, spareMemory(members));
         if (context.design.groups().stream().anyMatch(group -> group.kind() == Workload.Kind.GUEST_CLUSTER)) {
             have = have.with(GUEST_CLUSTERS, slice.kind() == Workload.Kind.GUEST_CLUSTER);
         }
@@ -153,7 +167,15 @@ public final class RuleChecks {
         return new Scenario("", demands, have, workloads, whole.off(), whole.actual());
     }
 
-    private static List<DesignReview.Selection> selections(Slice slice) {
+    /// Returns what the design rules found about the memory for a failed host.
+private Told spareMemory(List<RequirementResult> members) {
+ if (context.topology.primaryHosts() == 1 && !context.topology.stretched()) { return Told.UNKNOWN; }
+ return members.stream().filter(member -> member.requirement().needsSpareHost()).flatMap(member -> member.designChecks().stream())
+   .filter(check -> check.topic() == DesignTopic.MEMORY)
+   .map(check -> check.is(CheckOutcome.OPEN) ? Told.UNKNOWN : Told.of(!check.is(CheckOutcome.FAILED))).reduce(Told::and).orElse(Told.UNKNOWN);
+}
+
+private static List<DesignReview.Selection> selections(Slice slice) {
         return slice.technologies().entrySet().stream()
                 .map(entry -> new DesignReview.Selection(
                         entry.getKey(), entry.getValue(), slice.kind(), slice.applicationReplicated()))
@@ -172,7 +194,7 @@ public final class RuleChecks {
         }
         addOption(checks, review, requirement.technology(), requirement.need());
         for (Finding finding : review.findings()) {
-            if (blocks(finding, requirement, context.topology)) {
+            if (blocks(finding, requirement)) {
                 checks.add(check(finding));
             }
         }
@@ -181,35 +203,37 @@ public final class RuleChecks {
 
     private void addOption(List<RemediableCheck> checks, DesignReview review, Technology technology, Need need) {
         Option option = review.option(technology);
-        for (Prerequisite missing : option.prerequisites(need, Told.NO)) {
+        for (Prerequisite met : option.prerequisites(need, Told.YES)) {
+ checks.add(new RemediableCheck(Check.reported(CheckOutcome.PASSED, DesignTopic.PLATFORM, met.piece(), "Prerequisite in place: " + met.line().text() + ".", met.line()), List::of)); }
+for (Prerequisite missing : option.prerequisites(need, Told.NO)) {
             checks.add(new RemediableCheck(
                     Check.reported(
-                            Check.Result.FAILED,
+                            CheckOutcome.FAILED, DesignTopic.PLATFORM,
                             missing.piece(),
                             "Missing prerequisite: " + missing.line().text() + ".",
                             missing.line()),
                     () -> Remedies.supplying(missing.piece(), context)));
         }
         for (Prerequisite unknown : option.prerequisites(need, Told.UNKNOWN)) {
-            // The calculated checks ask about memory and links, with figures.
-            if (unknown.piece() != Piece.MEMORY && unknown.piece() != Piece.LINE) {
+            // The design rules size memory wherever the VMs recover, and ask with figures.
+if ( !MEMORY_PREREQUISITES.contains(unknown.line().rule())) {
                 String question =
                         "Is this prerequisite in place: " + unknown.line().text() + "?";
                 checks.add(new RemediableCheck(
-                        Check.reported(Check.Result.OPEN, unknown.piece(), question, unknown.line()), List::of));
+                        Check.reported(CheckOutcome.OPEN, DesignTopic.PLATFORM, unknown.piece(), question, unknown.line()), List::of));
             }
         }
         for (Line line : option.blockedBy()) {
             if (line.need().orElse(need) == need) {
                 checks.add(new RemediableCheck(
-                        Check.reported(Check.Result.FAILED, Piece.OTHER, line.text(), line), List::of));
+                        Check.reported(CheckOutcome.FAILED, DesignTopic.PLATFORM, Piece.OTHER, line.text(), line), List::of));
             }
         }
         for (DesignReview.Correction correction : review.corrections()) {
             Line line = correction.line();
             if (line.technology() == technology) {
                 checks.add(new RemediableCheck(
-                        Check.reported(Check.Result.FAILED, Piece.SETTING, line.text(), line),
+                        Check.reported(CheckOutcome.FAILED, DesignTopic.PLATFORM, Piece.SETTING, line.text(), line),
                         () -> List.of(change(correction))));
             }
         }
@@ -225,40 +249,40 @@ public final class RuleChecks {
         ScenarioField<?> field = ScenarioField.findByKey(correction.key()).orElseThrow();
         String text = "Set " + field.label().toLowerCase(Locale.ROOT) + " to "
                 + changed.display(field).orElse(correction.value());
-        return new Change(Piece.SETTING, text, "", field.key(), changed, List.of());
+        return new Change(Remedies.purchaseFor(field), text, List.of(), field.key(), changed, List.of());
     }
 
     private RemediableCheck check(Finding finding) {
-        if (finding.about() == Finding.About.CONTRADICTION) {
-            return new RemediableCheck(
-                    Check.reported(Check.Result.OPEN, Piece.OTHER, finding.text() + " Which is correct?", finding),
-                    List::of);
-        }
-        Piece piece = finding.about() == Finding.About.QUORUM
-                ? Piece.WITNESS
-                : finding.about() == Finding.About.PROCESSORS ? Piece.PROCESSORS : Piece.OTHER;
-        return new RemediableCheck(
-                Check.reported(Check.Result.FAILED, piece, finding.text(), finding),
-                () -> piece == Piece.WITNESS ? Remedies.supplying(piece, context) : List.of());
+        blocking.add(finding.rule());
+        DesignTopic topic = switch (finding.about()) {
+            case QUORUM -> DesignTopic.QUORUM;
+            case PROCESSORS -> DesignTopic.CPU_COMPATIBILITY;
+            case TIMES, CAPACITY, CONTRADICTION, FABRIC -> DesignTopic.OTHER;
+        };
+        return new RemediableCheck(finding.about() == Finding.About.CONTRADICTION
+                ? Check.reported(CheckOutcome.OPEN, topic, Piece.OTHER, finding.text() + " Which is correct?", finding)
+                : Check.reported(CheckOutcome.FAILED, topic, Piece.OTHER, finding.text(), finding),
+                () -> topic == DesignTopic.QUORUM ? WitnessChanges.alternatives(context) : List.of());
     }
 
-    /// Returns whether a finding stands against the technology that a requirement uses.
-    static boolean blocks(Finding finding, Requirement requirement, Topology topology) {
-        if (finding.weight() != Finding.Weight.BAD) {
-            return false;
-        }
-        boolean aboutNeed = finding.needs().isEmpty() || finding.needs().contains(requirement.need());
-        boolean onPool = topology.storage() == StorageLayout.Kind.POOL && requirement.usesCluster(topology);
-        return switch (finding.about()) {
-            case PROCESSORS -> aboutNeed && requirement.uses(Technology.LIVE_MIGRATION);
-            case QUORUM ->
-                (aboutNeed && requirement.needsCluster())
-                        || (onPool && finding.needs().contains(Need.NO_EXTERNAL_SAN));
-            case CAPACITY -> onPool;
-            // A finding about a need compares the six main technologies; the others are calculated on the design.
-            case TIMES, CONTRADICTION, FABRIC ->
-                finding.needs().isEmpty()
-                        || (aboutNeed && requirement.technology().isFounding());
-        };
+    private boolean blocks(Finding finding, Requirement requirement) {
+        return finding.weight() == Finding.Weight.BAD && DesignFinding.concerns(finding, requirement, context);
     }
+
+    /// Returns whether a finding is about a need that the design leaves uncovered for some workload.
+    private boolean isAboutUncoveredNeed(Finding finding) {
+        return context.requirements.isEmpty() || context.design.groups().stream().anyMatch(group -> group.demands().stream()
+                .anyMatch(demand -> finding.needs().contains(demand.need()) && !group.technologies().containsKey(demand.need())));
+    }
+
+    /// Returns every finding on the design, after [#addTo].
+    public List<DesignFinding> findings() {
+        return found.stream().map(finding -> {
+            boolean applies = finding.weight() == Finding.Weight.BAD ? blocking.contains(finding.rule())
+                    : context.any(requirement -> DesignFinding.concerns(finding, requirement, context));
+            return applies || isAboutUncoveredNeed(finding) ? new DesignFinding(finding, "") : DesignFinding.aboutUnusedTechnology(finding);
+        }).toList();
+    }
+
+
 }

@@ -1,5 +1,6 @@
 package io.faultline.assessment.check;
 
+import io.faultline.advisor.facts.CheckOutcome;
 /// The verdict on one requirement, from the best to the worst.
 public enum VerdictState {
     MET("Met"),
@@ -18,4 +19,7 @@ public enum VerdictState {
     public String title() {
         return title;
     }
+
+/// Returns the verdict that the worst outcome of its checks gives.
+public static VerdictState of(CheckOutcome worst) { return switch (worst) { case PASSED, NOT_CHECKED, WARNING -> MET; case OPEN -> UNKNOWN; case FAILED -> NOT_MET; }; }
 }

@@ -1,4 +1,4 @@
-/// The calculated and rule-based checks on a design, and the changes that resolve them.
+/// What the rules report about a design, and the changes that resolve them.
 @NullMarked
 @NamedInterface("check")
 package io.faultline.assessment.check;

@@ -1,5 +1,6 @@
 package io.faultline.report.text;
 
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.Cost;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
@@ -10,7 +11,6 @@ import io.faultline.assessment.DesignAim;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.SimulatedResult;
 import io.faultline.assessment.TopicVerdict;
-import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.Origin;
 import java.time.Duration;
@@ -145,7 +145,7 @@ public final class VerdictText {
         return Stream.concat(
                         Stream.concat(verdict.reasons().stream(), verdict.questions().stream())
                                 .filter(check -> verdict.state() != VerdictState.NOT_MET
-                                        || check.result() == Check.Result.FAILED)
+                                        || check.result() == CheckOutcome.FAILED)
                                 .map(check -> check.text() + (check.rule().isEmpty() ? "" : " (" + check.rule() + ")")),
                         conditions)
                 .toList();

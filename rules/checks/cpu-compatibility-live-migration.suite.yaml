@@ -1,0 +1,26 @@
+rule: DCP-001
+reports:
+  - case: one generation
+    facts:
+      - ProcessorMix: { vendors: 1, complete: yes, compatibilityMode: no }
+    state: passed
+  - case: two vendors
+    facts:
+      - ProcessorMix: { vendors: 2, complete: yes, compatibilityMode: yes }
+    state: failed
+  - case: two generations
+    facts:
+      - ProcessorMix: { vendors: 1, complete: yes, compatibilityMode: no, blockedDirections: 1 }
+    state: failed
+  - case: two generations with the mode
+    facts:
+      - ProcessorMix: { vendors: 1, complete: yes, compatibilityMode: yes, blockedDirections: 1 }
+    state: passed
+  - case: generation not specified
+    facts:
+      - ProcessorMix: { vendors: 1, complete: yes, compatibilityMode: no, unknownGenerations: 1 }
+    state: question
+  - case: processors not specified
+    facts:
+      - ProcessorMix: { vendors: 0, complete: no, compatibilityMode: no }
+    state: question

@@ -1,0 +1,12 @@
+rule: DLC-002
+reports:
+  - case: three VMs
+    facts:
+      - DesignWindows: { datacenter: no }
+      - DesignLayout: { vmsPerHost: 3 }
+    state: warning
+silent:
+  - case: two VMs
+    facts:
+      - DesignWindows: { datacenter: no }
+      - DesignLayout: { vmsPerHost: 2 }

@@ -1,0 +1,37 @@
+rule: DME-005
+reports:
+  - case: an exact fit
+    facts:
+      - DesignSites: {}
+      - MemoryCapacity: { situation: primarySiteDown, hostsSized: yes, vmsSized: yes, requiredBytes: 504GB, availableBytes: 504GB, statedSufficient: unknown, incompleteInventory: yes }
+    state: passed
+  - case: 1 GB too much
+    facts:
+      - DesignSites: {}
+      - MemoryCapacity: { situation: primarySiteDown, hostsSized: yes, vmsSized: yes, requiredBytes: 505GB, availableBytes: 504GB, statedSufficient: unknown }
+    state: failed
+  - case: one VM too large
+    facts:
+      - DesignSites: {}
+      - MemoryCapacity: { situation: primarySiteDown, hostsSized: yes, vmsSized: yes, requiredBytes: 504GB, availableBytes: 504GB, statedSufficient: unknown, unplacedVms: 1 }
+    state: failed
+  - case: contradicted
+    facts:
+      - DesignSites: {}
+      - MemoryCapacity: { situation: primarySiteDown, hostsSized: yes, vmsSized: yes, requiredBytes: 504GB, availableBytes: 504GB, statedSufficient: no }
+    state: question
+  - case: stated to be short
+    facts:
+      - DesignSites: {}
+      - MemoryCapacity: { situation: primarySiteDown, hostsSized: no, vmsSized: yes, requiredBytes: 504GB, availableBytes: 504GB, statedSufficient: no }
+    state: failed
+  - case: stated to suffice
+    facts:
+      - DesignSites: { newSecondSite: yes }
+      - MemoryCapacity: { situation: primarySiteDown, hostsSized: no, vmsSized: yes, requiredBytes: 504GB, availableBytes: 504GB, statedSufficient: yes }
+    state: passed
+  - case: not specified
+    facts:
+      - DesignSites: {}
+      - MemoryCapacity: { situation: primarySiteDown, hostsSized: no, vmsSized: yes, requiredBytes: 504GB, availableBytes: 504GB, statedSufficient: unknown }
+    state: question

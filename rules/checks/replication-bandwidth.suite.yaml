@@ -1,0 +1,29 @@
+rule: DRP-001
+reports:
+  - case: at the limits
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 1Gbit/s, minimumBitsPerSecond: 1Gbit/s, requiredBitsPerSecond: 1Gbit/s, complete: yes }
+    state: passed
+  - case: more writes than bandwidth
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 1Gbit/s, minimumBitsPerSecond: 1Gbit/s, requiredBitsPerSecond: 1Gbit/s, complete: yes, writeBitsPerSecond: 1001Mbit/s }
+    state: failed
+    says: 'exceed'
+  - case: no headroom
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 1Gbit/s, minimumBitsPerSecond: 1Gbit/s, requiredBitsPerSecond: 1300Mbit/s, complete: yes, writeBitsPerSecond: 1Gbit/s }
+    state: failed
+    says: 'headroom'
+  - case: below the minimum
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 999Mbit/s, minimumBitsPerSecond: 1Gbit/s, requiredBitsPerSecond: 1Gbit/s, complete: yes }
+    state: failed
+    says: 'needs at least'
+  - case: writes not specified
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 1Gbit/s, minimumBitsPerSecond: 1Gbit/s, requiredBitsPerSecond: 1Gbit/s, complete: no }
+    state: question
+silent:
+  - case: link not specified
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 0, minimumBitsPerSecond: 1Gbit/s, requiredBitsPerSecond: 1Gbit/s, complete: yes }

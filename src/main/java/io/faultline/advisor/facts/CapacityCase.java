@@ -1,0 +1,16 @@
+package io.faultline.advisor.facts;
+
+/// A situation in which the remaining hosts must run the VMs.
+public enum CapacityCase {
+    ALL_HOSTS_UP,
+    /// The spare hosts are down: one, or as many as the policy requires.
+    SPARE_HOSTS_DOWN,
+    /// The protected VMs run at the second site.
+    PRIMARY_SITE_DOWN,
+    /// All VMs of a stretch cluster run at the primary site.
+    SECOND_SITE_DOWN,
+    /// A node of a stretch cluster is down, and its VMs stay at its site.
+    WITHIN_SITE,
+    /// A host is drained, and no VM may move to the host of its replica.
+    BESIDE_REPLICAS
+}

@@ -1,0 +1,15 @@
+package io.faultline.advisor.facts;
+
+/// The physical cores that remain in one situation, and the demand on them including growth.
+///
+/// Present with the spare hosts down, and at the site that remains.
+public record CpuCapacity(
+        @Figure("Case") CapacityCase situation,
+        @Figure("Situation") String description,
+        @Figure(value = "Cores remaining", optional = true) long cores,
+        @Figure(value = "vCPUs", optional = true) long vcpus,
+        @Figure("vCPUs specified (otherwise one per VM)") boolean vcpusStated,
+        @Figure(value = "vCPUs per core", optional = true) double vcpusPerCore,
+        @Figure(value = "Cores busy at peak", optional = true) double busyCores,
+        @Figure(value = "CPU load", optional = true) double loadPercent,
+        @Figure("CPU free") double freePercent) implements DesignFact {}

@@ -1,0 +1,16 @@
+package io.faultline.advisor.facts;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+/// Labels a component of a [DesignFact] for traces. The end of the component's name gives its unit.
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+@interface Figure {
+
+    String value();
+
+    /// Whether zero or empty means that the scenario does not specify the value.
+    boolean optional() default false;
+}

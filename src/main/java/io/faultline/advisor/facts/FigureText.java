@@ -1,0 +1,99 @@
+package io.faultline.advisor.facts;
+
+import io.faultline.advisor.Sizes;
+import java.util.ArrayList;
+import java.math.BigDecimal;
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import io.faultline.advisor.Need;
+import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.lang.reflect.RecordComponent;
+import java.math.RoundingMode;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
+import io.faultline.advisor.Told;
+import io.faultline.units.Units;
+/// Formats the figures of facts with their units, for messages and traces.
+final class FigureText {
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+    private static final ClassValue<Map<String, RecordComponent>> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected Map<String, RecordComponent> computeValue(Class<?> type) {
+            Map<String, RecordComponent> byName = new LinkedHashMap<>();
+            for (RecordComponent component : type.getRecordComponents()) {
+                byName.put(component.getName(), component);
+            }
+            return byName;
+        }
+    };
+
+    private FigureText() {}
+
+    /// Replaces each `{name}` with that figure of the first fact that has it. Other text in braces stays.
+    static String fill(String template, List<DesignFact> facts) {
+        return PLACEHOLDER.matcher(template).replaceAll(match -> {
+            for (DesignFact fact : facts) {
+                RecordComponent component = COMPONENTS.get(fact.getClass()).get(match.group(1));
+                if (component != null) {
+                    return Matcher.quoteReplacement(format(component.getName(), read(component, fact)));
+                }
+            }
+            return Matcher.quoteReplacement(match.group());
+        });
+    }
+
+    /// Returns `Label: value` for each figure with a selected name.
+    static List<String> describe(DesignFact fact, Predicate<String> selected) {
+        List<String> lines = new ArrayList<>();
+        COMPONENTS.get(fact.getClass()).forEach((name, component) -> {
+            if (selected.test(name)) {
+                Figure figure = component.getAnnotation(Figure.class);
+                Object value = read(component, fact);
+                String text = format(name, value);
+                boolean empty = text.isEmpty() || (value instanceof Number number && number.doubleValue() == 0);
+                lines.add(figure.value() + ": " + (figure.optional() && empty ? "not specified" : text.isEmpty() ? "none" : text));
+            }
+        });
+        return lines;
+    }
+
+    private static Object read(RecordComponent component, DesignFact fact) {
+        try {
+            return component.getAccessor().invoke(fact);
+        } catch (ReflectiveOperationException impossible) {
+            throw new LinkageError("Cannot read " + component, impossible);
+        }
+    }
+
+    private static String format(String name, Object value) {
+        return switch (value) {
+            case Long amount when name.endsWith("Bytes") -> Sizes.precise(amount);
+            case Long amount when name.endsWith("BytesPerSecond") -> Units.byteRate(amount);
+            case Long amount when name.endsWith("BitsPerSecond") -> Units.bitRate(amount);
+            case Long amount when name.endsWith("Seconds") -> Times.words(amount);
+            case Long amount when name.endsWith("Micros") -> decimal(amount / 1_000.0, 3) + " ms";
+            case Number number when name.endsWith("Percent") -> decimal(number.doubleValue(), 1) + "%";
+            case Number number -> decimal(number.doubleValue(), 2);
+            case Boolean yes -> Told.of(yes).words();
+            case Told told -> told.words();
+            case Technology technology -> technology.displayName();
+            case Need need -> need.displayName();
+            case Enum<?> constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            case List<?> items -> items.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            default -> value.toString();
+        };
+    }
+
+    /// Adds decimal places where rounding would make a value just beyond a whole limit look equal to it.
+    private static String decimal(double value, int places) {
+        BigDecimal exact = BigDecimal.valueOf(value);
+        BigDecimal rounded = exact.setScale(places, RoundingMode.HALF_UP).stripTrailingZeros();
+        return (rounded.scale() > 0 ? rounded : exact.setScale(3, RoundingMode.HALF_UP).stripTrailingZeros()).toPlainString();
+    }
+}

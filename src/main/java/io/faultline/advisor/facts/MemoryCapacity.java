@@ -1,0 +1,20 @@
+package io.faultline.advisor.facts;
+
+import io.faultline.advisor.Told;
+/// The memory that remains for VMs in one situation, and the demand on it including growth.
+///
+/// Present for each case that applies.
+public record MemoryCapacity(
+        @Figure("Case") CapacityCase situation,
+        @Figure("Situation") String description,
+        @Figure("Hosts") String hostSizes,
+        @Figure("VM memory") String vmSizes,
+        @Figure("Reserved per host, with S2D cache") long reserveBytes,
+        @Figure("Memory available") long availableBytes,
+        @Figure(value = "Memory required", optional = true) long requiredBytes,
+        @Figure("Memory free") double freePercent,
+        @Figure("VMs that fit on no host") long unplacedVms,
+        @Figure("Host sizes specified") boolean hostsSized,
+        @Figure("VM memory specified") boolean vmsSized,
+        @Figure("Inventory lacks sizes") boolean incompleteInventory,
+        @Figure("Stated to be sufficient") Told statedSufficient) implements DesignFact {}

@@ -1,0 +1,18 @@
+package io.faultline.advisor.facts;
+
+/// The servers, drives and resiliency of a Storage Spaces Direct pool.
+///
+/// Present with a pool.
+public record PoolLayout(
+        @Figure("Servers in the pool") int servers,
+        @Figure("Nodes at the primary site") int primaryNodes,
+        @Figure("Nodes at the second site") int secondaryNodes,
+        @Figure("Capacity drives per server") int capacityDrives,
+        @Figure("Hard disks") boolean hardDisks,
+        @Figure("Cache drives per server") int cacheDrives,
+        @Figure(value = "Cache memory per server", optional = true) long cacheMemoryBytes,
+        @Figure("Resiliency") String resiliency,
+        @Figure("Fewest servers for this resiliency") int minimumServers,
+        @Figure("Most servers for this resiliency") int maximumServers,
+        @Figure("Nested resiliency") boolean nested,
+        @Figure("Server failures that volumes tolerate") int toleratedServers) implements DesignFact {}

@@ -1,0 +1,8 @@
+/// Fact model 4: the figures of a design, and the terms in which a design rule reports on them. Rules import these
+/// types, so members are only ever added.
+@NullMarked
+@NamedInterface("facts")
+package io.faultline.advisor.facts;
+
+import org.springframework.modulith.NamedInterface;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package io.faultline.advisor.library;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+/// Rejects design rules that would compile but never be heard, since that would approve what they forbid.
+final class DesignRuleForm {
+
+    private static final Pattern OLDER_FACT = Pattern.compile("io\\.faultline\\.advisor\\.drools\\.(?!Report\\b)\\w+");
+
+    private DesignRuleForm() {}
+
+    /// Checks one rule of a custom folder.
+    ///
+    /// @param supported whether its folder may have design rules
+    /// @throws ProblemException if the rule mixes the two kinds of fact, or its folder does not support it
+    static void validate(RuleFile file, boolean supported) {
+        if (!file.isDesignRule()) {
+            return;
+        }
+        String code = RuleText.withoutWords(file.rule());
+        Matcher older = OLDER_FACT.matcher(code);
+        if (older.find()) {
+            throw ProblemException.of(Problem.at(file.path(), RuleText.line(code, older.start()), older.group(), "A design rule cannot match a scenario fact.")
+                    .maybe("Use only the facts in io.faultline.advisor.facts; rules/design-rules.md lists them."));
+        }
+        if (!code.contains("advice.check")) {
+            throw ProblemException.of(Problem.at(file.path(), RuleText.line(code, RuleText.then(code)), "", "A rule on design facts must report with advice.check.")
+                    .maybe("See rules/design-rules.md for an example."));
+        }
+        if (!supported) {
+            throw ProblemException.of(Problem.at(file.path(), 0, file.id(), "A complete library with design rules needs fact model 4.")
+                    .maybe("Set factModel to 4 in library.yaml and copy the shipped design rules into the folder, or remove index.txt."));
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.faultline.assessment.check;
+
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
+import java.util.EnumSet;
+import java.util.List;
+import io.faultline.advisor.OrganizationPolicy;
+import java.util.Set;
+import io.faultline.advisor.Technology;
+/// The topics on which a rule must have reported before a requirement can be met.
+public final class RequiredEvidence {
+
+    private RequiredEvidence() {}
+
+    /// Returns a question for each topic that applies to a requirement and that no rule has judged.
+    public static List<RemediableCheck> missing(Requirement requirement, List<RemediableCheck> checks, CheckContext context) {
+        Set<DesignTopic> open = EnumSet.allOf(DesignTopic.class);
+        for (RemediableCheck check : checks) {
+            if (check.is(CheckOutcome.PASSED) || check.isUnresolved() || mayStayUnchecked(check.topic())) {
+                open.remove(check.topic());
+            }
+        }
+        open.removeIf(topic -> !applies(topic, requirement, context));
+        // A design that lacks hosts or a site has no figures yet for the topics that build on them.
+        if (open.isEmpty() || checks.stream().anyMatch(check -> check.isUnresolved() && check.topic().compareTo(DesignTopic.POLICY) <= 0)) {
+            return List.of();
+        }
+        return open.stream().map(topic -> new RemediableCheck(question(topic), List::of)).toList();
+    }
+
+    public static Check question(DesignTopic topic) {
+        return Check.withoutRule(CheckOutcome.OPEN, topic, topic.title() + ": no rule confirmed this. Are its design rules disabled or missing?");
+    }
+
+    /// CPU figures are optional, and an exception to a policy would be useless if it made the verdict Unknown.
+    private static boolean mayStayUnchecked(DesignTopic topic) {
+        return topic == DesignTopic.CPU_CAPACITY || topic == DesignTopic.POLICY;
+    }
+
+    private static boolean applies(DesignTopic topic, Requirement requirement, CheckContext context) {
+        return switch (topic) {
+            case PLATFORM -> true;
+            case POLICY -> restricts(context.policy(), context);
+            case CPU_CAPACITY, MEMORY -> requirement.needsSpareHost() || requirement.usesSecondSite();
+            case STORAGE -> context.isPooled() && requirement.usesCluster(context.topology);
+            case QUORUM -> requirement.needsCluster();
+            case CPU_COMPATIBILITY, LIVE_MIGRATION -> requirement.uses(Technology.LIVE_MIGRATION);
+            case REPLICATION -> requirement.replicatesVms() || requirement.usesSecondSite();
+            case BACKUP -> requirement.uses(Technology.BACKUP);
+            case RPO -> requirement.demand().rpo().isKnown();
+            case RTO -> requirement.demand().rto().isKnown();
+            case LIFECYCLE, OTHER -> false;
+        };
+    }
+
+    private static boolean restricts(OrganizationPolicy policy, CheckContext context) {
+        return policy.spareHosts().isPresent() || !policy.allowCloudServices() || policy.oldestWindows().isPresent() || policy.requireSupportedWindows()
+                || (context.topology.clustered() && !policy.witnessTypes().isEmpty()) || (context.isPooled() && !policy.resiliencyTypes().isEmpty());
+    }
+}

@@ -1,0 +1,5 @@
+/// Calculates the figures of a design as facts for the design rules. Nothing is judged here.
+@NullMarked
+package io.faultline.assessment.figures;
+
+import org.jspecify.annotations.NullMarked;

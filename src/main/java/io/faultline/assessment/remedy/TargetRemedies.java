@@ -1,0 +1,115 @@
+package io.faultline.assessment.remedy;
+
+import java.math.BigDecimal;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.CheckContext;
+import static io.faultline.advisor.ScenarioField.DECISION;
+import java.time.Duration;
+import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
+import java.util.List;
+import java.math.MathContext;
+import java.util.Optional;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
+import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
+import io.faultline.assessment.check.RecoveryEstimate;
+import io.faultline.assessment.check.RecoveryEstimator;
+import io.faultline.assessment.check.Remedies;
+import io.faultline.assessment.check.ReplicationLink;
+import io.faultline.assessment.check.Requirement;
+import java.math.RoundingMode;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
+import io.faultline.fabric.WindowsVersion;
+import io.faultline.assessment.check.RecoveryEstimate.Part;
+import io.faultline.assessment.check.RecoveryEstimate.Phase;
+/// Finds the setting or the link that closes the gap to an RPO or RTO.
+final class TargetRemedies {
+
+private final RecoveryEstimator estimator;
+private final List<Duration> frequencies;
+
+    private final RemedyRequest request;
+    private final CheckContext context;
+
+    TargetRemedies(RemedyRequest request) { this.request = request; context = request.context(); estimator = request.estimator(); frequencies = ProtectionRemedies.frequencies(context); }
+
+    List<Change> lessDataLoss() {
+        return request.affected().stream().limit(1).flatMap(requirement -> requirement.demand().rpo().optional().stream().flatMap(target -> forRpo(requirement, target).stream())).toList();
+    }
+
+    private List<Change> forRpo(Requirement requirement, Duration target) {
+        if (requirement.uses(Technology.BACKUP)) {
+            return ProtectionRemedies.backupInterval(target, context).map(ProtectionRemedies::backUpEvery).stream().toList();
+        }
+        if (!requirement.replicatesVms()) { return List.of(); }
+        Duration frequency = context.values.get(REPLICATION_FREQUENCY);
+        List<Duration> shorter = frequencies.stream().filter(other -> other.compareTo(frequency) < 0).toList();
+        if (!shorter.isEmpty()) {
+            return List.of(Remedies.frequency(shorter.stream().filter(other -> estimator.dataLoss(requirement, other).compareTo(target) <= 0).findFirst().orElse(shorter.getLast())));
+        }
+        if (frequency.compareTo(context.limit(ProductLimit.REPLICA_SHORTEST_FREQUENCY)) > 0) { return List.of(Remedies.upgrade(WindowsVersion.WS2025)); }
+        ReplicationLink link = estimator.link(requirement);
+        long speed = BigDecimal.valueOf(link.writes().amount() * Byte.SIZE).multiply(BigDecimal.valueOf(frequency.toSeconds()))
+                .divide(BigDecimal.valueOf(Math.max(1, target.minus(frequency).toSeconds())), new MathContext(2, RoundingMode.CEILING))
+                .min(BigDecimal.valueOf(Long.MAX_VALUE / 1_000)).longValue();
+        return (speed > link.bitsPerSecond() ? link.upgrade(speed, context) : Remedies.hostNetwork(Math.max(speed, context.values.get(STORAGE_NETWORK)))).stream().limit(1).toList();
+    }
+
+    List<Change> lessDowntime() {
+        return request.affected().stream().limit(1).flatMap(requirement -> requirement.demand().rto().optional().flatMap(target -> forRto(requirement, target)).stream()).toList();
+    }
+
+    private Optional<Change> forRto(Requirement requirement, Duration target) {
+        RecoveryEstimate estimate = estimator.estimate(requirement);
+        Duration floor = estimate.phases().stream().map(part -> shortest(requirement, part)).reduce(Duration.ZERO, Duration::plus);
+        if (floor.compareTo(target) > 0) { return Optional.empty(); }
+        // A rule may demand a margin. The planner then repeats the smallest step.
+        Duration excess = Duration.ofMillis(Math.max(1, estimate.rto().minus(target).toMillis()));
+        return estimate.phases().stream().filter(part -> shortest(requirement, part).compareTo(part.length()) < 0).findFirst()
+                .map(part -> shorten(part, part.phase() == Phase.VM_BOOT ? excess.dividedBy(estimator.startBatches(requirement)) : excess, shortest(requirement, part)));
+    }
+
+    /// Settings can be shortened, and so can times that the scenario leaves open. A given boot or decision time cannot.
+    private Duration shortest(Requirement requirement, Part part) {
+        Duration possible = switch (part.phase()) {
+            case RESILIENCY_WAIT -> Duration.ZERO;
+            case FAILOVER_DECISION ->
+                context.values.given().has(DECISION) ? part.length() : context.limit(ProductLimit.FASTEST_FAILOVER_DECISION);
+            case VM_BOOT ->
+                context.values.given().has(GUEST_BOOT) ? part.length() : context.limit(ProductLimit.FASTEST_GUEST_BOOT);
+            case VM_START_QUEUE -> context.values.given().has(GUEST_BOOT) ? part.length() : context.limit(ProductLimit.FASTEST_GUEST_BOOT).multipliedBy(estimator.startBatches(requirement) - 1L);
+case FINAL_REPLICATION ->
+                estimator.dataLoss(requirement, frequencies.getLast()).minus(frequencies.getLast());
+            case HEARTBEAT_TIMEOUT, GUEST_SHUTDOWN, AZURE_PROVISIONING, BACKUP_RESTORE, APPLICATION_FAILOVER ->
+                part.length();
+        };
+        return possible.compareTo(part.length()) < 0 ? possible : part.length();
+    }
+
+    private Change shorten(Part part, Duration excess, Duration shortest) {
+        long step = part.phase() == Phase.FAILOVER_DECISION ? 60 : part.phase() == Phase.VM_BOOT ? 5 : 10;
+        long seconds = Math.floorDiv(part.length().minus(excess).toSeconds(), step) * step;
+        Duration value = seconds < shortest.toSeconds() ? shortest : Duration.ofSeconds(seconds);
+        if (part.phase() == Phase.RESILIENCY_WAIT) {
+            return Change.of(
+                    Piece.SETTING,
+                    "Set ResiliencyDefaultPeriod to " + value.toSeconds() + " s",
+                    RESILIENCY_PERIOD,
+                    value);
+        }
+        if (part.phase() == Phase.FAILOVER_DECISION) {
+            return Change.of(
+                    Piece.SETTING,
+                    "Detect the failure and start the failover within " + Times.words(value),
+                    DECISION,
+                    value);
+        }
+        return part.phase() == Phase.VM_BOOT
+                ? Change.of(Piece.SETTING, "Verify that every VM boots within " + Times.words(value), GUEST_BOOT, value)
+                : Remedies.frequency(frequencies.getLast());
+    }
+
+}
