@@ -1,7 +1,5 @@
 package io.faultline.advisor;
 
-import io.faultline.advisor.format.QuantityParser;
-import io.faultline.advisor.format.QuantityText;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.fabric.WindowsVersion;

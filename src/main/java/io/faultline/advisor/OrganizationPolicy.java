@@ -1,6 +1,5 @@
 package io.faultline.advisor;
 
-import io.faultline.advisor.format.PolicyText;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.spaces.Resiliency;
@@ -74,7 +73,7 @@ public record OrganizationPolicy(
         spareHosts.ifPresent(count -> phrases.add("N+" + count));
         headroomPercent.ifPresent(percent -> phrases.add(percent + "% headroom"));
         vcpusPerCore.ifPresent(ratio ->
-                phrases.add("at most " + PolicyText.number(ratio) + (ratio == 1 ? " vCPU" : " vCPUs") + " per core"));
+                phrases.add("at most " + QuantityText.ratio(ratio) + (ratio == 1 ? " vCPU" : " vCPUs") + " per core"));
         if (!allowCloudServices) {
             phrases.add("no cloud services");
         }

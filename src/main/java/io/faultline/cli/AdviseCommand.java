@@ -27,7 +27,7 @@ import io.faultline.source.YamlNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -230,7 +230,7 @@ final class AdviseCommand implements Callable<Integer> {
         }
         Scenario governed = policy == null ? given : EnforcedPolicy.read(policy, library).applyTo(given, source, library);
         Scenario dated = date == null
-                ? governed.withDefaultDate(LocalDate.now(ZoneId.systemDefault()))
+                ? governed.withDefaultDate(LocalDate.now(ZoneOffset.UTC))
                 : governed.withAssessmentDate(parseDate(date));
         return dated.withOff(Stream.concat(dated.off().stream(), off.stream()).toList());
     }

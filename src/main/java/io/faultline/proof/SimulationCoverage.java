@@ -238,7 +238,6 @@ public final class SimulationCoverage {
                 ScenarioField.REPLICAS_SEEDED,
                 ScenarioField.BACKUP_LINK,
                 ScenarioField.RESTORE_RATE);
-        omit(true, "This value only sets the unit of the drive sizes.", ScenarioField.DECIMAL_DRIVE_SIZES);
         omit(true, "This value only limits which designs are proposed.", BUY);
         omit(true, "Replacement hosts are checked for CPU compatibility by calculation.", NEW_HOSTS);
         omit(

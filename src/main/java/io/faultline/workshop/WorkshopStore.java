@@ -7,7 +7,7 @@ import io.faultline.workshop.WorkshopRepository.Header;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
-import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -80,7 +80,7 @@ final class WorkshopStore {
 
     /// Returns the inputs at the given revision or a later one.
     WorkshopInputs inputs(Header workshop) {
-        return inputs.get(workshop, LocalDate.ofInstant(now(), ZoneId.systemDefault()));
+        return inputs.get(workshop, LocalDate.ofInstant(now(), ZoneOffset.UTC));
     }
 
     void forget(WorkshopId id) {

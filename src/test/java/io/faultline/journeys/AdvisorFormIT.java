@@ -81,9 +81,9 @@ class AdvisorFormIT extends Journey {
         open("/advisor?edit");
         input("hosts").fill("7");
         openFile("needs: {}\nhave: { hots: 5 }");
-        assertThat(page.locator(".file-messages")).containsText("site.yaml:3: The key 'hots' is not known.");
+        assertThat(page.locator(".ask > .file-messages")).containsText("site.yaml:3: The key 'hots' is not known.");
         openFile("#".repeat(1 << 20));
-        assertThat(page.locator(".file-messages")).containsText("larger than 1 MB");
+        assertThat(page.locator(".ask > .file-messages")).containsText("larger than 1 MB");
         assertThat(input("hosts")).hasValue("7");
         openFile("needs: {}\nhave: { hosts: 5, roundTrip: 3ms }");
         assertThat(input("hosts")).hasValue("5");

@@ -52,6 +52,7 @@ class PolicyIT extends Journey {
         input("headroomPercent").fill("20");
         press("Get recommendation");
         assertThat(page.locator(".facts")).isInViewport();
+        assertThat(page.locator(".summary h1")).isInViewport();
 
         Scenario saved = reloadAndSave();
         assertEquals(List.of("N+2", "20% headroom", "no cloud services", "file share witness only"), saved.policy().describe());
@@ -134,7 +135,9 @@ class PolicyIT extends Journey {
     }
 
     private Scenario reloadAndSave() throws IOException {
-        page.waitForURL(Pattern.compile("s=.*&r="));
+        page.waitForURL(url -> url.contains("?s=") && !url.contains("&edit"));
+        page.reload();
+        page.waitForURL(url -> url.contains("&r=")); // the link to share
         page.reload();
         var download = page.waitForDownload(() -> page.getByText("Save scenario file").click());
         return Scenario.of("saved", Files.readString(download.path()));

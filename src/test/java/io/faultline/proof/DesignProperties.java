@@ -191,6 +191,9 @@ public final class DesignProperties {
         for (ScenarioField<?> field : ScenarioField.all()) {
             if (scenario.have().has(field)) {
                 coveredFields.add(field.key());
+                if (field.equals(ScenarioField.DECIMAL_DRIVE_SIZES)) {
+                    continue; // a unit, which is checked with the bytes of the drive sizes
+                }
                 require(
                         omitted.contains(field.key()) || values.find(field).equals(List.of(values.expected(field))),
                         () -> field + " is given as " + values.expected(field) + ", but the blueprint has "

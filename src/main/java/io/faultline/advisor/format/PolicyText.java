@@ -1,7 +1,7 @@
 package io.faultline.advisor.format;
 
 import io.faultline.advisor.OrganizationPolicy;
-import java.math.BigDecimal;
+import io.faultline.advisor.QuantityText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public final class PolicyText {
         }
         policy.spareHosts().ifPresent(count -> values.put("spareHosts", count.toString()));
         policy.headroomPercent().ifPresent(percent -> values.put("headroomPercent", percent.toString()));
-        policy.vcpusPerCore().ifPresent(ratio -> values.put("vcpusPerCore", number(ratio)));
+        policy.vcpusPerCore().ifPresent(ratio -> values.put("vcpusPerCore", QuantityText.ratio(ratio)));
         if (!policy.allowCloudServices()) {
             values.put("allowCloudServices", "no");
         }
@@ -31,11 +31,6 @@ public final class PolicyText {
         putList(values, "witnessTypes", policy.witnessTypes());
         putList(values, "resiliencyTypes", policy.resiliencyTypes());
         return values;
-    }
-
-    /// Formats a ratio without rounding: `4`, `2.25`.
-    public static String number(double ratio) {
-        return BigDecimal.valueOf(ratio).stripTrailingZeros().toPlainString();
     }
 
     private static void putList(Map<String, String> values, String key, List<? extends Enum<?>> types) {

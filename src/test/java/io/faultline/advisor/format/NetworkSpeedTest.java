@@ -3,6 +3,7 @@ package io.faultline.advisor.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.FieldType;
+import io.faultline.advisor.QuantityParser;
 import io.faultline.advisor.Scenario;
 import io.faultline.source.Problem;
 import org.junit.jupiter.api.Test;

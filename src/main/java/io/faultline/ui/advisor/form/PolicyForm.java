@@ -9,11 +9,11 @@ import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.OrganizationPolicy;
+import io.faultline.advisor.QuantityParser;
+import io.faultline.advisor.QuantityText;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.OrganizationPolicyReader;
-import io.faultline.advisor.format.PolicyText;
-import io.faultline.advisor.format.QuantityParser;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
@@ -45,7 +45,7 @@ public final class PolicyForm extends Div {
     private final SuggestionField<Integer> headroom = limitField("headroomPercent", "Headroom for memory, CPU and storage",
             OrganizationPolicyReader::headroomPercent, percent -> percent + "%", List.of(10, 20, 30));
     private final SuggestionField<Double> vcpusPerCore = limitField("vcpusPerCore", "Maximum vCPUs per core",
-            OrganizationPolicyReader::vcpusPerCore, ratio -> PolicyText.number(ratio) + ":1", List.of(2.0, 4.0, 8.0));
+            OrganizationPolicyReader::vcpusPerCore, ratio -> QuantityText.ratio(ratio) + ":1", List.of(2.0, 4.0, 8.0));
     private final Pick<WindowsVersion> oldestWindows = new Pick<>("oldestWindows", "Oldest allowed Windows Server",
             Answer.unknown(), List.of(WindowsVersion.values()), WindowsVersion::toString);
     private final DateField date = new DateField("Assessment date");

@@ -11,7 +11,7 @@ import io.faultline.fabric.CpuVendor;
 import io.faultline.processor.CpuCompatibility;
 import io.faultline.typed.Typed;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.advisor.format.QuantityParser;
+import io.faultline.advisor.QuantityParser;
 import io.faultline.ui.field.SuggestionField;
 import java.util.ArrayList;
 import java.util.Arrays;

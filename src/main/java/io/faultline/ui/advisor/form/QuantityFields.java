@@ -4,7 +4,7 @@ import io.faultline.advisor.Answer;
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.format.QuantityParser;
+import io.faultline.advisor.QuantityParser;
 import io.faultline.source.Quantity;
 import io.faultline.ui.advisor.text.QuantityFormat;
 import io.faultline.ui.field.SuggestionField;

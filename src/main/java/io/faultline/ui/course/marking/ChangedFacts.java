@@ -45,6 +45,7 @@ final class ChangedFacts {
         facts.put("Disabled rules", scenario.off().isEmpty() ? "none" : String.join(", ", scenario.off()));
         List<String> policy = scenario.policy().describe();
         facts.put("Policy", policy.isEmpty() ? "none" : String.join(", ", policy));
+        scenario.assessmentDate().ifPresent(date -> facts.put("Assessment date", date.toString()));
         return facts;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.format.QuantityParser;
+import io.faultline.advisor.QuantityParser;
 import io.faultline.typed.Typed;
 import java.time.Duration;
 import java.util.Random;

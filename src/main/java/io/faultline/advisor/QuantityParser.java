@@ -1,6 +1,5 @@
-package io.faultline.advisor.format;
+package io.faultline.advisor;
 
-import io.faultline.advisor.FieldType;
 import io.faultline.advisor.FieldType.Kind;
 import io.faultline.source.Quantity;
 import io.faultline.source.YamlNode;
@@ -154,7 +153,7 @@ public final class QuantityParser {
                 : new Typed.Read<>(number.multiply(factor(kind == Kind.DECIMAL_SIZE && parts.group(2).isEmpty(), parts.group(1))));
     }
 
-    /// Files read `MBps` as bits, with a warning; see [ScenarioReader#warnings].
+    /// Files read `MBps` as bits, with a warning; see `ScenarioReader.warnings`.
     private Typed<BigDecimal> linkSpeed(String text, BigDecimal number, String unit) {
         Matcher parts = RATE.matcher(unit);
         if (parts.matches() && !(inFile && unit.matches("(?i).?bps"))) {
@@ -169,7 +168,7 @@ public final class QuantityParser {
         }
     }
 
-    /// Files read `Mb/s` as bytes, with a warning; see [ScenarioReader#warnings].
+    /// Files read `Mb/s` as bytes, with a warning; see `ScenarioReader.warnings`.
     private Typed<BigDecimal> rate(String text, BigDecimal number, Matcher parts) {
         String prefix = parts.group(1);
         if (!isBits(parts.group(2)) || (inFile && text.endsWith("b/s"))) {

@@ -1,4 +1,4 @@
-package io.faultline.advisor.format;
+package io.faultline.advisor;
 
 import io.faultline.source.Quantity;
 import java.math.BigDecimal;
@@ -29,6 +29,11 @@ public final class QuantityText {
     private static String decimal(long bytes, boolean terabytes, String gap) {
         BigDecimal amount = BigDecimal.valueOf(bytes, terabytes ? 12 : 9).setScale(2, RoundingMode.HALF_UP);
         return amount.stripTrailingZeros().toPlainString() + gap + (terabytes ? "TB" : "GB");
+    }
+
+    /// Formats a ratio without rounding: `4`, `2.25`.
+    public static String ratio(double ratio) {
+        return BigDecimal.valueOf(ratio).stripTrailingZeros().toPlainString();
     }
 
     /// Writes a rate per second, or per hour or day where that is shorter: `14MB/s`, `500GB/day`.
