@@ -24,3 +24,8 @@ reports:
     facts:
       - ProcessorMix: { vendors: 0, complete: no, compatibilityMode: no }
     state: question
+    says: 'do the hosts have'
+  - case: two generations among some hosts
+    facts:
+      - ProcessorMix: { vendors: 1, complete: no, compatibilityMode: no, blockedDirections: 1 }
+    state: question

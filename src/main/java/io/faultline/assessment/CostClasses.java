@@ -36,10 +36,13 @@ final class CostClasses {
             reasons.add(new Cost.Reason("storage", 2, "A SAN or file server that every host can access."));
         }
         boolean newlyStretched = design.values().origin(STRETCHED).equals(Optional.of(Origin.PROPOSED))
-                && design.topology().stretched() && !design.topology().campus();
+                && design.topology().stretched() && changes.stream().anyMatch(change -> change.values().has(STRETCHED) && !change.piece().isFree());
         if (newlyStretched) {
             reasons.add(
-                     new Cost.Reason(
+                    design.topology().campus()
+                            ? new Cost.Reason(
+                                    "second site", 4, "Equal all-flash hosts in two rooms, connected by fiber.")
+                            : new Cost.Reason(
                                     "second site", 5, "Hosts and storage at both sites, and a fast low-latency link."));
         }
         used.stream().flatMap(technology -> runningCost(technology).stream()).forEach(reasons::add);

@@ -29,7 +29,7 @@ public record TopicVerdict(Optional<VerdictState> state, String text, List<Check
         List<RemediableCheck> checks = plan.evaluation().checks().stream().filter(check -> check.topic() == topic).toList();
         List<Change> changes = plan.changes().stream().filter(change -> change.causes().stream().anyMatch(cause -> cause.topic() == topic)).toList();
         List<Check> trace = Stream.concat(changes.stream().flatMap(change -> change.causes().stream()), checks.stream().map(RemediableCheck::check)).toList();
-        Optional<RemediableCheck> worst = checks.stream().filter(RemediableCheck::isUnresolved).max(Comparator.comparing(RemediableCheck::outcome));
+        Optional<RemediableCheck> worst = checks.stream().filter(RemediableCheck::isUnresolved).max(Comparator.comparing(TopicVerdict::stateOf));
         if (worst.isPresent()) { return unresolved(worst.get(), verdicts, trace); }
         if (checks.stream().noneMatch(check -> check.is(CheckOutcome.PASSED))) {
             return new TopicVerdict(Optional.of(VerdictState.UNKNOWN), RequiredEvidence.question(topic).text(), trace);
@@ -42,8 +42,10 @@ public record TopicVerdict(Optional<VerdictState> state, String text, List<Check
     private static TopicVerdict unresolved(RemediableCheck worst, List<RequirementVerdict> verdicts, List<Check> trace) {
         boolean needed = verdicts.stream().anyMatch(verdict -> verdict.trace().contains(worst.check()));
         String text = worst.check().text() + (needed ? "" : " No requirement that the design meets depends on it.");
-        return worst.remedies().stream().filter(change -> worst.is(CheckOutcome.FAILED) && change.piece().isFree()).findFirst()
-                .map(change -> new TopicVerdict(Optional.of(VerdictState.MET_IF), change.text() + ". " + text, trace))
-                .orElseGet(() -> new TopicVerdict(Optional.of(VerdictState.of(worst.outcome())), text, trace));
-    }
+        VerdictState state = stateOf(worst);
+return new TopicVerdict(Optional.of(state), (state == VerdictState.MET_IF ? worst.remedies().getFirst().text() + ". " : "") + text, trace); }
+
+private static VerdictState stateOf(RemediableCheck check) {
+ boolean bySetting = check.is(CheckOutcome.FAILED) && check.remedies().stream().limit(1).anyMatch(change -> change.piece().isFree());
+ return bySetting ? VerdictState.MET_IF : VerdictState.of(check.outcome()); }
 }

@@ -2,7 +2,6 @@ package io.faultline.cli;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.IsoDate;
 import io.faultline.advisor.format.ScenarioReader;
@@ -222,7 +221,7 @@ final class AdviseCommand implements Callable<Integer> {
     /// Applies `--policy`, `--date` and `--off`.
     private Scenario withOptions(Scenario given, YamlNode source, RuleLibrary library) {
         EnforcedPolicy.requireKnownRules(source, library);
-        List<String> ids = library.cards().stream().map(RuleCard::id).toList();
+        List<String> ids = library.ids();
         for (String id : off) {
             if (!ids.contains(id)) {
                 throw ProblemException.of(Problem.unknown("--off", 0, "The rule", id, ids));

@@ -1,7 +1,7 @@
 package io.faultline.cli;
 
-import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleCard;
+import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.PolicyText;
@@ -28,7 +28,7 @@ record EnforcedPolicy(String file, OrganizationPolicyReader.PolicyFile content) 
 
     /// Refuses a scenario or policy file whose `off:` names a rule that the library lacks.
     static void requireKnownRules(YamlNode root, RuleLibrary library) {
-        List<String> ids = library.cards().stream().map(RuleCard::id).toList();
+        List<String> ids = library.ids();
         disabledRules(root).filter(id -> !ids.contains(id.text())).forEach(id -> id.reportUnknown("The rule", ids));
         root.check();
     }
@@ -65,9 +65,8 @@ record EnforcedPolicy(String file, OrganizationPolicyReader.PolicyFile content) 
     }
 
     private static boolean enforcesPolicy(String id, RuleLibrary library) {
-        return library.rules().stream()
-                .filter(rule -> rule.id().equals(id))
-                .anyMatch(rule -> rule.rule().contains("DesignPolicy") || rule.card().fact().startsWith("policy/"));
+        return library.find(id).stream()
+                .anyMatch(rule -> rule.rule().contains("DesignPolicy") || rule.card().fact().startsWith(RuleCard.INTERNAL_SOURCE));
     }
 
     private static void warn(YamlNode node, String message, String suggestion) {

@@ -237,7 +237,7 @@ final class DesignBuilder {
                 - 2 * reserveBytes
                 - stated.get(LARGEST_VM).orElse(0L);
         long needed = usable <= 0 ? 0 : Math.ceilDiv(vmMemory, usable) + spare;
-        return (int) Math.max(usual, Math.min(needed, limits.get(ProductLimit.CLUSTER_NODES)));
+        return (int) Math.max(usual, Math.min(needed, limits.get(architecture.pooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES)));
     }
 
     private ReplicaTarget replicaTarget(Map<Need, Technology> ofGroup) {

@@ -1,5 +1,7 @@
 package io.faultline.report;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Line;
@@ -99,7 +101,7 @@ public final class DecisionReport {
         report.weakestPoints(weakPoints);
         report.positionsAndActions(notes);
         report.options(options, selected);
-        report.appendix();
+        report.trace(); report.appendix();
         String name = notes.title().isBlank() ? scenario.name() : notes.title();
         return new Report(
                 design.title(),
@@ -152,7 +154,7 @@ public final class DecisionReport {
                         + design.quorum().text()));
         out.subsection("Required changes");
         out.bullets(design.changes().stream()
-                .map(change -> (change.text() + ". " + change.reason()).strip())
+                .map(EvidenceText::change)
                 .toList());
         out.subsection("Workloads");
         out.table(
@@ -184,7 +186,7 @@ public final class DecisionReport {
         if (!design.changes().isEmpty()) {
             out.prose("This section describes the design after the required changes, not what exists today.");
         }
-        out.bullets(design.sizing().stream().map(Check::text).toList());
+        out.bullets(design.sizing().stream().map(this::cite).toList());
         out.subsection("Design values");
         out.table(
                 List.of("Value", "In this design", "Origin"),
@@ -198,13 +200,18 @@ public final class DecisionReport {
                 .toList());
         ruleFindings("Quorum votes", AdviceText.quorumFindings(design));
         ruleFindings("Pool capacity", AdviceText.poolFindings(design));
+out.subsection("Other findings");
+out.bullets(EvidenceText.otherFindings(design).stream().map(found -> EvidenceText.finding(found) + " (" + found.finding().rule() + ")").toList());
+design.findings().forEach(found -> sources.add(found.finding().source()));
     }
 
     private void assumptions() {
         out.section("Assumptions");
         out.subsection("Open questions");
         out.bullets(design.questions().stream().map(Check::text).toList());
-        out.subsection("Assumed values");
+        out.subsection("Not checked");
+out.bullets(design.checks(CheckOutcome.NOT_CHECKED).stream().map(this::cite).toList());
+out.subsection("Assumed values");
         out.bullets(values.stream()
                 .filter(row -> row.origin() == Origin.ASSUMED)
                 .map(row -> row.label() + ": " + row.value())
@@ -213,7 +220,7 @@ public final class DecisionReport {
         findings.ifPresent(found -> out.bullets(found.environment().assumptions()));
         out.subsection("Warnings");
         out.bullets(Stream.concat(
-                        scenario.warnings().stream(),
+                        Stream.concat(scenario.warnings().stream(), design.checks(CheckOutcome.WARNING).stream().map(this::cite)),
                         findings.stream().flatMap(found -> found.environment().warnings().stream()))
                 .toList());
         ruleFindings("Contradictory inputs", advice.findings(Finding.About.CONTRADICTION));
@@ -222,7 +229,7 @@ public final class DecisionReport {
                 .filter(row -> !row.omittedBecause().isEmpty())
                 .map(row -> row.label() + " (" + row.value() + "): " + row.omittedBecause())
                 .toList());
-        out.subsection("Disabled rules");
+        out.subsection("Disabled rules"); out.bullets(EvidenceText.exceptions(scenario));
         out.bullets(advice.silenced().stream()
                 .map(rule -> rule.rule() + ": " + AdviceText.disabled(rule))
                 .toList());
@@ -264,7 +271,7 @@ public final class DecisionReport {
                 IntStream.range(0, designs.size())
                         .mapToObj(index -> option(designs.get(index), index == selected))
                         .toList());
-        List<Option> unused = advice.options().stream()
+        List<Option> unused = Stream.concat(advice.options().stream(), advice.further().stream().filter(option -> option.fit() == Option.Fit.BLOCKED))
                 .filter(option -> !advice.design().core().contains(option))
                 .toList();
         out.subsection("Rejected technologies");
@@ -286,7 +293,7 @@ public final class DecisionReport {
     private Bullet technology(Option option, String role) {
         return new Bullet(
                 option.technology().displayName() + role,
-                Stream.concat(option.blockedBy().stream(), option.whyNot().stream())
+                Stream.of(option.blockedBy(), AdviceText.outstanding(option), option.whyNot()).flatMap(List::stream)
                         .map(this::cite)
                         .distinct()
                         .toList());
@@ -307,9 +314,24 @@ public final class DecisionReport {
                 "Required changes: " + changes + ".");
     }
 
-    private void appendix() {
+    /// Lists the values behind each failure and change, then the passes that Sizing does not show.
+private void trace() {
+ out.section("Rule trace");
+ out.prose(EvidenceText.basis(scenario));
+ out.nestedBullets(Stream.concat(design.checks(CheckOutcome.FAILED).stream(), design.changes().stream().flatMap(change -> change.causes().stream())).distinct()
+   .map(check -> new Bullet(cite(check), check.inputs().isEmpty() ? List.of() : List.of(String.join("; ", check.inputs())))).toList());
+ out.subsection("Further checks passed");
+ List<Check> sizing = design.sizing();
+ out.bullets(Stream.of(design.checks(CheckOutcome.PASSED), design.cpuCompatibility().trace(), design.quorum().trace()).flatMap(List::stream)
+   .filter(check -> check.result() == CheckOutcome.PASSED && !sizing.contains(check)).map(this::cite).toList());
+}
+
+private void appendix() {
         out.section("Sources");
         sources.remove("");
+List<String> internal = sources.stream().filter(source -> !source.startsWith("https://")).toList();
+internal.forEach(sources::remove);
+out.bullets(internal);
         if (!sources.isEmpty()) {
             out.add(new ReportBlock.Links(List.copyOf(sources)));
         }
@@ -332,6 +354,6 @@ public final class DecisionReport {
     /// Returns the sentence with the ID of its rule, and adds its source to the list of sources.
     private String cite(Sentence sentence) {
         sources.add(sentence.source());
-        return sentence.text() + " (" + sentence.rule() + ")";
+        return EvidenceText.cite(sentence);
     }
 }

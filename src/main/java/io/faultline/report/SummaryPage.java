@@ -1,5 +1,10 @@
 package io.faultline.report;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import java.util.stream.Collectors;
+import io.faultline.report.text.EvidenceText;
+import io.faultline.advisor.RuleExemption;
+import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Need;
 import io.faultline.assessment.AssessedDesign;
@@ -46,7 +51,10 @@ final class SummaryPage {
                 + findings.map(found -> scope(found.environment())).orElse(""));
         findings.flatMap(found -> found.environment().platformNotice())
                 .ifPresent(notice -> out.add(new ReportBlock.Notice(notice)));
-        out.subsection("Why");
+        Scenario scenario = design.design().scenario();
+out.prose(shorten(EvidenceText.basis(scenario), REASON));
+out.prose(exceptions(scenario));
+out.subsection("Why");
         if (notes.reason().isBlank()) {
             out.bullets(first(design.advice().design().because().stream().map(Line::text), 2));
         } else {
@@ -54,7 +62,9 @@ final class SummaryPage {
         }
         out.subsection("Requirements at a glance");
         out.table(List.of("Requirement", "Target", "Result", "Verdict"), rows(design.requirements()));
-        int changes = design.changes().size();
+        String unchecked = EvidenceText.subjects(design.checks(CheckOutcome.NOT_CHECKED));
+out.prose(unchecked.isEmpty() ? "" : shorten("Not checked: " + unchecked + ".", REASON));
+int changes = design.changes().size();
         out.subsection(
                 changes > BULLETS
                         ? "Top required changes (" + BULLETS + " of " + changes + ")"
@@ -63,7 +73,7 @@ final class SummaryPage {
                 design.changes().stream()
                         .sorted(Comparator.comparingInt(
                                 change -> -change.piece().cost()))
-                        .map(change -> change.text() + "."),
+                        .map(change -> change.text() + "." + EvidenceText.rules(change)),
                 BULLETS));
         if (changes == 0 && !design.technologies().isEmpty()) {
             out.prose(design.questions().isEmpty() ? "None." : "None so far; the open questions may add some.");
@@ -73,7 +83,14 @@ final class SummaryPage {
         return out.finish();
     }
 
-    private static String scope(Environment environment) {
+    /// Gives the reasons if they fit, and otherwise at least names every rule.
+private static String exceptions(Scenario scenario) {
+ List<String> all = EvidenceText.exceptions(scenario);
+ String full = String.join(" · ", all);
+ String text = full.length() <= BULLET || all.size() == 1 ? full : scenario.exemptions().stream().map(RuleExemption::rule).collect(Collectors.joining(", ")) + "; see Disabled rules.";
+ return all.isEmpty() ? "" : shorten("Exceptions (" + all.size() + "): " + text, REASON); }
+
+private static String scope(Environment environment) {
         return " Scope: " + shorten(environment.title(), SHORT_NAME) + ", with "
                 + Phrases.count(environment.hosts().size(), "host") + " and "
                 + Phrases.count(environment.vms().size(), "VM") + " today.";
@@ -115,8 +132,7 @@ final class SummaryPage {
     }
 
     private static String result(RequirementVerdict verdict) {
-        return verdict.isSimulated()
-                ? VerdictText.simulated(verdict) + " (simulated)"
+        return verdict.simulated().filter(result -> result.missed() > 0).isPresent() ? VerdictText.simulated(verdict) + " (simulated)"
                 : VerdictText.expected(verdict) + (verdict.expected().isPresent() ? " (calculated)" : "");
     }
 

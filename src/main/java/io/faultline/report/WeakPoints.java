@@ -1,5 +1,7 @@
 package io.faultline.report;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.advisor.Need;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
@@ -52,7 +54,7 @@ record WeakPoints(AssessedDesign design, List<Threshold> thresholds, Optional<En
         return Stream.of(
                         unmet(),
                         design.questions().stream().limit(1).map(question -> lead + question.text()),
-                        designFailures(),
+                        designFailures(), design.checks(CheckOutcome.WARNING).stream().map(EvidenceText::cite),
                         // That a target could be made stricter is no risk.
                         thresholds.stream()
                                 .filter(threshold -> Need.of(threshold.key()).isEmpty())

@@ -6,7 +6,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "advisor",
-            "advisor :: format",
+            "advisor :: facts", "advisor :: format",
             "assessment",
             "assessment :: check",
             "design",

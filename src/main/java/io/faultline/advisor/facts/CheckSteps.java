@@ -34,7 +34,7 @@ public final class CheckSteps {
         return step(condition, CheckOutcome.OPEN, remedy, remedy.piece(), question);
     }
 
-    /// Lists a subject under Not checked.
+    /// Lists a subject under Not checked. Summaries show only the text before the first colon.
     public CheckSteps skipIf(boolean condition, String subject) {
         return step(condition, CheckOutcome.NOT_CHECKED, Remedy.NONE, Piece.OTHER, subject);
     }
@@ -64,7 +64,7 @@ public void skip(String subject) { skipIf(true, subject); }
     private CheckSteps step(boolean condition, CheckOutcome outcome, Remedy remedy, Piece piece, String text) {
         if (condition && !decided) {
             decided = true;
-            String disabled = "Disabled by an exception. The rule would report: ";
+            String disabled = "Disabled rule " + firing.rule() + ": it would report this. ";
             results.accept(firing.disabled()
                     ? new RuleResult(firing, CheckOutcome.NOT_CHECKED, Remedy.NONE, Piece.OTHER, disabled + text)
                     : new RuleResult(firing, outcome, remedy, piece, text));

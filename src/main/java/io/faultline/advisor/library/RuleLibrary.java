@@ -122,7 +122,10 @@ return new RuleLibrary(all, models, limits, hasDesignRules ? Optional.empty() : 
         return Optional.ofNullable(rules.get(id)).or(() -> designRuleSource.flatMap(shipped -> shipped.find(id)).filter(RuleFile::isDesignRule));
     }
 
-    /// Returns whether this is a complete library of an older fact model, whose designs the shipped rules judge.
+    /// Returns every ID that an exception can name.
+public List<String> ids() { return Stream.concat(rules.keySet().stream(), designRuleSource.stream().flatMap(shipped -> shipped.rules().stream()).filter(RuleFile::isDesignRule).map(RuleFile::id)).toList(); }
+
+/// Returns whether this is a complete library of an older fact model, whose designs the shipped rules judge.
     public boolean inheritsDesignRules() { return designRuleSource.isPresent(); }
 
     /// Changes when any rule, limit or declared fact model does: a short hash of them all.

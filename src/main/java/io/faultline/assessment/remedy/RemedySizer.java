@@ -1,5 +1,6 @@
 package io.faultline.assessment.remedy;
 
+import io.faultline.advisor.Told;
 import static io.faultline.advisor.ScenarioField.AUTHENTICATION;
 import io.faultline.advisor.ActualEnvironment;
 import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
@@ -99,10 +100,9 @@ public final class RemedySizer {
         return List.of(Change.of(Piece.SETTING, text, field, value));
     }
 
-    /// A campus cluster needs nothing but the hosts, drives and link that other rules check. A stretch cluster also
-    /// needs replicated storage at both sites.
+    /// Equal all-flash rooms without a SAN become a campus cluster by configuration alone.
     private Change join() {
-        boolean campus = context.design.technologies().contains(Technology.CAMPUS_CLUSTER);
+        boolean campus = context.design.technologies().contains(Technology.CAMPUS_CLUSTER) && context.values.given().localDrives() == Told.YES && context.values.given().sharedStorage() != Told.YES && context.values.get(CAPACITY_MEDIA) != MediaType.HDD && context.topology.primaryHosts() == context.topology.secondaryHosts();
         return Change.of(campus ? Piece.SETTING : Piece.SECOND_SITE, "Join the hosts of both sites into one cluster", STRETCHED, true).and(ONE_CLUSTER, true);
     }
 

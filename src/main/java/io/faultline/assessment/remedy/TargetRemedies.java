@@ -1,5 +1,7 @@
 package io.faultline.assessment.remedy;
 
+import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
+import java.util.Comparator;
 import java.math.BigDecimal;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.CheckContext;
@@ -68,8 +70,7 @@ private final List<Duration> frequencies;
         if (floor.compareTo(target) > 0) { return Optional.empty(); }
         // A rule may demand a margin. The planner then repeats the smallest step.
         Duration excess = Duration.ofMillis(Math.max(1, estimate.rto().minus(target).toMillis()));
-        return estimate.phases().stream().filter(part -> shortest(requirement, part).compareTo(part.length()) < 0).findFirst()
-                .map(part -> shorten(part, part.phase() == Phase.VM_BOOT ? excess.dividedBy(estimator.startBatches(requirement)) : excess, shortest(requirement, part)));
+        return estimate.phases().stream().filter(part -> shortest(requirement, part).compareTo(part.length()) < 0).min(Comparator.comparing(part -> part.phase() == Phase.VM_BOOT && !context.values.given().has(CONCURRENT_VM_STARTS))).map(part -> part.phase() == Phase.VM_START_QUEUE ? moreStarts(requirement, part.length().minus(excess)) : shorten(part, part.phase() == Phase.VM_BOOT ? excess.dividedBy(estimator.startBatches(requirement)) : excess, shortest(requirement, part)));
     }
 
     /// Settings can be shortened, and so can times that the scenario leaves open. A given boot or decision time cannot.
@@ -80,7 +81,7 @@ private final List<Duration> frequencies;
                 context.values.given().has(DECISION) ? part.length() : context.limit(ProductLimit.FASTEST_FAILOVER_DECISION);
             case VM_BOOT ->
                 context.values.given().has(GUEST_BOOT) ? part.length() : context.limit(ProductLimit.FASTEST_GUEST_BOOT);
-            case VM_START_QUEUE -> context.values.given().has(GUEST_BOOT) ? part.length() : context.limit(ProductLimit.FASTEST_GUEST_BOOT).multipliedBy(estimator.startBatches(requirement) - 1L);
+            case VM_START_QUEUE ->!context.values.given().has(CONCURRENT_VM_STARTS) ? Duration.ZERO :  context.values.given().has(GUEST_BOOT) ? part.length() : context.limit(ProductLimit.FASTEST_GUEST_BOOT).multipliedBy(estimator.startBatches(requirement) - 1L);
 case FINAL_REPLICATION ->
                 estimator.dataLoss(requirement, frequencies.getLast()).minus(frequencies.getLast());
             case HEARTBEAT_TIMEOUT, GUEST_SHUTDOWN, AZURE_PROVISIONING, BACKUP_RESTORE, APPLICATION_FAILOVER ->
@@ -89,7 +90,12 @@ case FINAL_REPLICATION ->
         return possible.compareTo(part.length()) < 0 ? possible : part.length();
     }
 
-    private Change shorten(Part part, Duration excess, Duration shortest) {
+    private Change moreStarts(Requirement requirement, Duration permittedWait) {
+ int batches = 1 + (int) Math.max(0, permittedWait.dividedBy(context.values.get(GUEST_BOOT)));
+ int starts = Math.min(context.limit(ProductLimit.HOST_VMS), Math.ceilDiv(estimator.vmsPerHost(requirement), batches));
+ return Change.of(Piece.SETTING, "Verify in a test failover that each host boots " + starts + " VMs at the same time", CONCURRENT_VM_STARTS, starts); }
+
+private Change shorten(Part part, Duration excess, Duration shortest) {
         long step = part.phase() == Phase.FAILOVER_DECISION ? 60 : part.phase() == Phase.VM_BOOT ? 5 : 10;
         long seconds = Math.floorDiv(part.length().minus(excess).toSeconds(), step) * step;
         Duration value = seconds < shortest.toSeconds() ? shortest : Duration.ofSeconds(seconds);

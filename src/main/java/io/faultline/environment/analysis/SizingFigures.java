@@ -1,5 +1,7 @@
 package io.faultline.environment.analysis;
 
+import io.faultline.advisor.ActualEnvironment;
+import io.faultline.design.HostMemoryReserve;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
@@ -131,7 +133,7 @@ public final class SizingFigures {
         if (!missing.isEmpty()) {
             return unknown(topic, missing, "");
         }
-        long reserve = limits.get(ProductLimit.HOST_MEMORY_RESERVE);
+        long reserve = HostMemoryReserve.bytes(have, environment.scenario().actual().clusterStorage() == ActualEnvironment.ClusterStorage.POOL, limits);
         LongSummaryStatistics hosts = environment.hosts().stream()
                 .mapToLong(host -> Math.max(0, host.memoryBytes() - reserve))
                 .summaryStatistics();
@@ -143,7 +145,7 @@ public final class SizingFigures {
                 Optional.of(Units.size(Math.abs(remaining - used)) + (used > remaining ? " short" : " spare")),
                 "With the largest host down, " + Units.size(remaining) + " of memory remains for " + Units.size(used)
                         + " of VMs. Each host keeps " + Units.size(reserve) + " for itself. This compares totals; the "
-                        + "simulated host failures keep the same reserve and show whether each VM fits.",
+                        + "simulated host failures show whether each VM fits.",
                 used > remaining);
     }
 

@@ -1,5 +1,8 @@
 package io.faultline.report.text;
 
+import io.faultline.advisor.Line;
+import io.faultline.advisor.Prerequisite;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.Design;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Need;
@@ -39,7 +42,7 @@ public final class AdviceText {
             case BAD -> "Problem";
             case COST -> "Trade-off";
             case GOOD -> "OK";
-            case UNKNOWN -> "Unknown";
+            case UNKNOWN -> "Not specified";
         };
     }
 
@@ -80,4 +83,9 @@ public final class AdviceText {
     public static List<Finding> poolFindings(AssessedDesign design) {
         return hasOnePool(design) ? design.advice().findings(Finding.About.CAPACITY) : List.of();
     }
+
+/// Returns the changes that a technology still needs, unless it is blocked anyway.
+public static List<Line> outstanding(Option option) {
+ return option.prerequisites().stream().filter(one -> one.met() == Told.NO && option.fit() == Option.Fit.LACKING).map(Prerequisite::line)
+  .map(line -> new Line(line.technology(), line.need(), Line.Kind.LACKS, "Required: " + line.text() + ".", line.rule(), line.inputs(), line.source())).toList(); }
 }

@@ -146,7 +146,7 @@ public final class VerdictText {
                         Stream.concat(verdict.reasons().stream(), verdict.questions().stream())
                                 .filter(check -> verdict.state() != VerdictState.NOT_MET
                                         || check.result() == CheckOutcome.FAILED)
-                                .map(check -> check.text() + (check.rule().isEmpty() ? "" : " (" + check.rule() + ")")),
+                                .map(EvidenceText::cite),
                         conditions)
                 .toList();
     }

@@ -1,38 +1,50 @@
 package io.faultline.ui.workshop;
 
-import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.H3;
-import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Section;
 import io.faultline.assessment.AssessedDesign;
-import io.faultline.report.text.VerdictText;
+import io.faultline.ui.advisor.answer.Caveats;
+import io.faultline.ui.advisor.answer.CitedList;
+import com.vaadin.flow.component.html.Div;
+import io.faultline.report.text.EvidenceText;
+import io.faultline.ui.advisor.answer.Explained;
+import com.vaadin.flow.component.html.H3;
 import java.util.List;
-import java.util.stream.Stream;
-
-/// Says why a design misses a requirement, what is still unknown about it, and why each change is required.
+import com.vaadin.flow.component.html.ListItem;
+import java.util.Optional;
+import com.vaadin.flow.component.html.Paragraph;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.advisor.library.RuleLibrary;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.ui.advisor.answer.TraceButton;
+import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.report.text.VerdictText;
+/// Shows what the verdicts of a design rest on, what is still unknown about it, and why each change is required.
 final class DesignDetails extends Div {
 
-    DesignDetails(AssessedDesign design) {
-        Section section =
-                Controls.section(VerdictText.aims(design) + ": details", new Paragraph(design.recommendation()));
-        addList(
-                section,
-                "Not met",
-                design.requirements().stream()
-                        .flatMap(verdict -> verdict.reasons().stream()
-                                .map(reason -> VerdictText.requirement(verdict) + ": " + reason.text())));
-        addList(section, "Open questions", design.questions().stream().map(question -> question.text()));
-        addList(
-                section,
-                "Required changes",
-                design.changes().stream().map(change -> (change.text() + ". " + change.reason()).strip()));
+    DesignDetails(AssessedDesign design, RuleLibrary library) {
+        Explained explained = new Explained(library, Optional.empty());
+        Section section = Controls.section(VerdictText.aims(design) + ": details", new Paragraph(design.recommendation()), new Paragraph(EvidenceText.basis(design.design().scenario())));
+        UnorderedList verdicts = new UnorderedList();
+        verdicts.addClassName("cited");
+        CitedList unmet = new CitedList(explained);
+        for (RequirementVerdict verdict : design.requirements()) {
+            String title = VerdictText.requirement(verdict) + ": ";
+            verdicts.add(new ListItem(new Span(title + verdict.state().title()), new TraceButton(verdict, explained)));
+            verdict.reasons().forEach(reason -> unmet.addStatement(title + reason.text(), List.of(reason)));
+        }
+        CitedList changes = new CitedList(explained);
+        design.changes().forEach(change -> changes.addStatement((change.text() + ". " + change.reason()).strip(), change.causes()));
+        addList(section, "Verdicts", verdicts);
+        addList(section, "Not met", unmet);
+        addList(section, "Open questions", CitedList.of(design.questions(), explained));
+        addList(section, "Required changes", changes);
+        section.add(new Caveats(design, explained));
         add(section);
     }
 
-    private static void addList(Section section, String title, Stream<String> items) {
-        List<String> distinct = items.distinct().toList();
-        if (!distinct.isEmpty()) {
-            section.add(new H3(title), Controls.list(distinct));
+    private static void addList(Section section, String title, UnorderedList list) {
+        if (list.getChildren().findAny().isPresent()) {
+            section.add(new H3(title), list);
         }
     }
 }

@@ -56,7 +56,7 @@ final class DesignsTab extends Div implements LivePart {
         Runnable draw = () -> {
             Objects.requireNonNull(comparison.get()).show(designs.all(), selected);
             details.removeAll();
-            details.add(new DesignDetails(designs.all().get(selected)));
+            details.add(new DesignDetails(designs.all().get(selected), designs.library()));
         };
         comparison.set(new DesignComparison(designs.all(), index -> {
             selected = index;

@@ -1,5 +1,6 @@
 package io.faultline.ui.workshop;
 
+import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.assessment.AssessedDesign;
@@ -20,11 +21,10 @@ record WorkshopDesigns(
         WorkshopInputs inputs,
         Optional<AnalysisQueue.Job> job,
         List<AnalysisSubject> subjects,
-        ProductLimits limits,
-        String problem) {
+        RuleLibrary library, String problem) {
 
     static WorkshopDesigns of(WorkshopInputs inputs, Advisor advisor, AnalysisQueue analyses) {
-        ProductLimits limits = advisor.library().limits();
+        
         String problem = whyNone(inputs);
         if (problem.isEmpty()) {
             try {
@@ -37,15 +37,17 @@ record WorkshopDesigns(
                             .allDesigns()
                             .forEach(design -> subjects.add(AnalysisSubject.proposed(environment, design)));
                 });
-                return new WorkshopDesigns(inputs, Optional.of(job), List.copyOf(subjects), limits, "");
+                return new WorkshopDesigns(inputs, Optional.of(job), List.copyOf(subjects), advisor.library(), "");
             } catch (ProblemException invalid) {
                 problem = invalid.problems().getFirst().message();
             }
         }
-        return new WorkshopDesigns(inputs, Optional.empty(), List.of(), limits, problem);
+        return new WorkshopDesigns(inputs, Optional.empty(), List.of(), advisor.library(), problem);
     }
 
-    private static String whyNone(WorkshopInputs inputs) {
+    ProductLimits limits() { return library.limits(); }
+
+private static String whyNone(WorkshopInputs inputs) {
         if (!inputs.problem().isEmpty()) {
             return inputs.problem();
         }

@@ -1,5 +1,6 @@
 package io.faultline.ui.advisor.answer;
 
+import java.util.stream.Stream;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -72,7 +73,7 @@ public final class AnswerBody extends Div {
         editButton.addClassNames("btn", "small");
         save = new SaveMarkdown(selection.report(DecisionNotes.NONE));
         summary = new RecommendationSummary(
-                services.player(),
+                services.player(), new Explained(services.advisor().library(), Optional.of(rule -> setDisabledRules(Stream.concat(selection.scenario().off().stream(), Stream.of(rule)).toList()))),
                 new SimulationStatus(job, this::refresh),
                 editButton,
                 new SaveScenarioLink(scenario),

@@ -90,7 +90,7 @@ public final class Explained {
         return Pieces.div("block", new H3(heading), Pieces.prose(text));
     }
 
-    private static Dialog show(String title, Component... content) {
+    static Dialog show(String title, Component... content) {
         var dialog = new Dialog(title);
         dialog.addClassName("explained");
         dialog.setWidth("620px");

@@ -35,7 +35,7 @@ public final class Others extends Section {
                 .forEach(option -> add(article(
                         option,
                         AdviceText.role(option, design),
-                        design.spare().contains(option) || !option.technology().isFounding())));
+                        design.spare().contains(option) || (!option.technology().isFounding() && option.fit() != Option.Fit.BLOCKED))));
     }
 
     private Component article(Option option, String role, boolean isAnswer) {
@@ -52,7 +52,7 @@ public final class Others extends Section {
 
     /// The weightiest first; of one that is only for something else, that.
     private static List<Line> reasons(Option option, boolean isAnswer) {
-        var against = Stream.of(option.blockedBy(), option.despite(), option.whyNot())
+        var against = Stream.of(option.blockedBy(), AdviceText.outstanding(option), option.despite(), option.whyNot())
                 .flatMap(List::stream)
                 .toList();
         return isAnswer || against.isEmpty()

@@ -1,5 +1,7 @@
 package io.faultline.ui.advisor.answer;
 
+import io.faultline.assessment.check.Change;
+import io.faultline.report.text.EvidenceText;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -27,12 +29,13 @@ final class RecommendationSummary extends Section {
     private static final int MOST_ROWS_WITHOUT_SCROLLING = 12;
 
     private final RunPlayer player;
+private final Explained explained;
     private final Span label = Pieces.span("over", "");
     private final H1 sentence = new H1();
     private final Div body = new Div();
 
-    RecommendationSummary(RunPlayer player, Component status, Component... actions) {
-        this.player = player;
+    RecommendationSummary(RunPlayer player, Explained explained, Component status, Component... actions) {
+        this.player = player; this.explained = explained;
         addClassName("summary");
         add(label, sentence, Pieces.div("toolbar", status, Pieces.div("actions", actions)), body);
     }
@@ -43,7 +46,7 @@ final class RecommendationSummary extends Section {
                 + VerdictText.aims(design).toLowerCase(Locale.ROOT));
         label.setVisible(!design.design().technologies().isEmpty());
         sentence.setText(Pieces.unbroken(design.recommendation()));
-        body.removeAll();
+        body.removeAll(); body.add(Pieces.in(new Paragraph(EvidenceText.basis(selection.scenario())), "basis"));
         selection
                 .scenario()
                 .warnings()
@@ -54,13 +57,13 @@ final class RecommendationSummary extends Section {
                         "topics",
                         topic("CPU compatibility", design.cpuCompatibility()),
                         topic("Quorum", design.quorum()),
-                        changes(design)));
+                        changes(design)), new Caveats(design, explained));
     }
 
     /// A long table scrolls by itself, so that what follows it stays within reach.
     private Div requirements(DesignSelection selection) {
         RequirementsTable table = new RequirementsTable(
-                selection.design().requirements(),
+                selection.design().requirements(), explained,
                 need -> selection.proof().ifPresent(proof -> new RunsDialog(need, proof, player).open()));
         Div rows = Pieces.div("requirement-rows", table);
         if (table.getBody().getRows().size() > MOST_ROWS_WITHOUT_SCROLLING) {
@@ -73,17 +76,17 @@ final class RecommendationSummary extends Section {
         return rows;
     }
 
-    private static Section topic(String title, TopicVerdict verdict) {
+    private Section topic(String title, TopicVerdict verdict) {
         Component badge = verdict.state()
                 .<Component>map(state -> new VerdictBadge(state, state.title()))
                 .orElseGet(() -> Pieces.span("dim", VerdictText.topic(verdict)));
         return Pieces.section(
                 "topic",
-                Pieces.div("h", new H2(title), badge),
+                Pieces.div("h", new H2(title), badge, new TraceButton(title, verdict.trace(), explained)),
                 new Paragraph(new TermMarker().markText(verdict.text())));
     }
 
-    private static Section changes(AssessedDesign design) {
+    private Section changes(AssessedDesign design) {
         Section section = Pieces.section("topic changes", Pieces.div("h", new H2("Required changes")));
         if (design.changes().isEmpty()) {
             section.add(new Paragraph(
@@ -93,9 +96,11 @@ final class RecommendationSummary extends Section {
             return section;
         }
         OrderedList list = new OrderedList();
-        design.changes()
-                .forEach(change ->
-                        list.add(new ListItem(new Span(change.text() + "."), Pieces.span("note", change.reason()))));
+        for (Change change : design.changes()) {
+ ListItem item = new ListItem(new Span(change.text() + "."));
+ change.causes().forEach(cause -> item.add(new RuleChip(cause, explained)));
+ item.add(Pieces.span("note", change.reason()));
+ list.add(item); }
         section.add(list);
         return section;
     }

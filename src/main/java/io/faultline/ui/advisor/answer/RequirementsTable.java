@@ -1,5 +1,6 @@
 package io.faultline.ui.advisor.answer;
 
+import io.faultline.report.text.EvidenceText;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
@@ -36,7 +37,7 @@ final class RequirementsTable extends NativeTable {
     private static final List<String> COLUMNS = List.of("Requirement", "Target", "Expected", "Simulated", "Verdict");
 
     /// @param showRuns opens the runs of a need
-    RequirementsTable(List<RequirementVerdict> verdicts, Consumer<Need> showRuns) {
+    RequirementsTable(List<RequirementVerdict> verdicts, Explained explained, Consumer<Need> showRuns) {
         addClassName("requirements");
         getElement().setAttribute("aria-label", "Requirements");
         TermMarker terms = new TermMarker();
@@ -52,7 +53,7 @@ final class RequirementsTable extends NativeTable {
                             + (rows.size() > MOST_ROWS ? "; the first " + MOST_ROWS + " rows are shown" : "")
                             + ". The decision record lists each requirement.");
         }
-        rows.stream().limit(MOST_ROWS).forEach(alike -> getBody().add(row(alike, showRuns, terms)));
+        rows.stream().limit(MOST_ROWS).forEach(alike -> getBody().add(row(alike, explained, showRuns, terms)));
     }
 
     /// Groups the verdicts that read the same except for their workload, the worst first.
@@ -76,7 +77,7 @@ final class RequirementsTable extends NativeTable {
                 .toList();
     }
 
-    private static NativeTableRow row(List<RequirementVerdict> alike, Consumer<Need> showRuns, TermMarker terms) {
+    private static NativeTableRow row(List<RequirementVerdict> alike, Explained explained, Consumer<Need> showRuns, TermMarker terms) {
         RequirementVerdict verdict = alike.getFirst();
         String title =
                 VerdictText.requirement(verdict) + (alike.size() > 1 ? " and " + (alike.size() - 1) + " more" : "");
@@ -92,11 +93,14 @@ final class RequirementsTable extends NativeTable {
         }
         verdict.simulated().ifPresent(result -> simulated.add(note(result.note())));
         NativeTableCell result = cell(4, new VerdictBadge(verdict.state(), VerdictText.verdict(verdict)));
-        List<String> details = VerdictText.details(verdict);
+        result.add(new TraceButton(verdict, explained));
+List<String> details = VerdictText.details(verdict);
         if (!details.isEmpty()) {
             result.add(new UnorderedList(details.stream().map(ListItem::new).toArray(ListItem[]::new)));
         }
-        return new NativeTableRow(
+        String unchecked = EvidenceText.subjects(verdict.notChecked());
+result.add(note(unchecked.isEmpty() ? "" : "Not checked: " + unchecked + "."));
+return new NativeTableRow(
                 header(
                         "row",
                         new Span(title),

@@ -1,0 +1,30 @@
+package io.faultline.ui.advisor.answer;
+
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.advisor.facts.CheckOutcome;
+import com.vaadin.flow.component.html.Div;
+import io.faultline.report.text.EvidenceText;
+import com.vaadin.flow.component.html.H3;
+import java.util.List;
+import com.vaadin.flow.component.html.Section;
+/// What qualifies the verdicts of a design: exceptions, warnings and the subjects that were not checked.
+public final class Caveats extends Div {
+
+    public Caveats(AssessedDesign design, Explained explained) {
+        addClassName("caveats");
+        CitedList exceptions = new CitedList(explained);
+        EvidenceText.exceptions(design.design().scenario()).forEach(text -> exceptions.addStatement(text, List.of()));
+        addPart("Exceptions", exceptions);
+        addPart("Warnings", CitedList.of(design.checks(CheckOutcome.WARNING), explained));
+        addPart("Not checked", CitedList.of(design.checks(CheckOutcome.NOT_CHECKED), explained));
+        CitedList findings = new CitedList(explained);
+        EvidenceText.otherFindings(design).forEach(found -> findings.addStatement(EvidenceText.finding(found), List.of(found.finding())));
+        addPart("Other findings", findings);
+    }
+
+    private void addPart(String title, CitedList list) {
+        if (list.getChildren().findAny().isPresent()) {
+            add(new Section(new H3(title), list));
+        }
+    }
+}

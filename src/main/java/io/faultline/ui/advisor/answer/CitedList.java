@@ -1,0 +1,30 @@
+package io.faultline.ui.advisor.answer;
+
+import io.faultline.assessment.check.Check;
+import java.util.List;
+import com.vaadin.flow.component.html.ListItem;
+import io.faultline.advisor.Sentence;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
+/// A list of statements, each with buttons that open the rules behind it.
+public final class CitedList extends UnorderedList {
+
+    private final Explained explained;
+
+    public CitedList(Explained explained) {
+        this.explained = explained;
+        addClassName("cited");
+    }
+
+    public static CitedList of(List<Check> checks, Explained explained) {
+        CitedList list = new CitedList(explained);
+        checks.forEach(check -> list.addStatement(check.text(), List.of(check)));
+        return list;
+    }
+
+    public void addStatement(String text, List<? extends Sentence> rules) {
+        ListItem item = new ListItem(new Span(text));
+        rules.stream().filter(rule -> !rule.rule().isEmpty()).forEach(rule -> item.add(new RuleChip(rule, explained)));
+        add(item);
+    }
+}

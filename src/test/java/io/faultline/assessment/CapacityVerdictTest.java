@@ -1,0 +1,140 @@
+package io.faultline.assessment;
+
+import io.faultline.design.Architecture;
+import io.faultline.assessment.check.Check;
+import io.faultline.advisor.facts.CheckOutcome;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.Map;
+import io.faultline.advisor.Option;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Technology;
+import org.junit.jupiter.api.Test;
+import io.faultline.assessment.check.VerdictState;
+import static org.assertj.core.api.Assertions.assertThat;
+import static io.faultline.assessment.Assessments.ASSESSOR;
+import static io.faultline.assessment.Assessments.changes;
+import static io.faultline.assessment.Assessments.reasons;
+import static io.faultline.assessment.SoundScenario.HOST_FAILURE;
+import static io.faultline.assessment.SoundScenario.POOL;
+import static io.faultline.assessment.SoundScenario.objections;
+
+/// Each limit with the last value that passes and the first that fails, calculated apart from the product.
+class CapacityVerdictTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # 3 x 32 cores: x 4 vCPUs, or x 90%
+        cluster | DCU-001 | vcpus: ?                                               | 384     | 385
+        cluster | DCU-001 | growthPercent: 20, vcpus: ?                            | 320     | 321
+        cluster | DCU-001 | vmCount: ?                                             | 384     | 385
+        cluster | DCU-002 | peakCpuCores: ?                                        | 86      | 87
+        replica | DCU-001 | secondSiteHostCores: 16, vcpus: ?                      | 192     | 193
+        # 3 x (512 - 8) GB, and with 4 x 8 TB of cache 3 x (512 - 8 - 128) GB
+        cluster | DME-002 | growthPercent: 50, vmMemory: ?GB                       | 1008    | 1009
+        pool    | DME-002 | cacheDrives: 4, cacheDriveSize: 8TB, vmMemory: ?GB     | 1125    | 1129
+        # 20 x 3.84 TB / 3 are 25.6 TB as binary and 23.28 TB as decimal
+        pool    | DST-006 | capacityDriveSize: 3.84TB, vmStorage: ?TB              | 25.5    | 25.7
+        pool    | DST-006 | capacityDriveSize: 3.84TB, decimalDriveSizes: yes, vmStorage: ?TB | 23.2 | 23.3
+        pool    | DST-006 | growthPercent: 100, vmStorage: ?TB                     | 13.3    | 13.4
+        # 2/3 of the writes on three running nodes, and 10 Gbit/s are 1,192 MB/s
+        pool    | DST-009 | writes: ?MB/s                                          | 1788    | 1789
+        replica | DST-010 | recoveryPoints: 24, averageWrites: 100GB/day, secondSiteStorage: ?GB | 10341 | 10339
+        # 7 d x (125,000,000 - 10,485,760) B/s are 62.99 TB
+        replica | DRP-011 | vmStorage: ?TB                                         | 62.9    | 63.1
+        # 120 GB take 103.1 s; with a quarter of 10 TB of local disks 2,302.1 s
+        drain   | DLM-005 | drainWindow: ?s                                        | 104     | 103
+        drain   | DLM-005 | sharedStorage: no, authentication: kerberos, drainWindow: ?s | 2303 | 2302
+        # 15 min + 4 batches of 45 s on 3 hosts
+        replica | DTG-003 | concurrentVmStarts: 10, vmCount: ?                     | 120     | 121
+        replica | DTG-003 | vmCount: ?                                             | 240     | 241
+        backup  | DBK-003 | restoreTime: 4h, betweenSites: ?Mbit/s                 | 110     | 109
+        backup  | DBK-003 | restoreTime: 4h, averageWrites: 1MB/s, backupLink: ?Mbit/s | 11  | 10
+        # 10 TB in 7 h 45 min; 3 hosts x 10 Gbit/s x 4 h are 49.1 TB
+        backup  | DTG-003 | restoreTime: 4h, restoreRate: ?MB/s                    | 376     | 375
+        backup  | DBK-004 | restoreTime: 4h, vmStorage: ?TB                        | 49      | 50
+        """)
+    void theLastSufficientValueIsMetAndTheNextIsNot(String kind, String rule, String have, String enough, String tooLittle) {
+        AssessedDesign sufficient = assess(kind, have.replace("?", enough));
+        AssessedDesign insufficient = assess(kind, have.replace("?", tooLittle));
+
+        assertThat(objections(sufficient)).isEmpty();
+        assertThat(sufficient.state()).isEqualTo(VerdictState.MET);
+        assertThat(objections(insufficient)).containsExactly(rule);
+        assertThat(insufficient.state()).isIn(VerdictState.MET_IF, VerdictState.NOT_MET);
+    }
+
+    private static AssessedDesign assess(String kind, String have) {
+        return switch (kind) {
+            case "cluster" -> assess(HOST_FAILURE, have, Technology.FAILOVER_CLUSTERING, false);
+            case "pool" -> assess(HOST_FAILURE, POOL + ", " + have, Technology.FAILOVER_CLUSTERING, true);
+            case "drain" -> assess("plannedHostMaintenance: yes", have, Technology.LIVE_MIGRATION, false);
+            case "replica" -> assess("siteDisaster: { rpo: 15m, rto: 18m }", have, Technology.HYPER_V_REPLICA, false);
+            default -> assess("siteDisaster: { rpo: 24h, rto: 8h }", "backupInterval: 24h, " + have, Technology.BACKUP, false);
+        };
+    }
+
+    private static AssessedDesign assess(String needs, String have, Technology technology, boolean pooled) {
+        Scenario scenario = SoundScenario.of(needs, have);
+        return ASSESSOR.assess(scenario, new Architecture(Map.of(scenario.wanted().getFirst(), technology), pooled));
+    }
+
+    @Test
+    void sixHundredVmsDoNotRunOnThirtyTwoCores() {
+        AssessedDesign design = assess("cluster", "hosts: 3, hostCores: 16, vmCount: 600");
+
+        assertThat(changes(design)).containsExactly("Add 8 hosts of 512 GB (11 in total)");
+        assertThat(design.changes().getFirst().causes().getFirst().inputs()).contains("Cores remaining: 32", "vCPUs per core: 18.75", "Permitted vCPUs per core: 4");
+    }
+
+    @Test
+    void aMissingFigureIsListedAsNotCheckedUntilItIsStated() {
+        assertThat(assess("cluster", "").checks(CheckOutcome.NOT_CHECKED)).extracting(Check::rule).containsExactly("DCU-001", "DCU-002", "DST-011");
+        assertThat(assess("cluster", "vcpus: 200, peakCpuCores: 40").checks(CheckOutcome.NOT_CHECKED)).extracting(Check::rule).containsExactly("DST-011");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        pool    | DST-007 | vmStorage: 25TB       | vmStorage: 24TB
+        pool    | DST-007 | vmStorage: 25TB       | vmStorage: 25TB, decimalDriveSizes: no
+        cluster | DME-007 | vmMemory: 1361GB      | vmMemory: 1360GB
+        cluster | DLC-001 | windows: 2012R2       | windows: 2019
+        cluster | DLC-002 | datacenterEdition: no | datacenterEdition: no, vmCount: 6
+        """)
+    void aWarningLeavesTheVerdictMet(String kind, String rule, String warned, String quiet) {
+        AssessedDesign design = assess(kind, warned);
+
+        assertThat(design.state()).isEqualTo(VerdictState.MET);
+        assertThat(design.checks(CheckOutcome.WARNING)).extracting(Check::rule).containsExactly(rule);
+        assertThat(assess(kind, quiet).checks(CheckOutcome.WARNING)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no, 1", "yes, 0"})
+    void twoEqualRoomsGetACampusClusterBeforeAndAfterTheyAreJoined(String joined, int changes) {
+        AssessedDesign design = ASSESSOR.assess(SoundScenario.of(HOST_FAILURE + ", noExternalSan: yes, siteDisaster: { rpo: 0s, rto: 20m }",
+                POOL + ", resiliency: unknown, windows: 2025, secondSiteWindows: 2025, hosts: 2, secondSiteHosts: 2, betweenSites: 25Gbit/s, roundTrip: 0.3ms, stretched: " + joined)).recommended();
+
+        assertThat(design.technologies()).contains(Technology.CAMPUS_CLUSTER).doesNotContain(Technology.STORAGE_REPLICA);
+        assertThat(design.changes()).hasSize(changes);
+    }
+
+    @Test
+    void aRejectedTechnologyNamesTheLatencyInTheVerdictAndInTheComparison() {
+        AssessedDesign design = ASSESSOR.assess(SoundScenario.of("siteDisaster: { rpo: 0s }", "roundTrip: 18ms")).recommended();
+        Option storageReplica = design.advice().option(Technology.STORAGE_REPLICA);
+
+        assertThat(storageReplica.fit()).isEqualTo(Option.Fit.BLOCKED);
+        assertThat(storageReplica.blockedBy().getFirst().text()).contains("18 ms", "5 ms").isIn(reasons(design));
+    }
+
+    @Test
+    void theJsonHasOneExpectedRpoForADesign() {
+        var json = AssessmentJson.of(ASSESSOR.assess(SoundScenario.of("siteDisaster: { rpo: 15m }", "betweenSites: 100Mbit/s, writes: 8MB/s, replicasSeeded: yes")), ProductLimits.shipped());
+
+        assertThat(json.at("/designs/0/claims/0/text").asString()).contains("RPO 8 min 22 s");
+        assertThat(json.at("/technologies/0/claims/0")).isEqualTo(json.at("/designs/0/claims/0"));
+        assertThat(json.at("/designs/0/claims/0/rpo/most")).isEqualTo(json.at("/designs/0/requirements/0/expected/rpo"));
+    }
+}
