@@ -18,7 +18,6 @@ import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.check.RuleChecks;
 import io.faultline.advisor.facts.RuleResult;
-import io.faultline.advisor.Scenario;
 import io.faultline.assessment.check.VerdictState;
 /// All checks on one design: the design rules at once, and the scenario rules when the results are first asked for.
 final class DesignEvaluation {
@@ -59,9 +58,9 @@ final class DesignEvaluation {
     }
 
     private List<RuleResult> recheck(RuleResult result, Change change) {
-        Scenario changed = Change.applyAll(design().scenario(), List.of(change));
-        DesignFigures after = figures.recalculate(result, new CheckContext(context.rebuild(changed), context.limits));
-        return evaluator.check(after.facts(), changed.off()).stream()
+        
+        DesignFigures after = figures.recalculate(result, context.after(change));
+        return evaluator.check(after.facts(), design().scenario().off()).stream()
                 .filter(other -> other.remedy() == result.remedy() && !after.affectedBy(other).isEmpty()).toList();
     }
 

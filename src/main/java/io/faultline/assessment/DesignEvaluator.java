@@ -1,5 +1,6 @@
 package io.faultline.assessment;
 
+import java.util.function.Supplier;
 import io.faultline.advisor.Advice;
 import java.util.Comparator;
 import io.faultline.advisor.facts.DesignFact;
@@ -27,13 +28,16 @@ final class DesignEvaluator {
 
     private record ReviewInput(Scenario built, List<DesignReview.Selection> selections) {}
 
-    private record CheckInput(List<DesignFact> facts, List<String> off) {}
+    private record PlanInput(Scenario given, Architecture architecture, List<Change> changes) {}
+
+private record CheckInput(List<DesignFact> facts, List<String> off) {}
 
 /// The planner resolves checks in this order.
 private static final Comparator<RuleResult> ORDER = Comparator.<RuleResult, DesignTopic>comparing(result -> result.firing().topic()).thenComparing(RuleResult::rule);
 
 private final Advisor advisor;
 private final Map<CheckInput, List<RuleResult>> checks = new HashMap<>();
+private final Map<PlanInput, DesignEvaluation> withoutPurchases = new HashMap<>();
 private final Map<Scenario, Advice> advice = new HashMap<>();
 private final Map<String, Set<String>> wordsByRule = new HashMap<>();
     private final Map<ReviewInput, DesignReview> reviews = new HashMap<>();
@@ -47,7 +51,9 @@ private final Map<String, Set<String>> wordsByRule = new HashMap<>();
     }
 
     DesignEvaluation evaluate(Scenario given, Architecture architecture, Collection<Change> changes) {
-        return evaluate(given.have(), Change.applyAll(given, changes), architecture);
+        Supplier<DesignEvaluation> evaluation = () -> evaluate(given.have(), Change.applyAll(given, changes), architecture);
+// Only these are asked for again, by the planner without purchases; keeping all would hold every VM of each.
+return changes.stream().allMatch(change -> change.piece().isFree()) ? withoutPurchases.computeIfAbsent(new PlanInput(given, architecture, List.copyOf(changes)), _ -> evaluation.get()) : evaluation.get();
     }
 
     DesignEvaluation evaluate(Holdings given, Scenario changed, Architecture architecture) {

@@ -1,5 +1,8 @@
 package io.faultline.assessment;
 
+import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.advisor.Advice;
@@ -96,7 +99,12 @@ private static int rank(Technology technology) { return technology == Technology
                 && (kind == Workload.Kind.EXCHANGE || kind == Workload.Kind.DOMAIN_CONTROLLER);
     }
 
-    /// Every aim first meets as many requirements as possible.
+    /// Replacing the volume replication that exists is a change too, although it needs no purchase.
+private boolean abandonsVolumeReplication() {
+ InfrastructureDesign design = plan.design();
+ return design.values().given().told(COPIED_DISKS) == Told.YES && !design.technologies().contains(Technology.STORAGE_REPLICA) && (!design.topology().stretched() || design.topology().campus()); }
+
+/// Every aim first meets as many requirements as possible.
     static Comparator<RankedPlan> orderFor(DesignAim aim) {
         Comparator<RankedPlan> fewestUnmet = Comparator.comparingLong(RankedPlan::unmet);
         Comparator<RankedPlan> byAim = switch (aim) {
@@ -109,8 +117,7 @@ private static int rank(Technology technology) { return technology == Technology
             case LEAST_CHANGE ->
                 fewestUnmet.thenComparingLong(ranked -> ranked.plan.changes().stream()
                         .filter(change -> !change.piece().isFree())
-                        .count());
-        };
+                        .count()).thenComparing(RankedPlan::abandonsVolumeReplication); };
         return byAim.thenComparing(CHEAPEST);
     }
 }

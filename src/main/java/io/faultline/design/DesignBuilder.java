@@ -178,7 +178,7 @@ final class DesignBuilder {
         Told shared = stated.sharedStorage();
         boolean stretched = stated.stretched() == Told.YES && (needsCluster || shared != Told.NO);
         int usualHosts = stated.get(RESILIENCY).map(Resiliency::minimumServers).orElse(stretched ? 2 : 3);
-        int primary = values.resolve(HOSTS, enoughHosts(stated.get(HOST_MEMORY), usualHosts, 1));
+        int primary = values.resolve(HOSTS, stated.get(SECOND_SITE_HOSTS).filter(_ -> campus).orElse(enoughHosts(stated.get(HOST_MEMORY), usualHosts, 1)));
         Told oneCluster = stated.told(ONE_CLUSTER);
         boolean likelyCluster = primary > 1
                 && oneCluster != Told.NO

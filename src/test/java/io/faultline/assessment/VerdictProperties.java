@@ -1,5 +1,7 @@
 package io.faultline.assessment;
 
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Answer;
 import java.util.ArrayList;
@@ -45,17 +47,24 @@ public final class VerdictProperties {
             CAPACITY_DRIVE_SIZE, SECOND_SITE_STORAGE, BACKUP_LINK, RESTORE_RATE);
     private static final List<ScenarioField<Integer>> COUNTS = List.of(HOST_CORES, SECOND_SITE_HOST_CORES, CAPACITY_DRIVES, CONCURRENT_VM_STARTS);
 
-    private final List<String> violations = new ArrayList<>();
-    private int worsened;
+    /// Hosts and pools can also be too large for their Windows Server version.
+private static final List<String> MAXIMUM_SIZES = List.of("DPL-016", "PO-006", "PO-007");
+
+private final List<String> violations = new ArrayList<>();
+    private final List<String> displaced = new ArrayList<>();
+private int worsened;
     private int applied;
 
     public List<String> violations() { return violations; }
 
-    /// Returns how many verdicts became worse with less capacity or a stricter target.
+    /// Returns the designs whose changes also completed another design, which covers as much and took their place.
+public List<String> displaced() { return displaced; }
+
+/// Returns how many verdicts became worse with less capacity or a stricter target.
     int worsened() { return worsened; }
 
     /// Returns for how many designs the required changes were applied.
-    int applied() { return applied; }
+    public int applied() { return applied; }
 
     public void check(long seed, String text) {
         Scenario scenario = Scenario.of("drawn.yaml", text);
@@ -83,8 +92,7 @@ public final class VerdictProperties {
         Map<String, Scenario> looser = variants(design.scenario(), amount -> amount * 2);
         variants(design.scenario(), amount -> Math.ceilDiv(amount, 2)).forEach((name, stricter) -> {
             compare(context + "less " + name, built, judge.apply(stricter));
-            // A pool also has a maximum size.
-            if (!name.startsWith("capacityDrive")) { compare(context + "more " + name, judge.apply(looser.getOrDefault(name, stricter)), built); }
+            compare(context + "more " + name, judge.apply(looser.getOrDefault(name, stricter)), built);
         });
     }
 
@@ -92,7 +100,7 @@ public final class VerdictProperties {
         for (int i = 0; i < more.size(); i++) {
             int order = less.get(i).state().compareTo(more.get(i).state());
             worsened += order > 0 ? 1 : 0;
-            if (order < 0) {
+            if (order < 0 && more.get(i).checks(CheckOutcome.FAILED).stream().noneMatch(check -> MAXIMUM_SIZES.contains(check.rule()))) {
                 violations.add(context + " reverses the order: " + more.get(i).all().filter(RemediableCheck::isUnresolved).map(check -> check.check().text()).toList());
             }
         }
@@ -113,8 +121,10 @@ public final class VerdictProperties {
     private void checkStillOffered(String context, Scenario scenario, AssessedDesign design) {
         applied++;
         Assessment after = ASSESSOR.assess(Scenario.of("changed.yaml", ScenarioText.of(Change.applyAll(scenario, design.changes()))));
-        if (after.allDesigns().stream().noneMatch(other -> other.changes().isEmpty() && other.title().equals(design.title()))) {
-            violations.add(context + design.aims() + design.state() + " is replaced by " + after.allDesigns().stream().map(other -> other.title() + other.state() + changes(other)).toList());
+        List<AssessedDesign> ready = after.allDesigns().stream().filter(other -> other.changes().isEmpty()).toList();
+        if (ready.stream().noneMatch(other -> other.title().equals(design.title()))) {
+            boolean asGood = ready.stream().anyMatch(other -> other.count(VerdictState.NOT_MET) <= design.count(VerdictState.NOT_MET));
+            (asGood ? displaced : violations).add(context + "is replaced by " + after.allDesigns().stream().map(other -> other.title() + changes(other)).toList());
         }
     }
 }

@@ -23,7 +23,8 @@ class VerdictPropertiesTest {
         for (long seed = 1; seed <= 40; seed++) { properties.check(seed, RandomScenarios.small(seed)); }
 
         assertThat(properties.violations()).isEmpty();
-        assertThat(properties.worsened()).isGreaterThan(100);
+        assertThat(properties.displaced()).isEmpty();
+assertThat(properties.worsened()).isGreaterThan(100);
         assertThat(properties.applied()).isGreaterThan(20);
     }
 

@@ -85,7 +85,10 @@ public final class CheckContext {
         return rebuild(design.scenario().withChanges(Holdings.UNKNOWN.with(field, value)));
     }
 
-    public InfrastructureDesign rebuild(Scenario changed) {
+    /// Returns the same architecture after one more change.
+public CheckContext after(Change change) { return new CheckContext(rebuild(Change.applyAll(design.scenario(), List.of(change))), limits); }
+
+private InfrastructureDesign rebuild(Scenario changed) {
         return InfrastructureDesign.build(values.given(), changed, design.architecture(), limits);
     }
 

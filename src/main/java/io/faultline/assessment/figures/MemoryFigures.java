@@ -45,11 +45,12 @@ final class MemoryFigures {
         }
     }
 
-    /// A site with one node has no memory left, whatever the sizes are.
+    /// Without an inventory, each node runs an equal share. A site with one node has no memory left, whatever the sizes are.
     private MemoryCapacity withinSite(boolean primary) {
         List<DesignHost> hosts = RemainingHosts.at(context, primary);
         boolean complete = context.design.memory(_ -> true).complete();
-        long used = context.design.vms().stream().filter(vm -> context.design.hosts().get(vm.host()).primarySite() == primary).mapToLong(DesignVm::memoryBytes).sum();
+        long all = context.design.vms().stream().mapToLong(DesignVm::memoryBytes).sum();
+long used = !context.design.hasActualVms() ? all / context.topology.nodes() * hosts.size() : context.design.vms().stream().filter(vm -> context.design.hosts().get(vm.host()).primarySite() == primary).mapToLong(DesignVm::memoryBytes).sum();
         return capacity(new RemainingHosts(CapacityCase.WITHIN_SITE, "With one host of a site down", hosts, 1, _ -> true, _ -> true),
                 new GroupFigure.Total(complete || hosts.size() == 1 ? used : 0, complete));
     }

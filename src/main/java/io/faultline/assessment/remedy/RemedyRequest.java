@@ -1,5 +1,6 @@
 package io.faultline.assessment.remedy;
 
+import java.util.function.Predicate;
 import io.faultline.advisor.facts.CapacityCase;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.CheckContext;
@@ -43,15 +44,17 @@ public record RemedyRequest(CheckContext context, RecoveryEstimator estimator, R
     }
 
     /// Returns the change to the least of `from + n * step` (n > 0) that resolves it, by doubling and then bisecting.
-    Optional<Change> least(long from, long step, long most, LongFunction<Change> change) {
+    Optional<Change> least(long from, long step, long most, LongFunction<Change> change) { return least(from, step, most, change, this::isResolvedBy); }
+
+static Optional<Change> least(long from, long step, long most, LongFunction<Change> change, Predicate<Change> suffices) {
         long mostSteps = (most - from) / step;
         long tooFew = 0;
         for (int tries = 0; tries < MOST_DOUBLINGS && tooFew < mostSteps; tries++) {
             long enough = Math.min(mostSteps, Math.max(1, 2 * tooFew));
-            if (isResolvedBy(change.apply(from + enough * step))) {
+            if (suffices.test(change.apply(from + enough * step))) {
                 while (enough - tooFew > 1) {
                     long middle = (enough + tooFew) / 2;
-                    if (isResolvedBy(change.apply(from + middle * step))) { enough = middle; } else { tooFew = middle; }
+                    if (suffices.test(change.apply(from + middle * step))) { enough = middle; } else { tooFew = middle; }
                 }
                 return Optional.of(change.apply(from + enough * step));
             }

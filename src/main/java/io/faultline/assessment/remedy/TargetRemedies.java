@@ -53,9 +53,12 @@ private final List<Duration> frequencies;
             return List.of(Remedies.frequency(shorter.stream().filter(other -> estimator.dataLoss(requirement, other).compareTo(target) <= 0).findFirst().orElse(shorter.getLast())));
         }
         if (frequency.compareTo(context.limit(ProductLimit.REPLICA_SHORTEST_FREQUENCY)) > 0) { return List.of(Remedies.upgrade(WindowsVersion.WS2025)); }
-        ReplicationLink link = estimator.link(requirement);
+        return fasterLink(requirement, target.minus(frequency)); }
+
+/// Returns the link on which the writes of one cycle arrive within the given time.
+private List<Change> fasterLink(Requirement requirement, Duration transfer) { Duration frequency = context.values.get(REPLICATION_FREQUENCY); ReplicationLink link = estimator.link(requirement);
         long speed = BigDecimal.valueOf(link.writes().amount() * Byte.SIZE).multiply(BigDecimal.valueOf(frequency.toSeconds()))
-                .divide(BigDecimal.valueOf(Math.max(1, target.minus(frequency).toSeconds())), new MathContext(2, RoundingMode.CEILING))
+                .divide(BigDecimal.valueOf(Math.max(1, transfer.toSeconds())), new MathContext(2, RoundingMode.CEILING))
                 .min(BigDecimal.valueOf(Long.MAX_VALUE / 1_000)).longValue();
         return (speed > link.bitsPerSecond() ? link.upgrade(speed, context) : Remedies.hostNetwork(Math.max(speed, context.values.get(STORAGE_NETWORK)))).stream().limit(1).toList();
     }
@@ -67,7 +70,8 @@ private final List<Duration> frequencies;
     private Optional<Change> forRto(Requirement requirement, Duration target) {
         RecoveryEstimate estimate = estimator.estimate(requirement);
         Duration floor = estimate.phases().stream().map(part -> shortest(requirement, part)).reduce(Duration.ZERO, Duration::plus);
-        if (floor.compareTo(target) > 0) { return Optional.empty(); }
+        if (floor.compareTo(target) > 0) {
+ return estimate.phases().stream().flatMap(part -> purchase(requirement, part, floor.minus(target)).stream()).findFirst(); }
         // A rule may demand a margin. The planner then repeats the smallest step.
         Duration excess = Duration.ofMillis(Math.max(1, estimate.rto().minus(target).toMillis()));
         return estimate.phases().stream().filter(part -> shortest(requirement, part).compareTo(part.length()) < 0).min(Comparator.comparing(part -> part.phase() == Phase.VM_BOOT && !context.values.given().has(CONCURRENT_VM_STARTS))).map(part -> part.phase() == Phase.VM_START_QUEUE ? moreStarts(requirement, part.length().minus(excess)) : shorten(part, part.phase() == Phase.VM_BOOT ? excess.dividedBy(estimator.startBatches(requirement)) : excess, shortest(requirement, part)));
@@ -90,7 +94,23 @@ case FINAL_REPLICATION ->
         return possible.compareTo(part.length()) < 0 ? possible : part.length();
     }
 
-    private Change moreStarts(Requirement requirement, Duration permittedWait) {
+    /// Returns what to buy so that one phase saves the time that no setting can.
+private Optional<Change> purchase(Requirement requirement, Part part, Duration excess) {
+ Duration length = shortest(requirement, part);
+ Duration permitted = length.minus(excess);
+ if (part.phase() == Phase.VM_START_QUEUE && !permitted.isNegative()) {
+   return moreHosts(requirement, 1 + permitted.dividedBy(length.dividedBy(estimator.startBatches(requirement) - 1L))); }
+ if (part.phase() == Phase.FINAL_REPLICATION && permitted.isPositive() && estimator.link(requirement).writes().complete()) {
+   return length.equals(part.length()) ? fasterLink(requirement, permitted).stream().findFirst() : Optional.of(Remedies.frequency(frequencies.getLast())); }
+ return Optional.empty(); }
+
+/// Returns the fewest hosts that start the VMs in the given number of batches.
+private Optional<Change> moreHosts(Requirement requirement, long batches) {
+ boolean primary = !requirement.usesSecondSite() || (context.topology.stretched() && context.topology.primaryHosts() < context.topology.secondaryHosts());
+ return RemedyRequest.least(primary ? context.topology.primaryHosts() : context.topology.secondaryHosts(), 1, context.limit(ProductLimit.CLUSTER_NODES),
+   total -> Remedies.hosts(context, primary, (int) total), change -> new RecoveryEstimator(context.after(change)).startBatches(requirement) <= batches); }
+
+private Change moreStarts(Requirement requirement, Duration permittedWait) {
  int batches = 1 + (int) Math.max(0, permittedWait.dividedBy(context.values.get(GUEST_BOOT)));
  int starts = Math.min(context.limit(ProductLimit.HOST_VMS), Math.ceilDiv(estimator.vmsPerHost(requirement), batches));
  return Change.of(Piece.SETTING, "Verify in a test failover that each host boots " + starts + " VMs at the same time", CONCURRENT_VM_STARTS, starts); }
