@@ -36,6 +36,7 @@ class ReleasedLibrariesTest {
     private Path secondFolder = Path.of("");
     private Advisor first = Advisor.shipped();
     private Advisor second = Advisor.shipped();
+    private Advisor third = Advisor.shipped();
 
     @BeforeAll
     void extractReleases(@TempDir Path directory) throws IOException {
@@ -43,10 +44,11 @@ class ReleasedLibrariesTest {
         secondFolder = ReleasedFolders.extract("2caa9699", "rules", directory);
         first = Advisor.of(RuleLibrary.in(firstFolder));
         second = Advisor.of(RuleLibrary.in(secondFolder));
+        third = Advisor.of(RuleLibrary.in(ReleasedFolders.extract("d2f01924", "rules", directory)));
     }
 
     @Test
-    void bothFoldersTakeOverWithTheirOwnFactModel() {
+    void allFoldersTakeOverWithTheirOwnFactModel() {
         assertThat(first.library().rules()).hasSize(242);
         assertThat(RuleLint.failures(first)).isEmpty();
         assertThat(first.library().rules()).allMatch(rule -> first.compiled().model(rule.id()) == FactModel.V1);
@@ -54,6 +56,10 @@ class ReleasedLibrariesTest {
         assertThat(second.library().rules()).hasSize(389);
         assertThat(RuleLint.failures(second)).isEmpty();
         assertThat(second.compiled().oldestModel()).isEqualTo(FactModel.V2);
+
+        assertThat(third.library().rules()).hasSize(395);
+        assertThat(RuleLint.failures(third)).isEmpty();
+        assertThat(third.compiled().oldestModel()).isEqualTo(FactModel.V3);
     }
 
     @Test
@@ -62,12 +68,13 @@ class ReleasedLibrariesTest {
                 .allMatch(RuleFinding::warning)
                 .anyMatch(finding -> finding.problem().message().contains("plannedSiteMove"));
         assertThat(RuleSpace.check(second, SCENARIOS)).allMatch(RuleFinding::warning);
+        assertThat(RuleSpace.check(third, SCENARIOS)).allMatch(RuleFinding::warning);
     }
 
     @Test
     void theirFormAndSourcesAreStillValid() {
         Facts facts = Facts.load();
-        for (Advisor advisor : List.of(first, second)) {
+        for (Advisor advisor : List.of(first, second, third)) {
             assertThat(advisor.library().rules())
                     .flatMap(rule -> RuleForm.check(rule, facts))
                     .isEmpty();

@@ -56,7 +56,8 @@ class ReleasedDataTest {
                 "e8628018/data/labs",
                 "fbf2b5cb/data/labs",
                 "1bddadd6/data/labs",
-                "2caa9699/data/term"
+                "2caa9699/data/term",
+                "d2f01924/data/term"
             })
     void everyAttemptGoesOnWhereItWas(String name) throws IOException {
         Files.copy(RELEASED.resolve(name + ".mv.db"), folder.resolve("faultline.mv.db"));
