@@ -7,12 +7,14 @@ import java.util.stream.Stream;
 
 /// A review beside the bare Drools evaluation, and how an assessment and its simulation grow with the scenario.
 final class AdviseBench {
+    static final String SCENARIO = "src/test/resources/advisor/payroll.yaml";
     private static final double MOST_GROWTH = 15;
 
     private AdviseBench() {}
 
-    static void run() throws IOException, InterruptedException {
-        double[] run = FreshJvm.medians(ReviewRun.class, "src/test/resources/advisor/payroll.yaml");
+    static void run(Options options) throws IOException, InterruptedException {
+        AdviseComparison.run(options);
+        double[] run = FreshJvm.medians(ReviewRun.class, SCENARIO);
         Table table = new Table("review, µs", "Drools alone, µs", "assessment of all designs, ms");
         table.row(run[0], run[1], run[2] / 1e3);
         table.print();

@@ -51,7 +51,7 @@ public final class Bench {
             case "learners" -> LearnersBench.run(Options.of(rest));
             case "cluster" -> ClusterBench.run(Options.of(rest));
             case "desk" -> DeskBench.run(Options.of(rest));
-            case "advise" -> AdviseBench.run();
+            case "advise" -> AdviseBench.run(Options.of(rest));
             case "designs" -> DesignsBench.run(Options.of(rest));
             case "import" -> {
                 ImportBench.run(Options.of(rest));
@@ -81,7 +81,7 @@ public final class Bench {
                         bench learners --baseline DIR      the same on this and on another built checkout
                         bench cluster [--learners N --faults N --seed N --lease SECONDS]   three servers that fail
                         bench desk                         regrade, grid and export of a large class
-                        bench advise                       a review compared with Drools alone; ten times the workloads or VMs
+                        bench advise [--baseline DIR]      compared with Drools alone and with another checkout; ten times the workloads or VMs
                         bench designs [--seeds N --from N --full-size N]   random scenarios, each design replayed
                         bench import [--vms N --runs N]    20,000 VMs compared with fastexcel; every host failure of a cluster
                         bench console                      Tab completion in a large cluster, and the cost of a command

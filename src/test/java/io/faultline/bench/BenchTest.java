@@ -70,6 +70,19 @@ class BenchTest {
     }
 
     @Test
+    void adviseFailsIfEitherTimeExceedsItsRatioToTheBaseline() throws Exception {
+        assertThat(compareAdvise(200, 1250)).isZero();
+        assertThat(compareAdvise(201, 1250)).isEqualTo(1);
+        assertThat(compareAdvise(200, 1260)).isEqualTo(1);
+    }
+
+    private static int compareAdvise(double assessmentMillis, double processMillis) throws Exception {
+        return Bench.exitCode(() -> AdviseComparison.report(
+                new AdviseComparison.Medians(assessmentMillis, 100),
+                new AdviseComparison.Medians(processMillis, 1000)));
+    }
+
+    @Test
     void aBaselineThatIsNotBuiltIsRefused(@TempDir Path checkout) throws Exception {
         Files.createDirectory(checkout.resolve("labs"));
 

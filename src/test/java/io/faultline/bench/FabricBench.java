@@ -67,10 +67,15 @@ final class FabricBench {
 
     /// Returns the class path of a built checkout, followed by this build's test classes for the workload.
     static String classPathOf(Path checkout) {
+        return classPathOf(checkout, HOW_TO_GET_A_BASELINE);
+    }
+
+    /// @param howToBuild ends the error message if the checkout is not built
+    static String classPathOf(Path checkout, String howToBuild) {
         for (String folder : List.of("labs", "target/classes", "target/app/lib")) {
             if (!Files.isDirectory(checkout.resolve(folder))) {
                 throw new IllegalArgumentException("--baseline " + checkout + " is not a built checkout: it has no "
-                        + folder + ".\n" + HOW_TO_GET_A_BASELINE);
+                        + folder + ".\n" + howToBuild);
             }
         }
         URL workload =

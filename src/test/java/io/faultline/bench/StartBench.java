@@ -104,7 +104,7 @@ final class StartBench {
         return server;
     }
 
-    private static double timeCommand(Path checkout, String command) throws IOException, InterruptedException {
+    static double timeCommand(Path checkout, String command) throws IOException, InterruptedException {
         long start = System.nanoTime();
         int exitCode = launcher(checkout, command, "src/test/resources/examples/" + command + ".yaml")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -128,7 +128,7 @@ final class StartBench {
         return (System.nanoTime() - start) / 1e9;
     }
 
-    private static double median(double[] values) {
+    static double median(double[] values) {
         return Arrays.stream(values).sorted().toArray()[values.length / 2];
     }
 }
