@@ -12,11 +12,19 @@ public enum MarkingRules {
 
     /// As [#SECOND], but work counts whenever its step opened: a step is watched as soon as the required actions before
     /// it are finished, even if questions are still open, and is credited with work that was done ahead of that.
-    THIRD;
+    THIRD,
+
+    /// As [#THIRD], but the choice of a technology is graded by the advisor's verdicts on sized designs.
+    FOURTH;
+
+    /// Returns whether scenarios are graded by an assessment of designs, instead of a ranking of technologies.
+    public boolean assessesDesigns() {
+        return compareTo(FOURTH) >= 0;
+    }
 
     /// Returns whether work on a step counts before the step is open.
     public boolean creditsEarlyWork() {
-        return this == THIRD;
+        return compareTo(THIRD) >= 0;
     }
 
     /// Returns whether a question can be answered before its step is open.

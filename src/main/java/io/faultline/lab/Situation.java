@@ -1,12 +1,10 @@
 package io.faultline.lab;
 
-import io.faultline.advisor.Advice;
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,17 +12,22 @@ import org.jspecify.annotations.Nullable;
 
 /// A short story, and the scenario in it. It is judged by the rules that come with the program, once.
 public final class Situation {
+    /// The assessment date of a scenario that states none. Changing it could change the grades of stored attempts.
+    public static final LocalDate DEFAULT_ASSESSMENT_DATE = LocalDate.of(2026, 12, 1);
+
     private final String id;
     private final String title;
     private final String story;
     private final Scenario scenario;
-    private volatile @Nullable Advice advice;
+    private final MarkingRules rules;
+    private volatile @Nullable ScenarioAnswerKey answerKey;
 
-    public Situation(String id, String title, String story, Scenario scenario) {
+    public Situation(String id, String title, String story, Scenario scenario, MarkingRules rules) {
         this.id = id;
         this.title = title;
         this.story = story;
-        this.scenario = scenario;
+        this.scenario = rules.assessesDesigns() ? scenario.withDefaultDate(DEFAULT_ASSESSMENT_DATE) : scenario;
+        this.rules = rules;
     }
 
     /// The name of its file.
@@ -45,30 +48,35 @@ public final class Situation {
         return scenario;
     }
 
-    /// What the rules say to it.
-    public Advice advice() {
-        Advice known = advice;
+    /// Returns the technologies to choose from, the best first.
+    public List<Option> options() {
+        return answerKey().options();
+    }
+
+    /// Calculated on first use, because the server reads every lab when it starts.
+    private ScenarioAnswerKey answerKey() {
+        ScenarioAnswerKey known = answerKey;
         if (known == null) {
-            known = Advisor.shipped().review(scenario);
-            advice = known;
+            known = rules.assessesDesigns()
+                    ? ScenarioAnswerKey.fromAssessment(scenario)
+                    : ScenarioAnswerKey.fromReview(scenario);
+            answerKey = known;
         }
         return known;
     }
 
     public boolean advises(String technology) {
-        return advice().advises(named(technology));
+        return right().contains(named(technology));
     }
 
     /// The technologies that are equally right, the best first; none when nothing answers.
     public List<Option> right() {
-        return advice().options().stream()
-                .filter(option -> advice().advises(option.technology()))
-                .toList();
+        return answerKey().correct();
     }
 
     /// The one that stands last of all.
     public Option last() {
-        return advice().options().getLast();
+        return options().getLast();
     }
 
     /// What the rules recommend, with the reason: `Hyper-V Replica: … [REP-001]`.
@@ -81,8 +89,13 @@ public final class Situation {
 
     /// The weightiest sentence against a technology.
     public String against(String technology) {
-        Option option = advice().option(named(technology));
+        Option option = named(technology);
         return said(option, objection(option));
+    }
+
+    /// Returns the reason against the technology that comes closest, for a scenario without a correct answer.
+    public String againstClosest() {
+        return against(options().getFirst().technology().name());
     }
 
     /// What speaks most against an option.
@@ -97,12 +110,13 @@ public final class Situation {
 
     private static String said(Option option, Optional<Line> line) {
         return option.technology().title()
-                + line.map(of -> ": " + of.text() + " [" + of.rule() + "]").orElse(".");
+                + line.map(of -> ": " + of.text() + (of.rule().isEmpty() ? "" : " [" + of.rule() + "]"))
+                        .orElse(".");
     }
 
-    private static Technology named(String technology) {
-        return Technology.FOUNDING.stream()
-                .filter(one -> one.name().equals(technology))
+    private Option named(String technology) {
+        return options().stream()
+                .filter(one -> one.technology().name().equals(technology))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("The technology '" + technology + "' is not known."));
     }

@@ -9,6 +9,8 @@
             "console",
             "advisor",
             "advisor :: *",
+            "assessment",
+            "assessment :: check",
             "source",
             "ledger",
             "law",

@@ -43,11 +43,7 @@ final class LabLintSituations {
                     0,
                     one.id(),
                     "No technology meets the requirements of the scenario '" + one.id() + "': "
-                            + one.against(one.advice()
-                                    .options()
-                                    .getFirst()
-                                    .technology()
-                                    .name()),
+                            + one.againstClosest(),
                     "Relax its requirements, or add details about its environment.");
         }
     }

@@ -54,7 +54,7 @@ class ChooseForTheScenarioTest {
     @Test
     void whatIsWrongIsNeverWithoutAReason() {
         for (Situation one : LAB.situations().pool()) {
-            for (Option option : one.advice().options()) {
+            for (Option option : one.options()) {
                 if (!one.right().contains(option)) {
                     assertThat(Situation.objection(option))
                             .as(one.id() + " " + option.technology())

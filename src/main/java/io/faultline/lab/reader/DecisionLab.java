@@ -1,12 +1,12 @@
 package io.faultline.lab.reader;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
 import io.faultline.lab.RubricItem;
+import io.faultline.lab.Situation;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.math.BigDecimal;
@@ -63,7 +63,7 @@ public final class DecisionLab {
                 answer: { kind: text, min: 200, ask: Your decision record }
                 rubric:
             %s
-            scoring: { rules: 2, pass: 60 }
+            scoring: { rules: 4, pass: 60 }
             """;
     private static final String TEXT = """
             # Choose and justify a design
@@ -113,14 +113,6 @@ public final class DecisionLab {
     /// @param rubric at least one item
     /// @throws ProblemException when it makes no lab, or no technology answers the scenario
     public static Lab of(Scenario scenario, String title, String story, List<RubricItem> rubric) {
-        if (Advisor.shipped().review(scenario).recommended().isEmpty()) {
-            throw ProblemException.of(Problem.at(
-                            "the scenario",
-                            0,
-                            scenario.name(),
-                            "No technology meets the requirements of this scenario, so learners would have nothing to choose.")
-                    .maybe("Add the missing details, such as a second site."));
-        }
         int sum = RubricItem.total(rubric).intValue();
         if (sum < 1) {
             throw ProblemException.of(Problem.at("the rubric", 1, "", "The rubric adds up to less than 1 point.")
@@ -137,7 +129,18 @@ public final class DecisionLab {
                 .collect(Collectors.joining("\n"));
         String id = PREFIX + named(title + files + points);
         files.put("lab.yaml", String.format(Locale.ROOT, LAB, id, quoted(title), sum, points));
-        return LabLibrary.kept(id, files);
+        Lab lab = LabLibrary.kept(id, files);
+        Situation situation = lab.situations().pool().getFirst();
+        if (situation.right().isEmpty()) {
+            throw ProblemException.of(Problem.at(
+                            "the scenario",
+                            0,
+                            scenario.name(),
+                            "No technology meets the requirements of this scenario, so learners would have nothing to choose. "
+                                    + situation.againstClosest())
+                    .maybe("Add the missing details, such as a second site, or list the permitted purchases."));
+        }
+        return lab;
     }
 
     /// A line each: its points, and what earns them.
@@ -180,8 +183,9 @@ public final class DecisionLab {
                 .replace("-", "");
     }
 
+    /// The date is always written, so the lab never has the ID of one that was generated with older scoring rules.
     private static String facts(Scenario scenario) {
-        return ScenarioText.of(scenario.withOff(List.of()))
+        return ScenarioText.of(scenario.withExemptions(List.of()).withDefaultDate(Situation.DEFAULT_ASSESSMENT_DATE))
                 .lines()
                 .filter(line -> !line.startsWith("format: ") && !line.startsWith("name: "))
                 .collect(Collectors.joining("\n", "", "\n"));

@@ -236,7 +236,8 @@ final class LabReader {
                                     + "' cannot be combined with 'scenarios', because a scenario lab has no environment.",
                             "Remove one of the two keys."));
         }
-        Situations situations = new SituationReader(folder, hash).read(root.required("scenarios"));
+        MarkingRules rules = root.optional("scoring").map(LabReader::rules).orElse(MarkingRules.FIRST);
+        Situations situations = new SituationReader(folder, hash, rules).read(root.required("scenarios"));
         root.check();
         return new Variants(params, language, situations, folder.named(FILE));
     }
@@ -336,9 +337,13 @@ final class LabReader {
         return new Scoring(
                 node.optional("pass").map(pass -> (int) pass.number(0, 100)).orElse(Scoring.USUAL.pass()),
                 exam.isEmpty() ? Scoring.USUAL.exam() : exam,
-                node.optional("rules")
-                        .map(rules -> MarkingRules.of(rules.number(1, MarkingRules.values().length)))
-                        .orElse(MarkingRules.FIRST));
+                rules(node));
+    }
+
+    private static MarkingRules rules(YamlNode scoring) {
+        return scoring.optional("rules")
+                .map(rules -> MarkingRules.of(rules.number(1, MarkingRules.values().length)))
+                .orElse(MarkingRules.FIRST);
     }
 
     private static List<String> words(YamlNode node) {

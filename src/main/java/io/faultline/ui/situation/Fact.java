@@ -50,6 +50,10 @@ record Fact(String name, String value, boolean known) {
                 facts.add(target("Maximum downtime (RTO)", demand.rto()));
             }
         }
+        List<String> policy = scenario.policy().describe();
+        if (!policy.isEmpty()) {
+            facts.add(new Fact("Policy", String.join("; ", policy), true));
+        }
         return facts;
     }
 

@@ -32,7 +32,8 @@ public final class RulesSay extends Section {
         this.level = level;
         addClassName("rules-say");
         List<Option> right = situation.right();
-        add(level.of(right.size() > 1 ? "Recommendation: both options are correct" : "Recommendation"));
+        String several = right.size() == 2 ? "both" : "all of these";
+        add(level.of(right.size() > 1 ? "Recommendation: " + several + " options are correct" : "Recommendation"));
         if (right.isEmpty()) {
             add(new Paragraph("No technology meets these requirements."));
         }
@@ -41,7 +42,7 @@ public final class RulesSay extends Section {
     }
 
     private static Optional<Option> chosen(Situation situation, String chosen) {
-        return situation.advice().options().stream()
+        return situation.options().stream()
                 .filter(option -> option.technology().name().equals(chosen))
                 .findFirst();
     }
@@ -105,6 +106,10 @@ public final class RulesSay extends Section {
     private static UnorderedList lines(List<Line> lines) {
         UnorderedList list = new UnorderedList();
         for (Line line : lines) {
+            if (line.rule().isEmpty()) {
+                list.add(new ListItem(line.text()));
+                continue;
+            }
             Anchor rule = new Anchor(line.source(), line.rule(), AnchorTarget.BLANK);
             rule.addClassNames("rule-id", "num");
             rule.getElement().setAttribute("rel", "noopener noreferrer");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
+import io.faultline.advisor.Scenario;
 import io.faultline.lab.Situation;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.Screens;
@@ -55,7 +56,7 @@ class SituationCardTest {
         RulesSay said = new RulesSay(situation("river"), "HYPER_V_REPLICA", false, Heading.SECOND);
         assertThat(Screens.text(said)).contains("Hyper-V Replicayour choice").doesNotContain("Does not protect");
         assertThat(Screens.all(said, Anchor.class)).isNotEmpty().allSatisfy(rule -> {
-            assertThat(rule.getText()).matches("[A-Z]{2}-\\d{3}");
+            assertThat(rule.getText()).matches("D?[A-Z]{2}-\\d{3}");
             assertThat(rule.getHref()).startsWith("https://");
         });
         assertThat(Screens.text(new RulesSay(situation("river"), "", true, Heading.SECOND)))
@@ -82,6 +83,13 @@ class SituationCardTest {
                 .contains("both options are correct")
                 .contains("Hyper-V Replica")
                 .contains("Azure Site Recoveryyour choice");
+    }
+
+    @Test
+    void aPolicyIsListedWithTheRequirements() {
+        Scenario scenario = Scenario.of("x.yaml", "format: faultline/scenario/1\nneeds: {}\npolicy: { spareHosts: 2 }");
+        assertThat(Fact.asked(scenario)).containsExactly(new Fact("Policy", "N+2", true));
+        assertThat(Fact.asked(situation("river").scenario())).extracting(Fact::name).doesNotContain("Policy");
     }
 
     private static Situation situation(String id) {

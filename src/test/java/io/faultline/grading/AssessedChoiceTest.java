@@ -1,0 +1,165 @@
+package io.faultline.grading;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Option;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Technology;
+import io.faultline.assessment.Assessor;
+import io.faultline.assessment.check.Check;
+import io.faultline.lab.Lab;
+import io.faultline.lab.MarkingRules;
+import io.faultline.lab.Mode;
+import io.faultline.lab.Situation;
+import io.faultline.lab.reader.DecisionLab;
+import io.faultline.lab.reader.LabLibrary;
+import io.faultline.rehearsal.Finding;
+import io.faultline.rehearsal.LabLint;
+import io.faultline.source.ProblemException;
+import io.faultline.testing.DraftChoice;
+import io.faultline.testing.DraftLab;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// With `scoring: { rules: 4 }`, the choice of a technology is graded by the advisor's verdicts.
+class AssessedChoiceTest {
+    private static final String CLUSTERING = "FAILOVER_CLUSTERING";
+
+    /// A cluster is the right kind of technology, but two remaining hosts of 16 cores cannot run 600 VMs.
+    private static final String OVERLOADED = """
+            needs: { unplannedHostFailure: { rto: 30m } }
+            have: { windows: 2025, hosts: 3, hostCores: 16, hostMemory: 1536GB, vmCount: 600, vmMemory: 1200GB,
+                    sharedStorage: yes, witness: yes }
+            """;
+
+    private static final String TWO_TARGETS = """
+            needs: { siteDisaster: { rpo: 15m, rto: 4h } }
+            have: { windows: 2022, hosts: 4, secondSite: yes, azure: yes, betweenSites: 500Mbit/s, writes: 10MB/s }
+            """;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pass: 60", "rules: 2", "rules: 3"})
+    void olderScoringRulesDoNotSizeADesign(String scoring) {
+        assertThat(answer(library(scoring, OVERLOADED), CLUSTERING).points()).isEqualTo(10);
+    }
+
+    @Test
+    void aTechnologyWhoseDesignIsNotMetFailsWithTheDecidingRule() {
+        Check reason = new Assessor(Advisor.shipped())
+                .assess(scenario(OVERLOADED).withAssessmentDate(Situation.DEFAULT_ASSESSMENT_DATE))
+                .withoutPurchases()
+                .requirements()
+                .getFirst()
+                .reasons()
+                .getFirst();
+
+        Verdict verdict = answer(library("rules: 4", OVERLOADED), CLUSTERING);
+
+        assertThat(verdict.points()).isZero();
+        assertThat(verdict.seen()).contains("vCPU").isEqualTo(reason.text() + " [" + reason.rule() + "]");
+    }
+
+    @Test
+    void theSameTechnologyPassesWithEnoughCapacityOrAPermittedPurchase() {
+        for (String sufficient : List.of("vmCount: 60", "vmCount: 600, buy: [hosts]")) {
+            LabLibrary library = library("rules: 4", OVERLOADED.replace("vmCount: 600", sufficient));
+
+            assertThat(answer(library, CLUSTERING).points()).as(sufficient).isEqualTo(10);
+            assertThat(answer(library, "LIVE_MIGRATION").points()).isZero();
+        }
+    }
+
+    @Test
+    void aPolicyExcludesAnAlternative() {
+        assertThat(answer(library("rules: 4", TWO_TARGETS), "AZURE_SITE_RECOVERY").points())
+                .isEqualTo(10);
+
+        LabLibrary noCloud = library("rules: 4", TWO_TARGETS + "policy: { allowCloudServices: no }\n");
+
+        assertThat(answer(noCloud, "HYPER_V_REPLICA").points()).isEqualTo(10);
+        assertThat(answer(noCloud, "AZURE_SITE_RECOVERY").points()).isZero();
+        assertThat(answer(noCloud, "AZURE_SITE_RECOVERY").seen()).containsPattern("policy.*\\[[A-Z]+-\\d{3}]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"policy: { spareHosts: 2 }", "assessmentDate: 2030-01-01"})
+    void olderScoringRulesRefuseWhatTheyWouldIgnore(String line) {
+        assertThatThrownBy(() -> library("rules: 3", TWO_TARGETS + line).lab(DraftLab.ID))
+                .isInstanceOf(ProblemException.class)
+                .hasMessageContainingAll("river.yaml:5", "rules: 4");
+    }
+
+    @Test
+    void anUnknownVersionOfTheScoringRulesIsReportedOnce() {
+        assertThatThrownBy(() -> library("rules: 5", TWO_TARGETS).lab(DraftLab.ID))
+                .isInstanceOfSatisfying(ProblemException.class, refused -> assertThat(refused.problems())
+                        .hasSize(1))
+                .hasMessageContaining("lab.yaml:7");
+    }
+
+    @Test
+    void lintReportsAScenarioThatNoDesignMeets() {
+        assertThat(LabLint.check(library("rules: 3", OVERLOADED), DraftLab.ID, 1))
+                .extracting(Finding::code)
+                .doesNotContain("L042");
+        assertThat(LabLint.check(library("rules: 4", OVERLOADED), DraftLab.ID, 1))
+                .anySatisfy(finding -> assertThat(finding.toString()).contains("L042", "vCPU"));
+    }
+
+    @Test
+    void anAssignedScenarioIsAssessedWithItsPolicyOnAFixedDate() {
+        assertThat(assigned(TWO_TARGETS).scenario().assessmentDate()).contains(LocalDate.of(2026, 12, 1));
+
+        Situation stated = assigned(TWO_TARGETS + "assessmentDate: 2030-01-01\npolicy: { allowCloudServices: no }");
+
+        assertThat(stated.scenario().assessmentDate()).contains(LocalDate.of(2030, 1, 1));
+        assertThat(stated.right()).extracting(Option::technology).containsExactly(Technology.HYPER_V_REPLICA);
+        assertThatThrownBy(() -> assigned(OVERLOADED)).hasMessageContainingAll("vCPU", "permitted purchases");
+    }
+
+    @Test
+    void theShippedScenariosHaveTheSameAnswersAsWithOlderScoringRules() {
+        Lab lab = LabLibrary.shipped().lab("choose-for-the-scenario");
+
+        assertThat(lab.scoring().rules()).isEqualTo(MarkingRules.FOURTH);
+        for (Situation assessed : lab.situations().pool()) {
+            Situation ranked = new Situation("", "", "", assessed.scenario(), MarkingRules.THIRD);
+            assertThat(Technology.FOUNDING)
+                    .as(assessed.id())
+                    .allMatch(technology -> assessed.advises(technology.name()) == ranked.advises(technology.name()));
+        }
+    }
+
+    private LabLibrary library(String scoring, String scenario) {
+        DraftLab draft = DraftChoice.in(folder).with("lab.yaml", "level: 1", "level: 1\nscoring: { " + scoring + " }");
+        DraftChoice.POOL.forEach(
+                id -> draft.write("draft/scenarios/" + id + ".yaml", "title: Title\nstory: Story.\n" + scenario));
+        return draft.library();
+    }
+
+    private static Verdict answer(LabLibrary library, String technology) {
+        Lab lab = library.lab(DraftLab.ID);
+        Grader grader = Grader.of(lab, lab.variant(1), Mode.ASSISTED);
+        assertThat(grader.answer("choose-1", technology)).isTrue();
+        return grader.sheet().verdict("choose-1").orElseThrow();
+    }
+
+    private static Situation assigned(String text) {
+        Lab lab = DecisionLab.of(scenario(text), "Title", "Story.", DecisionLab.rubric(DecisionLab.RUBRIC));
+        return lab.situations().pool().getFirst();
+    }
+
+    private static Scenario scenario(String text) {
+        return Scenario.of("scenario.yaml", "format: faultline/scenario/1\n" + text);
+    }
+}
