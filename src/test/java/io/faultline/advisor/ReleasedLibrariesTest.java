@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedLibrariesTest {
 
     private static final int SCENARIOS = 500;
+    /// As many as `lint rules` draws. Some rules of d2f01924 fire in none of the first 500.
+    private static final int LINT_SCENARIOS = 4_000;
     private static final String SYNCHRONOUS_COPIES = "targets/less-than-an-interval-asks-for-synchronous-copies";
     private static final String FURTHER_ANSWER = "others/what-a-further-answer-promises";
 
@@ -68,7 +70,7 @@ class ReleasedLibrariesTest {
                 .allMatch(RuleFinding::warning)
                 .anyMatch(finding -> finding.problem().message().contains("plannedSiteMove"));
         assertThat(RuleSpace.check(second, SCENARIOS)).allMatch(RuleFinding::warning);
-        assertThat(RuleSpace.check(third, SCENARIOS)).allMatch(RuleFinding::warning);
+        assertThat(RuleSpace.check(third, LINT_SCENARIOS)).allMatch(RuleFinding::warning);
     }
 
     @Test
