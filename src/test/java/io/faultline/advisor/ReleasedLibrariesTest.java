@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedLibrariesTest {
 
     private static final int SCENARIOS = 500;
+    /// As many as `lint rules` draws. Some rules of d2f01924 fire in none of the first 500.
+    private static final int LINT_SCENARIOS = 4_000;
     private static final String SYNCHRONOUS_COPIES = "targets/less-than-an-interval-asks-for-synchronous-copies";
     private static final String FURTHER_ANSWER = "others/what-a-further-answer-promises";
 
@@ -36,6 +38,7 @@ class ReleasedLibrariesTest {
     private Path secondFolder = Path.of("");
     private Advisor first = Advisor.shipped();
     private Advisor second = Advisor.shipped();
+    private Advisor third = Advisor.shipped();
 
     @BeforeAll
     void extractReleases(@TempDir Path directory) throws IOException {
@@ -43,10 +46,11 @@ class ReleasedLibrariesTest {
         secondFolder = ReleasedFolders.extract("2caa9699", "rules", directory);
         first = Advisor.of(RuleLibrary.in(firstFolder));
         second = Advisor.of(RuleLibrary.in(secondFolder));
+        third = Advisor.of(RuleLibrary.in(ReleasedFolders.extract("d2f01924", "rules", directory)));
     }
 
     @Test
-    void bothFoldersTakeOverWithTheirOwnFactModel() {
+    void allFoldersTakeOverWithTheirOwnFactModel() {
         assertThat(first.library().rules()).hasSize(242);
         assertThat(RuleLint.failures(first)).isEmpty();
         assertThat(first.library().rules()).allMatch(rule -> first.compiled().model(rule.id()) == FactModel.V1);
@@ -54,6 +58,10 @@ class ReleasedLibrariesTest {
         assertThat(second.library().rules()).hasSize(389);
         assertThat(RuleLint.failures(second)).isEmpty();
         assertThat(second.compiled().oldestModel()).isEqualTo(FactModel.V2);
+
+        assertThat(third.library().rules()).hasSize(395);
+        assertThat(RuleLint.failures(third)).isEmpty();
+        assertThat(third.compiled().oldestModel()).isEqualTo(FactModel.V3);
     }
 
     @Test
@@ -62,12 +70,13 @@ class ReleasedLibrariesTest {
                 .allMatch(RuleFinding::warning)
                 .anyMatch(finding -> finding.problem().message().contains("plannedSiteMove"));
         assertThat(RuleSpace.check(second, SCENARIOS)).allMatch(RuleFinding::warning);
+        assertThat(RuleSpace.check(third, LINT_SCENARIOS)).allMatch(RuleFinding::warning);
     }
 
     @Test
     void theirFormAndSourcesAreStillValid() {
         Facts facts = Facts.load();
-        for (Advisor advisor : List.of(first, second)) {
+        for (Advisor advisor : List.of(first, second, third)) {
             assertThat(advisor.library().rules())
                     .flatMap(rule -> RuleForm.check(rule, facts))
                     .isEmpty();
