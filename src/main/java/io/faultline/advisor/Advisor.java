@@ -1,24 +1,24 @@
 package io.faultline.advisor;
 
-import java.util.Collection;
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.advisor.facts.RuleResult;
-import java.util.TreeSet;
 import io.faultline.advisor.drools.Conclusion;
 import io.faultline.advisor.drools.DesignChoice;
 import io.faultline.advisor.drools.Fact;
 import io.faultline.advisor.drools.Judgement;
 import io.faultline.advisor.drools.RuleBase;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.library.RuleCompiler;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +33,16 @@ public final class Advisor {
 
     private final RuleLibrary library;
     private final boolean hasDesignRules;
-private final Set<String> superseded;
+    private final Set<String> superseded;
     private final Object compiling = new Object();
     private volatile @Nullable RuleBase base;
 
     private Advisor(RuleLibrary library) {
-        this.library = library; superseded = library.rules().stream().filter(RuleFile::isSuperseded).map(RuleFile::id).collect(Collectors.toCollection(TreeSet::new));
+        this.library = library;
+        superseded = library.rules().stream()
+                .filter(RuleFile::isSuperseded)
+                .map(RuleFile::id)
+                .collect(Collectors.toCollection(TreeSet::new));
         hasDesignRules = library.rules().stream().anyMatch(Advisor::isDesignRule);
     }
 
@@ -64,7 +68,9 @@ private final Set<String> superseded;
     }
 
     /// Returns whether design rules decide the subject of a rule, so that an assessment ignores it.
-public boolean isSuperseded(String rule) { return superseded.contains(rule); }
+    public boolean isSuperseded(String rule) {
+        return superseded.contains(rule);
+    }
 
     /// Runs the design rules. A complete library of an older fact model gets the shipped ones, with its own limits.
     public List<RuleResult> check(Collection<DesignFact> facts, List<String> off) {
@@ -102,8 +108,8 @@ public boolean isSuperseded(String rule) { return superseded.contains(rule); }
         selections.forEach(one ->
                 facts.add(new DesignChoice(one.need(), one.technology(), one.kind(), one.applicationReplicated())));
         Set<String> off = Set.copyOf(built.off());
-        List<Conclusion> conclusions =
-                new ArrayList<>(compiled().ignoring(superseded).judge(facts, off).conclusions());
+        List<Conclusion> conclusions = new ArrayList<>(
+                compiled().ignoring(superseded).judge(facts, off).conclusions());
         if (!hasDesignRules) {
             conclusions.addAll(ShippedDesignRules.BASE.judge(facts, off).conclusions());
         }

@@ -52,8 +52,12 @@ public record FieldType<T>(
 
     public static final FieldType<Boolean> YES_NO = new FieldType<>(
             Kind.YES_NO, FieldType::readYesOrNo, FieldType::yesOrNo, FieldType::yesOrNo, List.of(true, false));
-    public static final FieldType<Long> BANDWIDTH =
-            new FieldType<>(Kind.BANDWIDTH, node -> QuantityParser.read(Kind.BANDWIDTH, node).orElse(0L), Quantity::printBits, Units::bitRate, List.of());
+    public static final FieldType<Long> BANDWIDTH = new FieldType<>(
+            Kind.BANDWIDTH,
+            node -> QuantityParser.read(Kind.BANDWIDTH, node).orElse(0L),
+            Quantity::printBits,
+            Units::bitRate,
+            List.of());
     public static final FieldType<Long> WRITE_RATE = new FieldType<>(
             Kind.WRITE_RATE,
             node -> QuantityParser.read(Kind.WRITE_RATE, node).orElse(0L),
@@ -126,8 +130,13 @@ public record FieldType<T>(
     }
 
     static FieldType<Integer> percent(int most) {
-        return new FieldType<>(Kind.PERCENT, node -> (int) readBetween(Kind.PERCENT, node, 0, most, String::valueOf),
-                String::valueOf, percent -> percent + "%", List.of(), "0 to " + most + "%");
+        return new FieldType<>(
+                Kind.PERCENT,
+                node -> (int) readBetween(Kind.PERCENT, node, 0, most, String::valueOf),
+                String::valueOf,
+                percent -> percent + "%",
+                List.of(),
+                "0 to " + most + "%");
     }
 
     /// Returns the type of a size from 1 GB to the given number of bytes.
@@ -190,7 +199,8 @@ public record FieldType<T>(
         long value = QuantityParser.read(kind, node).orElse(least);
         if (value < least || value > most) {
             node.report(
-                    node.path() + " '" + node.text() + "' is not between " + limit.apply(least) + " and " + limit.apply(most) + ".",
+                    node.path() + " '" + node.text() + "' is not between " + limit.apply(least) + " and "
+                            + limit.apply(most) + ".",
                     "Check the value and its unit.");
         }
         return value;

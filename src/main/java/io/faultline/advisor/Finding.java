@@ -7,7 +7,14 @@ import java.util.List;
 /// @param needs those that the rule matched; none if it applies whatever is required
 /// @param technologies those that it concerns; none if it concerns every design
 public record Finding(
-        About about, Weight weight, String text, String rule, List<String> inputs, String source, List<Need> needs, List<Technology> technologies)
+        About about,
+        Weight weight,
+        String text,
+        String rule,
+        List<String> inputs,
+        String source,
+        List<Need> needs,
+        List<Technology> technologies)
         implements Sentence {
 
     /// What it is about.
@@ -39,6 +46,14 @@ public record Finding(
         needs = List.copyOf(needs);
     }
 
-public Finding(About about, Weight weight, String text, String rule, List<String> inputs, String source, List<Need> needs) {
- this(about, weight, text, rule, inputs, source, needs, List.of()); }
+    public Finding(
+            About about,
+            Weight weight,
+            String text,
+            String rule,
+            List<String> inputs,
+            String source,
+            List<Need> needs) {
+        this(about, weight, text, rule, inputs, source, needs, List.of());
+    }
 }

@@ -61,7 +61,8 @@ public final class Holdings {
     public Holdings withDriveSizesReadAsDecimal(Told decimal) {
         Holdings changed = with(ScenarioField.DECIMAL_DRIVE_SIZES, decimal);
         for (var size : List.of(ScenarioField.CAPACITY_DRIVE_SIZE, ScenarioField.CACHE_DRIVE_SIZE)) {
-            changed = changed.stored(size, text(size).flatMap(changed.typeOf(size)::parse).orElse(null));
+            changed = changed.stored(
+                    size, text(size).flatMap(changed.typeOf(size)::parse).orElse(null));
         }
         return changed;
     }

@@ -32,7 +32,15 @@ public record OrganizationPolicy(
 
     /// The policy that limits nothing.
     public static final OrganizationPolicy NONE = new OrganizationPolicy(
-            "", Optional.empty(), Optional.empty(), Optional.empty(), true, Optional.empty(), false, List.of(), List.of());
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            true,
+            Optional.empty(),
+            false,
+            List.of(),
+            List.of());
 
     public OrganizationPolicy {
         witnessTypes = witnessTypes.stream().distinct().sorted().toList();
@@ -40,8 +48,16 @@ public record OrganizationPolicy(
     }
 
     public OrganizationPolicy withName(String other) {
-        return new OrganizationPolicy(other, spareHosts, headroomPercent, vcpusPerCore, allowCloudServices,
-                oldestWindows, requireSupportedWindows, witnessTypes, resiliencyTypes);
+        return new OrganizationPolicy(
+                other,
+                spareHosts,
+                headroomPercent,
+                vcpusPerCore,
+                allowCloudServices,
+                oldestWindows,
+                requireSupportedWindows,
+                witnessTypes,
+                resiliencyTypes);
     }
 
     /// Returns the stricter of each pair of values. Where two lists have no type in common, this policy's list applies.
@@ -63,7 +79,9 @@ public record OrganizationPolicy(
     }
 
     private static <T> List<T> narrowed(List<T> allowed, List<T> other) {
-        List<T> common = other.stream().filter(type -> allowed.isEmpty() || allowed.contains(type)).toList();
+        List<T> common = other.stream()
+                .filter(type -> allowed.isEmpty() || allowed.contains(type))
+                .toList();
         return common.isEmpty() ? allowed : common;
     }
 
@@ -87,7 +105,9 @@ public record OrganizationPolicy(
                     .collect(Collectors.joining(" or ", "", " witness only")));
         }
         if (!resiliencyTypes.isEmpty()) {
-            phrases.add(resiliencyTypes.stream().map(Resiliency::toString).collect(Collectors.joining(" or ", "", " only")));
+            phrases.add(resiliencyTypes.stream()
+                    .map(Resiliency::toString)
+                    .collect(Collectors.joining(" or ", "", " only")));
         }
         return List.copyOf(phrases);
     }

@@ -64,16 +64,16 @@ public final class ProductLimit<T> {
     public static final ProductLimit<Duration> RESTORE_TO_NEW_HARDWARE = time("restoreToNewHardware");
 
     public static final ProductLimit<Integer> VCPUS_PER_CORE = count("vcpusPerCore", 1, 100);
-public static final ProductLimit<Integer> CPU_LOAD_PERCENT = count("cpuLoadPercent", 1, 100);
-public static final ProductLimit<Integer> LOW_MEMORY_PERCENT = count("lowMemoryPercent", 0, 100);
-public static final ProductLimit<Long> S2D_CACHE_MEMORY = size("s2dCacheMemoryPerTb", 0, 1L << 40);
-public static final ProductLimit<Integer> REDIRECTED_IO_FACTOR = count("redirectedIoFactor", 1, 100);
-public static final ProductLimit<Integer> CONCURRENT_VM_STARTS = count("concurrentVmStarts", 1, 1_024);
-public static final ProductLimit<Duration> DRAIN_WINDOW = time("drainWindow");
-public static final ProductLimit<Duration> INITIAL_REPLICATION_WINDOW = time("initialReplicationWindow");
-public static final ProductLimit<Integer> SUPPORT_WARNING_DAYS = count("supportWarningDays", 0, 3_650);
+    public static final ProductLimit<Integer> CPU_LOAD_PERCENT = count("cpuLoadPercent", 1, 100);
+    public static final ProductLimit<Integer> LOW_MEMORY_PERCENT = count("lowMemoryPercent", 0, 100);
+    public static final ProductLimit<Long> S2D_CACHE_MEMORY = size("s2dCacheMemoryPerTb", 0, 1L << 40);
+    public static final ProductLimit<Integer> REDIRECTED_IO_FACTOR = count("redirectedIoFactor", 1, 100);
+    public static final ProductLimit<Integer> CONCURRENT_VM_STARTS = count("concurrentVmStarts", 1, 1_024);
+    public static final ProductLimit<Duration> DRAIN_WINDOW = time("drainWindow");
+    public static final ProductLimit<Duration> INITIAL_REPLICATION_WINDOW = time("initialReplicationWindow");
+    public static final ProductLimit<Integer> SUPPORT_WARNING_DAYS = count("supportWarningDays", 0, 3_650);
 
-private final String key;
+    private final String key;
     private final Class<T> type;
     private final Function<YamlNode, T> reader;
 

@@ -28,9 +28,11 @@ public final class QuantityParser {
     /// A number and its unit. A duration can have several.
     private static final Pattern TERM = Pattern.compile("\\G([^\\p{L}%]+)([\\p{L}%/ ]*)");
 
-    private static final Pattern COUNTED = Pattern.compile("(?i)|(?:vm|vcpu|host|node|server|core|drive|disk|volume)s?");
+    private static final Pattern COUNTED =
+            Pattern.compile("(?i)|(?:vm|vcpu|host|node|server|core|drive|disk|volume)s?");
     private static final Pattern BYTES = Pattern.compile("(?i)([kmgtp]?)(i?)b(?:ytes?)?");
-    private static final Pattern RATE = Pattern.compile("(?i)([kmgtp]?)i?(b|bits?|bytes?)(?:ps|(?:/|per)(s|sec|second|min|minute|h|hr|hour|d|day|week))");
+    private static final Pattern RATE = Pattern.compile(
+            "(?i)([kmgtp]?)i?(b|bits?|bytes?)(?:ps|(?:/|per)(s|sec|second|min|minute|h|hr|hour|d|day|week))");
 
     private final Kind kind;
     private final String example;
@@ -69,7 +71,9 @@ public final class QuantityParser {
             String problem = "is not " + parser.expected() + ".";
             node.report(
                     node.path() + (node.isText() ? " '" + text + "' " : " ") + problem,
-                    amount.fault().filter(why -> !why.contains(problem)).orElse("Use a value such as " + example + "."));
+                    amount.fault()
+                            .filter(why -> !why.contains(problem))
+                            .orElse("Use a value such as " + example + "."));
         }
         return amount.value();
     }
@@ -91,7 +95,8 @@ public final class QuantityParser {
         return total(text, kind == Kind.BANDWIDTH ? figure.replaceFirst("(?<=\\d)-(?=\\p{L})", "") : figure)
                 .then(total -> total.abs().compareTo(LARGEST) > 0
                         ? error(text, kind == Kind.COUNT ? "is out of range." : "is too large.")
-                        : new Typed.Read<>(total.setScale(0, RoundingMode.HALF_UP).longValueExact()));
+                        : new Typed.Read<>(
+                                total.setScale(0, RoundingMode.HALF_UP).longValueExact()));
     }
 
     /// Returns the value in its smallest unit: bytes, bits per second, bytes per second or microseconds.
@@ -150,7 +155,8 @@ public final class QuantityParser {
         }
         return kind == Kind.WRITE_RATE
                 ? rate(text, number, parts)
-                : new Typed.Read<>(number.multiply(factor(kind == Kind.DECIMAL_SIZE && parts.group(2).isEmpty(), parts.group(1))));
+                : new Typed.Read<>(number.multiply(
+                        factor(kind == Kind.DECIMAL_SIZE && parts.group(2).isEmpty(), parts.group(1))));
     }
 
     /// Files read `MBps` as bits, with a warning; see `ScenarioReader.warnings`.
@@ -197,7 +203,9 @@ public final class QuantityParser {
 
     private static BigDecimal factor(boolean decimal, String prefix) {
         long binary = Quantity.bytes("1" + prefix + "B");
-        return decimal ? BigDecimal.valueOf(1_000).pow(Long.numberOfTrailingZeros(binary) / 10) : BigDecimal.valueOf(binary);
+        return decimal
+                ? BigDecimal.valueOf(1_000).pow(Long.numberOfTrailingZeros(binary) / 10)
+                : BigDecimal.valueOf(binary);
     }
 
     private static Optional<Long> microseconds(String unit) {
@@ -211,7 +219,9 @@ public final class QuantityParser {
             case "week", "weeks" -> "7d";
             default -> "";
         };
-        return one.isEmpty() ? Optional.empty() : Optional.of(Quantity.duration(one).toNanos() / 1_000);
+        return one.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Quantity.duration(one).toNanos() / 1_000);
     }
 
     /// Passes the value through the file reader, so that the form accepts exactly what a file may contain.

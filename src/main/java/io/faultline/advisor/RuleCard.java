@@ -16,9 +16,9 @@ public record RuleCard(
         String source) {
 
     /// Begins the `@fact` of a rule that cites an internal document instead of a row of `facts.csv`.
-public static final String INTERNAL_SOURCE = "policy/";
+    public static final String INTERNAL_SOURCE = "policy/";
 
-private static final Pattern ID = Pattern.compile("[A-Z][A-Z0-9]{1,2}-\\d{3}");
+    private static final Pattern ID = Pattern.compile("[A-Z][A-Z0-9]{1,2}-\\d{3}");
 
     public static boolean isId(String text) {
         return ID.matcher(text).matches();

@@ -34,14 +34,29 @@ public record Scenario(
 
     public Scenario {
         workloads = List.copyOf(workloads);
-        exemptions = exemptions.stream().distinct().sorted(Comparator.comparing(RuleExemption::rule)).toList();
+        exemptions = exemptions.stream()
+                .distinct()
+                .sorted(Comparator.comparing(RuleExemption::rule))
+                .toList();
         demands = whole(demands);
     }
 
-    public Scenario(String name, Map<Need, Demand> demands, Holdings have, List<Workload> workloads, List<String> off,
+    public Scenario(
+            String name,
+            Map<Need, Demand> demands,
+            Holdings have,
+            List<Workload> workloads,
+            List<String> off,
             ActualEnvironment actual) {
-        this(name, demands, have, workloads, off.stream().map(RuleExemption::of).toList(), actual,
-                OrganizationPolicy.NONE, Optional.empty());
+        this(
+                name,
+                demands,
+                have,
+                workloads,
+                off.stream().map(RuleExemption::of).toList(),
+                actual,
+                OrganizationPolicy.NONE,
+                Optional.empty());
     }
 
     public Scenario(String name, Map<Need, Demand> demands, Holdings have, List<Workload> workloads, List<String> off) {
@@ -95,7 +110,8 @@ public record Scenario(
     public Scenario withOff(List<String> ids) {
         List<String> disabled = off();
         return withExemptions(Stream.concat(
-                        exemptions.stream().filter(entry -> entry.isInForce(assessmentDate) == ids.contains(entry.rule())),
+                        exemptions.stream()
+                                .filter(entry -> entry.isInForce(assessmentDate) == ids.contains(entry.rule())),
                         ids.stream().filter(id -> !disabled.contains(id)).map(RuleExemption::of))
                 .toList());
     }

@@ -76,7 +76,11 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Integer> VCPUS = field(
             "vcpus", Group.VMS, "Total vCPUs of all VMs", FieldType.count(1, MOST_VCPUS), "50, 100, 200, 500, 1000");
     public static final ScenarioField<Integer> PEAK_CPU_CORES = field(
-            "peakCpuCores", Group.VMS, "Physical cores busy at peak, all hosts", FieldType.count(0, MOST_VCPUS), "8, 16, 32, 64, 128");
+            "peakCpuCores",
+            Group.VMS,
+            "Physical cores busy at peak, all hosts",
+            FieldType.count(0, MOST_VCPUS),
+            "8, 16, 32, 64, 128");
     public static final ScenarioField<Long> VM_MEMORY = field(
             "vmMemory",
             Group.VMS,
@@ -108,9 +112,13 @@ public final class ScenarioField<T> {
             FieldType.WRITE_RATE,
             "1 MB/s, 5 MB/s, 10 MB/s, 20 MB/s, 50 MB/s, 200 MB/s");
     public static final ScenarioField<Long> AVERAGE_WRITES = field(
-            "averageWrites", Group.VMS, "Average write rate of all VMs", FieldType.WRITE_RATE, "50 GB/day, 200 GB/day, 500 GB/day, 1 TB/day, 5 TB/day");
-    public static final ScenarioField<Integer> GROWTH_PERCENT = field(
-            "growthPercent", Group.VMS, "Expected growth", FieldType.percent(1_000), "0%, 10%, 20%, 50%, 100%");
+            "averageWrites",
+            Group.VMS,
+            "Average write rate of all VMs",
+            FieldType.WRITE_RATE,
+            "50 GB/day, 200 GB/day, 500 GB/day, 1 TB/day, 5 TB/day");
+    public static final ScenarioField<Integer> GROWTH_PERCENT =
+            field("growthPercent", Group.VMS, "Expected growth", FieldType.percent(1_000), "0%, 10%, 20%, 50%, 100%");
     public static final ScenarioField<Duration> GUEST_BOOT =
             field("guestBoot", Group.VMS, "VM boot time", FieldType.DURATION, "30 s, 45 s, 1 min, 2 min, 5 min");
     public static final ScenarioField<Boolean> MACHINES_APART =
@@ -133,9 +141,17 @@ public final class ScenarioField<T> {
             FieldType.size(LARGEST_HOST),
             "128 GB, 256 GB, 384 GB, 512 GB, 768 GB, 1 TB, 2 TB");
     public static final ScenarioField<Integer> SECOND_SITE_HOST_CORES = field(
-            "secondSiteHostCores", Group.SECOND_SITE, "Cores per host at the second site", FieldType.count(1, 2_048), "16, 24, 32, 48, 64, 128");
+            "secondSiteHostCores",
+            Group.SECOND_SITE,
+            "Cores per host at the second site",
+            FieldType.count(1, 2_048),
+            "16, 24, 32, 48, 64, 128");
     public static final ScenarioField<Long> SECOND_SITE_STORAGE = field(
-            "secondSiteStorage", Group.SECOND_SITE, "Usable storage at the second site", FieldType.size(LARGEST_TOTAL), "5 TB, 10 TB, 20 TB, 50 TB, 100 TB");
+            "secondSiteStorage",
+            Group.SECOND_SITE,
+            "Usable storage at the second site",
+            FieldType.size(LARGEST_TOTAL),
+            "5 TB, 10 TB, 20 TB, 50 TB, 100 TB");
     public static final ScenarioField<Boolean> SECOND_SITE_CAPACITY = field(
             "secondSiteCapacity", Group.SECOND_SITE, "The second site can run all protected VMs", FieldType.YES_NO);
     public static final ScenarioField<WindowsVersion> SECOND_SITE_WINDOWS = field(
@@ -184,8 +200,8 @@ public final class ScenarioField<T> {
             field("localDrives", Group.STORAGE, "Local drives in every host", FieldType.YES_NO);
 
     /// Precedes the drive sizes, because it determines how they are read.
-    public static final ScenarioField<Boolean> DECIMAL_DRIVE_SIZES = field(
-            "decimalDriveSizes", Group.POOL, "Drive sizes are decimal, as on data sheets", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> DECIMAL_DRIVE_SIZES =
+            field("decimalDriveSizes", Group.POOL, "Drive sizes are decimal, as on data sheets", FieldType.YES_NO);
 
     public static final ScenarioField<Integer> CAPACITY_DRIVES = field(
             "capacityDrives", Group.POOL, "Capacity drives per host", FieldType.count(1, 400), "4, 6, 8, 12, 16, 24");
@@ -223,7 +239,11 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Integer> CLUSTER_NETWORKS = field(
             "clusterNetworks", Group.CLUSTER, "Cluster networks for heartbeats", FieldType.count(1, 100), "1, 2, 3, 4");
     public static final ScenarioField<Integer> CONCURRENT_VM_STARTS = field(
-            "concurrentVmStarts", Group.CLUSTER, "Concurrent VM starts per host", FieldType.count(1, 1_024), "4, 8, 16, 32, 64");
+            "concurrentVmStarts",
+            Group.CLUSTER,
+            "Concurrent VM starts per host",
+            FieldType.count(1, 1_024),
+            "4, 8, 16, 32, 64");
     public static final ScenarioField<Duration> RESILIENCY_PERIOD = field(
             "resiliencyPeriod",
             Group.CLUSTER,
@@ -254,7 +274,11 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Boolean> OWN_MIGRATION_NETWORK =
             field("ownMigrationNetwork", Group.MIGRATION, "Dedicated live migration network", FieldType.YES_NO);
     public static final ScenarioField<Duration> DRAIN_WINDOW = field(
-            "drainWindow", Group.MIGRATION, "Time allowed to drain one host", FieldType.DURATION, "15 min, 30 min, 1 h, 2 h, 4 h");
+            "drainWindow",
+            Group.MIGRATION,
+            "Time allowed to drain one host",
+            FieldType.DURATION,
+            "15 min, 30 min, 1 h, 2 h, 4 h");
     public static final ScenarioField<Long> MEMORY_WRITES = field(
             "memoryWrites",
             Group.MIGRATION,
@@ -280,7 +304,11 @@ public final class ScenarioField<T> {
             FieldType.count(0, 1_000),
             "0, 4, 8, 12, 24");
     public static final ScenarioField<Duration> INITIAL_REPLICATION_WINDOW = field(
-            "initialReplicationWindow", Group.RECOVERY, "Time allowed for initial replication", FieldType.DURATION, "12 h, 1 d, 3 d, 7 d, 14 d");
+            "initialReplicationWindow",
+            Group.RECOVERY,
+            "Time allowed for initial replication",
+            FieldType.DURATION,
+            "12 h, 1 d, 3 d, 7 d, 14 d");
     public static final ScenarioField<Boolean> REPLICAS_SEEDED = field(
             "replicasSeeded", Group.RECOVERY, "Initial replication is done or seeded from media", FieldType.YES_NO);
     public static final ScenarioField<Duration> BACKUP_INTERVAL = field(
@@ -290,9 +318,17 @@ public final class ScenarioField<T> {
             FieldType.DURATION,
             "1 h, 4 h, 12 h, 24 h");
     public static final ScenarioField<Long> BACKUP_LINK = field(
-            "backupLink", Group.RECOVERY, "Link to the off-site backup", FieldType.BANDWIDTH, "100 Mbit/s, 500 Mbit/s, 1 Gbit/s, 10 Gbit/s");
+            "backupLink",
+            Group.RECOVERY,
+            "Link to the off-site backup",
+            FieldType.BANDWIDTH,
+            "100 Mbit/s, 500 Mbit/s, 1 Gbit/s, 10 Gbit/s");
     public static final ScenarioField<Long> RESTORE_RATE = field(
-            "restoreRate", Group.RECOVERY, "Restore rate", FieldType.WRITE_RATE, "100 MB/s, 500 GB/h, 1 TB/h, 2 TB/h, 5 TB/h");
+            "restoreRate",
+            Group.RECOVERY,
+            "Restore rate",
+            FieldType.WRITE_RATE,
+            "100 MB/s, 500 GB/h, 1 TB/h, 2 TB/h, 5 TB/h");
     public static final ScenarioField<Duration> RESTORE_TIME = field(
             "restoreTime",
             Group.RECOVERY,

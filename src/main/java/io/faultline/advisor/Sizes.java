@@ -1,7 +1,7 @@
 package io.faultline.advisor;
 
-import java.math.BigDecimal;
 import io.faultline.units.Units;
+import java.math.BigDecimal;
 
 /// Formats sizes for the facts of released rules, whose test suites expect GB as the smallest unit. Other code uses
 /// [Units].
@@ -15,9 +15,17 @@ public final class Sizes {
         return bytes < GB ? Units.number(bytes / (double) GB) + " GB" : Units.size(bytes);
     }
 
-/// Formats a size finely enough to compare it with another: `1,512 GB` and `23.28 TB` instead of `1.5 TB` and `23.3 TB`.
-public static String precise(long bytes) {
- long terabyte = 1L << 40;
- if (bytes < terabyte || bytes % terabyte == 0 || bytes >= 1_000 * terabyte) { return Units.size(bytes); }
- return bytes < 8 * terabyte ? Units.count(Math.round((double) bytes / 0x1p30)) + " GB" : BigDecimal.valueOf(Math.round((double) bytes * 100 / 0x1p40), 2).stripTrailingZeros().toPlainString() + " TB"; }
+    /// Formats a size finely enough to compare it with another: `1,512 GB` and `23.28 TB` instead of `1.5 TB` and `23.3
+    /// TB`.
+    public static String precise(long bytes) {
+        long terabyte = 1L << 40;
+        if (bytes < terabyte || bytes % terabyte == 0 || bytes >= 1_000 * terabyte) {
+            return Units.size(bytes);
+        }
+        return bytes < 8 * terabyte
+                ? Units.count(Math.round((double) bytes / 0x1p30)) + " GB"
+                : BigDecimal.valueOf(Math.round((double) bytes * 100 / 0x1p40), 2)
+                                .stripTrailingZeros()
+                                .toPlainString() + " TB";
+    }
 }

@@ -153,7 +153,8 @@ final class ArchitectureCandidates {
     }
 
     private boolean isCampus() {
-        return have.has(ROUND_TRIP) && advice.option(Technology.CAMPUS_CLUSTER).blockedBy().isEmpty();
+        return have.has(ROUND_TRIP)
+                && advice.option(Technology.CAMPUS_CLUSTER).blockedBy().isEmpty();
     }
 
     /// Backup alone is proposed only to someone who has said how much may be lost and for how long.

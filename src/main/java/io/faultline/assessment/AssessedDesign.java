@@ -1,14 +1,14 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.assessment.check.DesignFinding;
-import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.Check;
+import io.faultline.assessment.check.DesignFinding;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.InfrastructureDesign;
 import java.util.Comparator;
@@ -30,7 +30,8 @@ public record AssessedDesign(
         List<RequirementVerdict> requirements,
         TopicVerdict cpuCompatibility,
         TopicVerdict quorum,
-        List<DesignFinding> findings, List<DesignFact> facts,
+        List<DesignFinding> findings,
+        List<DesignFact> facts,
         Cost cost,
         Advice advice) {
 
@@ -66,13 +67,23 @@ public record AssessedDesign(
 
     /// Returns the checks of all requirements that ended in one way, by topic.
     public List<Check> checks(CheckOutcome outcome) {
-        return Check.select(requirements.stream().flatMap(verdict -> verdict.trace().stream()), outcome).stream().sorted(Comparator.comparing(Check::topic)).toList();
+        return Check.select(requirements.stream().flatMap(verdict -> verdict.trace().stream()), outcome).stream()
+                .sorted(Comparator.comparing(Check::topic))
+                .toList();
     }
 
     /// Returns the capacity checks that passed.
     public List<Check> sizing() {
-        Set<DesignTopic> topics = EnumSet.of(DesignTopic.CPU_CAPACITY, DesignTopic.MEMORY, DesignTopic.STORAGE, DesignTopic.LIVE_MIGRATION, DesignTopic.REPLICATION, DesignTopic.BACKUP);
-        return checks(CheckOutcome.PASSED).stream().filter(check -> topics.contains(check.topic())).toList();
+        Set<DesignTopic> topics = EnumSet.of(
+                DesignTopic.CPU_CAPACITY,
+                DesignTopic.MEMORY,
+                DesignTopic.STORAGE,
+                DesignTopic.LIVE_MIGRATION,
+                DesignTopic.REPLICATION,
+                DesignTopic.BACKUP);
+        return checks(CheckOutcome.PASSED).stream()
+                .filter(check -> topics.contains(check.topic()))
+                .toList();
     }
 
     /// Returns the recommendation in one sentence.
@@ -91,7 +102,9 @@ public record AssessedDesign(
                 changes,
                 verdicts,
                 cpuCompatibility,
-                quorum, findings, facts,
+                quorum,
+                findings,
+                facts,
                 cost,
                 VerdictBuilder.about(advice, verdicts));
     }

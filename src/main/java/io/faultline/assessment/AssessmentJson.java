@@ -1,8 +1,5 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.facts.CapacityCase;
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.advisor.facts.MemoryCapacity;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.HOSTS;
@@ -20,6 +17,9 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
+import io.faultline.advisor.facts.CapacityCase;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.advisor.format.AdviceJson;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.Check;
@@ -58,7 +58,7 @@ public final class AssessmentJson {
         root.set("quorum", topic(current.quorum()));
         root.set("workloads", workloads(assessment.scenario(), current));
         EvidenceJson.addTo(root, assessment);
-ArrayNode warnings = root.putArray("warnings");
+        ArrayNode warnings = root.putArray("warnings");
         assessment.scenario().warnings().forEach(warnings::add);
         ArrayNode designs = root.putArray("designs");
         assessment.designs().forEach(design -> designs.add(design(design, limits)));
@@ -108,7 +108,8 @@ ArrayNode warnings = root.putArray("warnings");
         node.set("quorum", topic(assessed.quorum()));
         node.set("toGet", changes(assessed.changes()));
         node.set("toCheck", questions(assessed));
-        node.set("claims", claims(assessed)); EvidenceJson.addTo(node, assessed);
+        node.set("claims", claims(assessed));
+        EvidenceJson.addTo(node, assessed);
         node.set(
                 "doesNotProtectFrom",
                 AdviceJson.lines(assessed.advice().design().doesNotProtect().stream()
@@ -162,7 +163,8 @@ ArrayNode warnings = root.putArray("warnings");
                             result.worstRto()));
             node.set("conditions", changes(verdict.conditions()));
             node.set("questions", EvidenceJson.checks(verdict.questions()));
-            node.set("reasons", EvidenceJson.checks(verdict.reasons())); node.set("trace", EvidenceJson.checks(verdict.trace()));
+            node.set("reasons", EvidenceJson.checks(verdict.reasons()));
+            node.set("trace", EvidenceJson.checks(verdict.trace()));
         }
         return array;
     }
@@ -175,7 +177,8 @@ ArrayNode warnings = root.putArray("warnings");
     private static ObjectNode topic(TopicVerdict verdict) {
         return JSON.objectNode()
                 .put("verdict", verdict.state().map(AdviceJson::word).orElse("not-applicable"))
-                .put("text", verdict.text()).set("trace", EvidenceJson.checks(verdict.trace()));
+                .put("text", verdict.text())
+                .set("trace", EvidenceJson.checks(verdict.trace()));
     }
 
     private static ArrayNode changes(List<Change> changes) {
@@ -186,16 +189,12 @@ ArrayNode warnings = root.putArray("warnings");
                     .put("text", change.text())
                     .put("reason", change.reason());
             node.set("trace", EvidenceJson.checks(change.causes()));
-ObjectNode have = node.putObject("have");
+            ObjectNode have = node.putObject("have");
             ScenarioField.all()
                     .forEach(field -> change.values().text(field).ifPresent(value -> have.put(field.key(), value)));
         }
         return array;
     }
-
-
-
-
 
     private static ArrayNode questions(AssessedDesign design) {
         Map<Check, List<RequirementVerdict>> askedFor = new LinkedHashMap<>();
@@ -212,7 +211,7 @@ ObjectNode have = node.putObject("have");
                 relatedRule(design.advice(), verdicts.getFirst(), question.piece())
                         .ifPresent(line -> node.put("rule", line.rule()).put("source", line.source()));
             }
-            
+
             ArrayNode keys = node.putArray("needs");
             verdicts.stream().map(RequirementVerdict::need).distinct().forEach(need -> keys.add(need.key()));
             array.add(node);
@@ -242,15 +241,25 @@ ObjectNode have = node.putObject("have");
         return array;
     }
 
-
-
-    private static ObjectNode sizing(AssessedDesign assessed, ProductLimits limits) { InfrastructureDesign design = assessed.design();
+    private static ObjectNode sizing(AssessedDesign assessed, ProductLimits limits) {
+        InfrastructureDesign design = assessed.design();
         ObjectNode node = JSON.objectNode();
         DesignValues values = design.values();
         for (DesignFact fact : assessed.facts()) {
- if (fact instanceof MemoryCapacity memory && memory.situation() == CapacityCase.SPARE_HOSTS_DOWN && values.isStated(HOSTS) && values.isStated(HOST_MEMORY) && memory.vmsSized()) {
-  node.putObject("memory").put("hosts", design.hostIndexes(DesignHost::runsProduction).size()).put("usable", Quantity.print(memory.availableBytes()))
-   .put("wanted", Quantity.print(memory.requiredBytes())).put("fits", memory.unplacedVms() == 0 && memory.freePercent() >= 0); } }
+            if (fact instanceof MemoryCapacity memory
+                    && memory.situation() == CapacityCase.SPARE_HOSTS_DOWN
+                    && values.isStated(HOSTS)
+                    && values.isStated(HOST_MEMORY)
+                    && memory.vmsSized()) {
+                node.putObject("memory")
+                        .put(
+                                "hosts",
+                                design.hostIndexes(DesignHost::runsProduction).size())
+                        .put("usable", Quantity.print(memory.availableBytes()))
+                        .put("wanted", Quantity.print(memory.requiredBytes()))
+                        .put("fits", memory.unplacedVms() == 0 && memory.freePercent() >= 0);
+            }
+        }
         design.storage()
                 .pool()
                 .filter(_ -> values.isStated(CAPACITY_DRIVES) && values.isStated(CAPACITY_DRIVE_SIZE))

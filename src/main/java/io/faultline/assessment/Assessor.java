@@ -26,7 +26,8 @@ public final class Assessor {
     /// Returns the cheapest design, the one that recovers best and the one that changes least, with calculated
     /// verdicts.
     public Assessment assess(Scenario scenario) {
-        DesignEvaluator evaluator = new DesignEvaluator(advisor); Advice advice = evaluator.advice(scenario);
+        DesignEvaluator evaluator = new DesignEvaluator(advisor);
+        Advice advice = evaluator.advice(scenario);
         List<Architecture> candidates = new ArchitectureCandidates(advice, evaluator.limits()).list();
         Optional<List<Piece>> listed = scenario.have().get(BUY);
         DesignPlanner planner = new DesignPlanner(
@@ -46,7 +47,7 @@ public final class Assessor {
                             : RankedPlan.of(frugal.plan(candidate), advice));
         }
         AssessedOptions options = new AssessedOptions(advisor, plans);
-VerdictBuilder verdicts = verdictBuilder(options, evaluator, advice, plans);
+        VerdictBuilder verdicts = verdictBuilder(options, evaluator, advice, plans);
         Map<RankedPlan, List<DesignAim>> winners = new LinkedHashMap<>();
         for (DesignAim aim : DesignAim.values()) {
             winners.computeIfAbsent(Collections.min(plans, RankedPlan.orderFor(aim)), _ -> new ArrayList<>())
@@ -63,7 +64,8 @@ VerdictBuilder verdicts = verdictBuilder(options, evaluator, advice, plans);
 
     /// Assesses one architecture, with whatever changes it requires within the scenario's budget.
     public AssessedDesign assess(Scenario scenario, Architecture architecture) {
-        DesignEvaluator evaluator = new DesignEvaluator(advisor); Advice advice = evaluator.advice(scenario);
+        DesignEvaluator evaluator = new DesignEvaluator(advisor);
+        Advice advice = evaluator.advice(scenario);
         DesignPlanner planner = new DesignPlanner(
                 evaluator,
                 scenario,
@@ -72,7 +74,8 @@ VerdictBuilder verdicts = verdictBuilder(options, evaluator, advice, plans);
                         .map(pieces -> pieces.contains(piece))
                         .orElse(true));
         RankedPlan plan = RankedPlan.of(planner.plan(architecture), advice);
-        return verdictBuilder(new AssessedOptions(advisor, List.of(plan)), evaluator, advice, List.of(plan)).build(plan, List.of(), false);
+        return verdictBuilder(new AssessedOptions(advisor, List.of(plan)), evaluator, advice, List.of(plan))
+                .build(plan, List.of(), false);
     }
 
     /// Starts the search for the values at which a design stops meeting a requirement.
@@ -80,7 +83,9 @@ VerdictBuilder verdicts = verdictBuilder(options, evaluator, advice, plans);
         return new ThresholdSearch(new DesignEvaluator(advisor), design.design());
     }
 
-    private static VerdictBuilder verdictBuilder(AssessedOptions options, DesignEvaluator evaluator, Advice advice, List<RankedPlan> plans) {
-        return new VerdictBuilder(options, evaluator, advice, plans.stream().map(RankedPlan::plan).toList());
+    private static VerdictBuilder verdictBuilder(
+            AssessedOptions options, DesignEvaluator evaluator, Advice advice, List<RankedPlan> plans) {
+        return new VerdictBuilder(
+                options, evaluator, advice, plans.stream().map(RankedPlan::plan).toList());
     }
 }

@@ -36,7 +36,10 @@ final class CostClasses {
             reasons.add(new Cost.Reason("storage", 2, "A SAN or file server that every host can access."));
         }
         boolean newlyStretched = design.values().origin(STRETCHED).equals(Optional.of(Origin.PROPOSED))
-                && design.topology().stretched() && changes.stream().anyMatch(change -> change.values().has(STRETCHED) && !change.piece().isFree());
+                && design.topology().stretched()
+                && changes.stream()
+                        .anyMatch(change -> change.values().has(STRETCHED)
+                                && !change.piece().isFree());
         if (newlyStretched) {
             reasons.add(
                     design.topology().campus()

@@ -1,24 +1,25 @@
 package io.faultline.assessment;
 
-import java.util.ArrayList;
-import java.util.BitSet;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.RuleResult;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.CheckContext;
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.assessment.figures.DesignFigures;
 import io.faultline.assessment.check.DesignFinding;
-import io.faultline.design.InfrastructureDesign;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.faultline.assessment.check.RemediableCheck;
-import io.faultline.assessment.remedy.RemedyRequest;
-import io.faultline.assessment.remedy.RemedySizer;
 import io.faultline.assessment.check.RequiredEvidence;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.check.RuleChecks;
-import io.faultline.advisor.facts.RuleResult;
 import io.faultline.assessment.check.VerdictState;
+import io.faultline.assessment.figures.DesignFigures;
+import io.faultline.assessment.remedy.RemedyRequest;
+import io.faultline.assessment.remedy.RemedySizer;
+import io.faultline.design.InfrastructureDesign;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// All checks on one design: the design rules at once, and the scenario rules when the results are first asked for.
 final class DesignEvaluation {
 
@@ -39,7 +40,8 @@ final class DesignEvaluation {
         context.requirements.forEach(_ -> byRequirement.add(new ArrayList<>()));
         for (RuleResult result : ruleResults) {
             BitSet affected = figures.affectedBy(result);
-            RemediableCheck check = new RemediableCheck(result, name -> evaluator.reads(result.rule(), name), () -> remedies(result, affected));
+            RemediableCheck check = new RemediableCheck(
+                    result, name -> evaluator.reads(result.rule(), name), () -> remedies(result, affected));
             checks.add(check);
             for (int index = affected.nextSetBit(0); index >= 0; index = affected.nextSetBit(index + 1)) {
                 byRequirement.get(index).add(check);
@@ -53,35 +55,52 @@ final class DesignEvaluation {
     }
 
     private List<Change> remedies(RuleResult result, BitSet affected) {
-        List<Requirement> requirements = affected.stream().mapToObj(context.requirements::get).toList();
-        return new RemedySizer(new RemedyRequest(context, figures.estimator(), result, requirements, change -> recheck(result, change))).changes();
+        List<Requirement> requirements =
+                affected.stream().mapToObj(context.requirements::get).toList();
+        return new RemedySizer(new RemedyRequest(
+                        context, figures.estimator(), result, requirements, change -> recheck(result, change)))
+                .changes();
     }
 
     private List<RuleResult> recheck(RuleResult result, Change change) {
-        
+
         DesignFigures after = figures.recalculate(result, context.after(change));
         return evaluator.check(after.facts(), design().scenario().off()).stream()
-                .filter(other -> other.remedy() == result.remedy() && !after.affectedBy(other).isEmpty()).toList();
+                .filter(other -> other.remedy() == result.remedy()
+                        && !after.affectedBy(other).isEmpty())
+                .toList();
     }
 
-    InfrastructureDesign design() { return context.design; }
+    InfrastructureDesign design() {
+        return context.design;
+    }
 
-    List<DesignFact> facts() { return figures.facts(); }
+    List<DesignFact> facts() {
+        return figures.facts();
+    }
 
     /// Returns everything that the design rules report, also where no requirement depends on it.
-    List<RemediableCheck> checks() { return checks; }
+    List<RemediableCheck> checks() {
+        return checks;
+    }
 
-    boolean hasResultOf(String rule) { return ruleResults.stream().anyMatch(result -> result.rule().equals(rule)); }
+    boolean hasResultOf(String rule) {
+        return ruleResults.stream().anyMatch(result -> result.rule().equals(rule));
+    }
 
     /// Returns the results without running the scenario rules.
-    List<RequirementResult> designResults() { return results; }
+    List<RequirementResult> designResults() {
+        return results;
+    }
 
     List<RequirementResult> results() {
         review();
         return results;
     }
 
-    List<DesignFinding> findings() { return review().findings(); }
+    List<DesignFinding> findings() {
+        return review().findings();
+    }
 
     private RuleChecks review() {
         if (scenarioRules == null) {
@@ -91,5 +110,7 @@ final class DesignEvaluation {
         return scenarioRules;
     }
 
-    long count(VerdictState state) { return results().stream().filter(result -> result.state() == state).count(); }
+    long count(VerdictState state) {
+        return results().stream().filter(result -> result.state() == state).count();
+    }
 }

@@ -1,27 +1,27 @@
 package io.faultline.assessment;
 
-import java.util.function.Supplier;
 import io.faultline.advisor.Advice;
-import java.util.Comparator;
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.advisor.Finding;
-import java.util.IdentityHashMap;
-import io.faultline.advisor.facts.RuleResult;
-import io.faultline.advisor.library.RuleText;
-import java.util.Set;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.DesignReview;
+import io.faultline.advisor.Finding;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.advisor.facts.RuleResult;
+import io.faultline.advisor.library.RuleText;
 import io.faultline.assessment.check.Change;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /// Builds and checks designs for one scenario, running the rules once for each distinct input. Not thread-safe.
 final class DesignEvaluator {
@@ -30,16 +30,18 @@ final class DesignEvaluator {
 
     private record PlanInput(Scenario given, Architecture architecture, List<Change> changes) {}
 
-private record CheckInput(List<DesignFact> facts, List<String> off) {}
+    private record CheckInput(List<DesignFact> facts, List<String> off) {}
 
-/// The planner resolves checks in this order.
-private static final Comparator<RuleResult> ORDER = Comparator.<RuleResult, DesignTopic>comparing(result -> result.firing().topic()).thenComparing(RuleResult::rule);
+    /// The planner resolves checks in this order.
+    private static final Comparator<RuleResult> ORDER = Comparator.<RuleResult, DesignTopic>comparing(
+                    result -> result.firing().topic())
+            .thenComparing(RuleResult::rule);
 
-private final Advisor advisor;
-private final Map<CheckInput, List<RuleResult>> checks = new HashMap<>();
-private final Map<PlanInput, DesignEvaluation> withoutPurchases = new HashMap<>();
-private final Map<Scenario, Advice> advice = new HashMap<>();
-private final Map<String, Set<String>> wordsByRule = new HashMap<>();
+    private final Advisor advisor;
+    private final Map<CheckInput, List<RuleResult>> checks = new HashMap<>();
+    private final Map<PlanInput, DesignEvaluation> withoutPurchases = new HashMap<>();
+    private final Map<Scenario, Advice> advice = new HashMap<>();
+    private final Map<String, Set<String>> wordsByRule = new HashMap<>();
     private final Map<ReviewInput, DesignReview> reviews = new HashMap<>();
 
     DesignEvaluator(Advisor advisor) {
@@ -51,39 +53,58 @@ private final Map<String, Set<String>> wordsByRule = new HashMap<>();
     }
 
     DesignEvaluation evaluate(Scenario given, Architecture architecture, Collection<Change> changes) {
-        Supplier<DesignEvaluation> evaluation = () -> evaluate(given.have(), Change.applyAll(given, changes), architecture);
-// Only these are asked for again, by the planner without purchases; keeping all would hold every VM of each.
-return changes.stream().allMatch(change -> change.piece().isFree()) ? withoutPurchases.computeIfAbsent(new PlanInput(given, architecture, List.copyOf(changes)), _ -> evaluation.get()) : evaluation.get();
+        Supplier<DesignEvaluation> evaluation =
+                () -> evaluate(given.have(), Change.applyAll(given, changes), architecture);
+        // Only these are asked for again, by the planner without purchases; keeping all would hold every VM of each.
+        return changes.stream().allMatch(change -> change.piece().isFree())
+                ? withoutPurchases.computeIfAbsent(
+                        new PlanInput(given, architecture, List.copyOf(changes)), _ -> evaluation.get())
+                : evaluation.get();
     }
 
     DesignEvaluation evaluate(Holdings given, Scenario changed, Architecture architecture) {
-        return new DesignEvaluation(InfrastructureDesign.build(given, changed, architecture, limits()), this); }
+        return new DesignEvaluation(InfrastructureDesign.build(given, changed, architecture, limits()), this);
+    }
 
     /// Runs the design rules. Results of one rule are in the order of their facts, however the rules fire.
     List<RuleResult> check(List<DesignFact> facts, List<String> off) {
         return checks.computeIfAbsent(new CheckInput(facts, off), _ -> {
             IdentityHashMap<DesignFact, Integer> positions = new IdentityHashMap<>();
             facts.forEach(fact -> positions.put(fact, positions.size()));
-            return advisor.check(facts, off).stream().sorted(ORDER.thenComparingLong(result -> {
-                long position = 0;
-                for (DesignFact fact : result.firing().facts()) { position = position * facts.size() + positions.getOrDefault(fact, 0); }
-                return position;
-            })).toList();
+            return advisor.check(facts, off).stream()
+                    .sorted(ORDER.thenComparingLong(result -> {
+                        long position = 0;
+                        for (DesignFact fact : result.firing().facts()) {
+                            position = position * facts.size() + positions.getOrDefault(fact, 0);
+                        }
+                        return position;
+                    }))
+                    .toList();
         });
     }
 
     /// Returns whether the conditions or messages of a design rule name a figure.
     boolean reads(String rule, String figure) {
-        return wordsByRule.computeIfAbsent(rule, _ -> RuleText.names(advisor.library().find(rule).orElseThrow().rule())).contains(figure);
+        return wordsByRule
+                .computeIfAbsent(
+                        rule,
+                        _ -> RuleText.names(
+                                advisor.library().find(rule).orElseThrow().rule()))
+                .contains(figure);
     }
 
     DesignReview review(Scenario built, List<DesignReview.Selection> selections) {
-        return reviews.computeIfAbsent(new ReviewInput(built, selections), _ -> advisor.reviewDesign(built, selections));
+        return reviews.computeIfAbsent(
+                new ReviewInput(built, selections), _ -> advisor.reviewDesign(built, selections));
     }
 
-    Advice advice(Scenario scenario) { return advice.computeIfAbsent(scenario, advisor::review); }
+    Advice advice(Scenario scenario) {
+        return advice.computeIfAbsent(scenario, advisor::review);
+    }
 
     List<Finding> findings(Scenario scenario) {
-        return advice(scenario).findings().stream().filter(finding -> !advisor.isSuperseded(finding.rule())).toList();
+        return advice(scenario).findings().stream()
+                .filter(finding -> !advisor.isSuperseded(finding.rule()))
+                .toList();
     }
 }

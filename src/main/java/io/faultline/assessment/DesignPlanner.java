@@ -1,12 +1,12 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.ActualEnvironment;
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.Requirement;
@@ -140,8 +140,12 @@ final class DesignPlanner {
             evaluation = evaluator.evaluate(scenario, architecture, changes.values());
         }
         // The design simulates every VM as a clustered role, even if no requirement depends on it.
-Optional<Change> roles = evaluation.checks().stream().filter(check -> check.topic() == DesignTopic.PLATFORM && check.piece().isFree()).flatMap(check -> check.remedies().stream())
- .filter(change -> change.topic().equals(ActualEnvironment.FailoverRestriction.NOT_CLUSTERED.name())).findFirst();
+        Optional<Change> roles = evaluation.checks().stream()
+                .filter(check ->
+                        check.topic() == DesignTopic.PLATFORM && check.piece().isFree())
+                .flatMap(check -> check.remedies().stream())
+                .filter(change -> change.topic().equals(ActualEnvironment.FailoverRestriction.NOT_CLUSTERED.name()))
+                .findFirst();
         if (roles.isPresent()) {
             changes.put(roles.get().topic(), roles.get());
             evaluation = evaluator.evaluate(scenario, architecture, changes.values());
@@ -169,7 +173,8 @@ Optional<Change> roles = evaluation.checks().stream().filter(check -> check.topi
                     .anyMatch(check ->
                             check.is(CheckOutcome.FAILED) && remedy.apply(check).isEmpty());
             if (!hopeless) {
-                checks.apply(result).stream().filter(RemediableCheck::isUnresolved)
+                checks.apply(result).stream()
+                        .filter(RemediableCheck::isUnresolved)
                         .flatMap(check -> remedy.apply(check).stream())
                         .forEach(change -> offered.computeIfAbsent(change, _ -> EnumSet.noneOf(Need.class))
                                 .add(result.requirement().need()));

@@ -1,16 +1,17 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.format.AdviceJson;
-import tools.jackson.databind.node.ArrayNode;
-import io.faultline.assessment.check.Check;
-import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.Finding;
-import tools.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.time.LocalDate;
-import tools.jackson.databind.node.ObjectNode;
-import java.util.Optional;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.format.AdviceJson;
+import io.faultline.assessment.check.Check;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 /// The traces, findings, policy and exceptions of an assessment as JSON.
 final class EvidenceJson {
 
@@ -18,17 +19,31 @@ final class EvidenceJson {
 
     static void addTo(ObjectNode root, Assessment assessment) {
         Scenario scenario = assessment.scenario();
-        root.put("assessmentDate", scenario.assessmentDate().map(LocalDate::toString).orElse(null));
-        ArrayNode terms = root.putObject("policy").put("name", scenario.policy().name()).putArray("terms");
+        root.put(
+                "assessmentDate",
+                scenario.assessmentDate().map(LocalDate::toString).orElse(null));
+        ArrayNode terms =
+                root.putObject("policy").put("name", scenario.policy().name()).putArray("terms");
         scenario.policy().describe().forEach(terms::add);
         ArrayNode exceptions = root.putArray("exceptions");
-        scenario.exemptions().forEach(exemption -> exceptions.addObject().put("rule", exemption.rule()).put("reason", exemption.reason())
-                .put("expires", exemption.expires().map(LocalDate::toString).orElse(null)).put("inForce", scenario.off().contains(exemption.rule())));
+        scenario.exemptions()
+                .forEach(exemption -> exceptions
+                        .addObject()
+                        .put("rule", exemption.rule())
+                        .put("reason", exemption.reason())
+                        .put(
+                                "expires",
+                                exemption.expires().map(LocalDate::toString).orElse(null))
+                        .put("inForce", scenario.off().contains(exemption.rule())));
         // The design rules supply the entries of the scenario rules that they supersede.
-        root.withArrayProperty("verdicts").addAll(AdviceJson.findings(assessment.withoutPurchases().requirements().stream()
-                .flatMap(verdict -> verdict.trace().stream()).distinct()
-                .filter(check -> assessment.withoutPurchases().findings().stream().noneMatch(found -> found.finding().rule().equals(check.rule())))
-                .flatMap(check -> asFinding(check).stream()).toList()));
+        root.withArrayProperty("verdicts")
+                .addAll(AdviceJson.findings(assessment.withoutPurchases().requirements().stream()
+                        .flatMap(verdict -> verdict.trace().stream())
+                        .distinct()
+                        .filter(check -> assessment.withoutPurchases().findings().stream()
+                                .noneMatch(found -> found.finding().rule().equals(check.rule())))
+                        .flatMap(check -> asFinding(check).stream())
+                        .toList()));
     }
 
     private static Optional<Finding> asFinding(Check check) {
@@ -46,15 +61,19 @@ final class EvidenceJson {
             case FAILED -> Finding.Weight.BAD;
             case NOT_CHECKED -> null;
         };
-        return about == null || weight == null || check.rule().isEmpty() ? Optional.empty()
-                : Optional.of(new Finding(about, weight, check.text(), check.rule(), check.inputs(), check.source(), List.of()));
+        return about == null || weight == null || check.rule().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        about, weight, check.text(), check.rule(), check.inputs(), check.source(), List.of()));
     }
 
     static void addTo(ObjectNode node, AssessedDesign design) {
         node.set("notChecked", checks(design.checks(CheckOutcome.NOT_CHECKED)));
         node.set("warnings", checks(design.checks(CheckOutcome.WARNING)));
         ArrayNode findings = node.putArray("findings");
-        design.findings().forEach(found -> findings.add(AdviceJson.finding(found.finding()).put("notApplicable", found.applies() ? null : found.notApplicable())));
+        design.findings()
+                .forEach(found -> findings.add(AdviceJson.finding(found.finding())
+                        .put("notApplicable", found.applies() ? null : found.notApplicable())));
     }
 
     static ArrayNode checks(List<Check> checks) {
@@ -64,8 +83,13 @@ final class EvidenceJson {
     }
 
     static ObjectNode check(Check check) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode().put("text", check.text()).put("rule", check.rule()).put("source", check.source())
-                .put("topic", AdviceJson.word(check.topic())).put("result", AdviceJson.word(check.result()));
+        ObjectNode node = JsonNodeFactory.instance
+                .objectNode()
+                .put("text", check.text())
+                .put("rule", check.rule())
+                .put("source", check.source())
+                .put("topic", AdviceJson.word(check.topic()))
+                .put("result", AdviceJson.word(check.result()));
         ArrayNode inputs = node.putArray("inputs");
         check.inputs().forEach(inputs::add);
         return node;

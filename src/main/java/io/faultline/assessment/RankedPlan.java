@@ -1,20 +1,21 @@
 package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
-import io.faultline.design.InfrastructureDesign;
-import io.faultline.advisor.Told;
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.check.RemediableCheck;
+
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.check.VerdictState;
+import io.faultline.design.InfrastructureDesign;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -60,7 +61,8 @@ record RankedPlan(
                 .forEach(option -> options.put(option.technology(), option));
         for (RequirementResult result : plan.evaluation().results()) {
             Requirement requirement = result.requirement();
-            for (RemediableCheck open : result.all().filter(check -> check.is(CheckOutcome.OPEN)).toList()) {
+            for (RemediableCheck open :
+                    result.all().filter(check -> check.is(CheckOutcome.OPEN)).toList()) {
                 exposure = Math.max(
                         exposure, open.piece() == Piece.OTHER ? 0 : open.piece().cost());
             }
@@ -89,9 +91,13 @@ record RankedPlan(
     }
 
     /// A campus cluster needs no replication, so it comes before a stretch cluster.
-private static int rank(Technology technology) { return technology == Technology.CAMPUS_CLUSTER ? TECHNOLOGIES.indexOf(Technology.STRETCHED_CLUSTER) - 1 : TECHNOLOGIES.indexOf(technology); }
+    private static int rank(Technology technology) {
+        return technology == Technology.CAMPUS_CLUSTER
+                ? TECHNOLOGIES.indexOf(Technology.STRETCHED_CLUSTER) - 1
+                : TECHNOLOGIES.indexOf(technology);
+    }
 
-/// Microsoft recommends that Exchange and Active Directory replicate by their own means.
+    /// Microsoft recommends that Exchange and Active Directory replicate by their own means.
     private static boolean isOwnReplication(Requirement requirement) {
         Workload.Kind kind = requirement.group().kind();
         return requirement.uses(Technology.APPLICATION_AVAILABILITY)
@@ -100,11 +106,14 @@ private static int rank(Technology technology) { return technology == Technology
     }
 
     /// Replacing the volume replication that exists is a change too, although it needs no purchase.
-private boolean abandonsVolumeReplication() {
- InfrastructureDesign design = plan.design();
- return design.values().given().told(COPIED_DISKS) == Told.YES && !design.technologies().contains(Technology.STORAGE_REPLICA) && (!design.topology().stretched() || design.topology().campus()); }
+    private boolean abandonsVolumeReplication() {
+        InfrastructureDesign design = plan.design();
+        return design.values().given().told(COPIED_DISKS) == Told.YES
+                && !design.technologies().contains(Technology.STORAGE_REPLICA)
+                && (!design.topology().stretched() || design.topology().campus());
+    }
 
-/// Every aim first meets as many requirements as possible.
+    /// Every aim first meets as many requirements as possible.
     static Comparator<RankedPlan> orderFor(DesignAim aim) {
         Comparator<RankedPlan> fewestUnmet = Comparator.comparingLong(RankedPlan::unmet);
         Comparator<RankedPlan> byAim = switch (aim) {
@@ -115,9 +124,12 @@ private boolean abandonsVolumeReplication() {
                         .thenComparingLong(RankedPlan::manualRecoveries)
                         .thenComparingLong(RankedPlan::rtoSeconds);
             case LEAST_CHANGE ->
-                fewestUnmet.thenComparingLong(ranked -> ranked.plan.changes().stream()
-                        .filter(change -> !change.piece().isFree())
-                        .count()).thenComparing(RankedPlan::abandonsVolumeReplication); };
+                fewestUnmet
+                        .thenComparingLong(ranked -> ranked.plan.changes().stream()
+                                .filter(change -> !change.piece().isFree())
+                                .count())
+                        .thenComparing(RankedPlan::abandonsVolumeReplication);
+        };
         return byAim.thenComparing(CHEAPEST);
     }
 }

@@ -1,11 +1,10 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.advisor.facts.DesignTopic;
-import java.util.stream.Stream;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.Phrases;
@@ -13,6 +12,7 @@ import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.assessment.check.VerdictState;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The verdict on one need of one workload, with its evidence.
 ///
@@ -34,7 +34,8 @@ public record RequirementVerdict(
         Optional<RecoveryEstimate> expected,
         List<Change> conditions,
         List<Check> questions,
-        List<Check> reasons, List<Check> trace,
+        List<Check> reasons,
+        List<Check> trace,
         Optional<SimulatedResult> simulated) {
 
     public Need need() {
@@ -51,7 +52,9 @@ public record RequirementVerdict(
     public RequirementVerdict with(SimulatedResult result) {
         boolean refuted = result.missed() > 0 && state.compareTo(VerdictState.UNKNOWN) < 0;
         List<Check> why = refuted
-                ? List.of(Check.withoutRule(CheckOutcome.FAILED, DesignTopic.OTHER,
+                ? List.of(Check.withoutRule(
+                        CheckOutcome.FAILED,
+                        DesignTopic.OTHER,
                         "The target was missed in " + result.missed() + " of "
                                 + Phrases.count(result.runs(), "simulated run") + "."))
                 : reasons;
@@ -64,8 +67,12 @@ public record RequirementVerdict(
                 expected,
                 conditions,
                 questions,
-                why, refuted ? Stream.concat(why.stream(), trace.stream()).toList() : trace, Optional.of(result));
+                why,
+                refuted ? Stream.concat(why.stream(), trace.stream()).toList() : trace,
+                Optional.of(result));
     }
 
-public List<Check> notChecked() { return Check.select(trace.stream(), CheckOutcome.NOT_CHECKED); }
+    public List<Check> notChecked() {
+        return Check.select(trace.stream(), CheckOutcome.NOT_CHECKED);
+    }
 }

@@ -1,6 +1,5 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.facts.CheckOutcome;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
@@ -27,6 +26,7 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.check.RequirementResult;

@@ -1,15 +1,15 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.Check;
+import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.check.VerdictState;
@@ -73,7 +73,12 @@ final class VerdictBuilder {
                 design,
                 plan.changes(),
                 List.copyOf(verdicts),
-                TopicVerdict.of(DesignTopic.CPU_COMPATIBILITY, plan, verdicts), TopicVerdict.of(DesignTopic.QUORUM, plan, verdicts), plan.evaluation().findings(), plan.evaluation().facts(), ranked.cost(), about(advice, verdicts));
+                TopicVerdict.of(DesignTopic.CPU_COMPATIBILITY, plan, verdicts),
+                TopicVerdict.of(DesignTopic.QUORUM, plan, verdicts),
+                plan.evaluation().findings(),
+                plan.evaluation().facts(),
+                ranked.cost(),
+                about(advice, verdicts));
     }
 
     private Map<Architecture.WorkloadNeed, RequirementVerdict> coveredVerdicts(DesignPlan plan) {
@@ -109,7 +114,8 @@ final class VerdictBuilder {
                                     .filter(_ -> state != VerdictState.NOT_MET || result.missesTarget()),
                             needed,
                             state == VerdictState.UNKNOWN ? result.checks(CheckOutcome.OPEN) : List.of(),
-                            result.checks(CheckOutcome.FAILED), result.all().map(RemediableCheck::check).toList(),
+                            result.checks(CheckOutcome.FAILED),
+                            result.all().map(RemediableCheck::check).toList(),
                             Optional.empty()));
         }
         return verdicts;
@@ -154,7 +160,8 @@ final class VerdictBuilder {
             tried.obstacle().ifPresent(reasons::add);
         }
         if (reasons.isEmpty()) {
-            reasons.add(Check.withoutRule(CheckOutcome.FAILED, DesignTopic.OTHER, "No rule recommends a technology for this requirement."));
+            reasons.add(Check.withoutRule(
+                    CheckOutcome.FAILED, DesignTopic.OTHER, "No rule recommends a technology for this requirement."));
         }
         return new RequirementVerdict(
                 group.index(),
@@ -165,10 +172,10 @@ final class VerdictBuilder {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                reasons, reasons, Optional.empty());
+                reasons,
+                reasons,
+                Optional.empty());
     }
-
-
 
     /// Returns the advice about the technologies that the verdicts rest on. A need counts as carried only if no
     /// workload misses it, and a stretch cluster counts as Failover Clustering, as it does in the rules.

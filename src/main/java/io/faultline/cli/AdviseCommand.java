@@ -227,7 +227,8 @@ final class AdviseCommand implements Callable<Integer> {
                 throw ProblemException.of(Problem.unknown("--off", 0, "The rule", id, ids));
             }
         }
-        Scenario governed = policy == null ? given : EnforcedPolicy.read(policy, library).applyTo(given, source, library);
+        Scenario governed =
+                policy == null ? given : EnforcedPolicy.read(policy, library).applyTo(given, source, library);
         Scenario dated = date == null
                 ? governed.withDefaultDate(LocalDate.now(ZoneOffset.UTC))
                 : governed.withAssessmentDate(parseDate(date));
@@ -236,7 +237,7 @@ final class AdviseCommand implements Callable<Integer> {
 
     private static LocalDate parseDate(String text) {
         return IsoDate.parse(text)
-                .orElseThrow(() -> ProblemException.of(
-                        Problem.at("--date", 0, text, "'" + text + "' is not a date.").maybe(IsoDate.SUGGESTION)));
+                .orElseThrow(() -> ProblemException.of(Problem.at("--date", 0, text, "'" + text + "' is not a date.")
+                        .maybe(IsoDate.SUGGESTION)));
     }
 }

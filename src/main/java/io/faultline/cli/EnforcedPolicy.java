@@ -1,12 +1,12 @@
 package io.faultline.cli;
 
-import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.OrganizationPolicy;
+import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.advisor.format.PolicyText;
 import io.faultline.advisor.library.RuleLibrary;
-import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.source.Problem;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
@@ -45,28 +45,37 @@ record EnforcedPolicy(String file, OrganizationPolicyReader.PolicyFile content) 
     Scenario applyTo(Scenario scenario, YamlNode source, RuleLibrary library) {
         OrganizationPolicy merged = content.policy().tightenedBy(scenario.policy());
         Map<String, String> requested = PolicyText.values(scenario.policy());
-        PolicyText.values(merged.withName("")).forEach((key, value) -> source.optional("policy")
-                .flatMap(section -> section.optional(key))
-                .filter(_ -> !value.equals(requested.get(key)))
-                .ifPresent(node -> warn(node, node.path() + " cannot loosen " + file + ", so " + value + " applies.",
-                        "Remove the key, or change the policy file.")));
+        PolicyText.values(merged.withName(""))
+                .forEach((key, value) -> source.optional("policy")
+                        .flatMap(section -> section.optional(key))
+                        .filter(_ -> !value.equals(requested.get(key)))
+                        .ifPresent(node -> warn(
+                                node,
+                                node.path() + " cannot loosen " + file + ", so " + value + " applies.",
+                                "Remove the key, or change the policy file.")));
         source.optional("assessmentDate")
-                .ifPresent(node -> warn(node, "assessmentDate " + node.text() + " is ignored with --policy.",
+                .ifPresent(node -> warn(
+                        node,
+                        "assessmentDate " + node.text() + " is ignored with --policy.",
                         "Use --date to assess on another day."));
         disabledRules(source)
                 .filter(id -> enforcesPolicy(id.text(), library))
-                .forEach(id -> warn(id, "The exception for " + id.text() + " is ignored, because the rule enforces the policy.",
+                .forEach(id -> warn(
+                        id,
+                        "The exception for " + id.text() + " is ignored, because the rule enforces the policy.",
                         "Move the exception to off: in " + file + "."));
         Stream<RuleExemption> permitted =
                 scenario.exemptions().stream().filter(exemption -> !enforcesPolicy(exemption.rule(), library));
         return scenario.withPolicy(merged)
-                .withExemptions(Stream.concat(content.exemptions().stream(), permitted).toList())
+                .withExemptions(
+                        Stream.concat(content.exemptions().stream(), permitted).toList())
                 .withAssessmentDate(Optional.empty());
     }
 
     private static boolean enforcesPolicy(String id, RuleLibrary library) {
         return library.find(id).stream()
-                .anyMatch(rule -> rule.rule().contains("DesignPolicy") || rule.card().fact().startsWith(RuleCard.INTERNAL_SOURCE));
+                .anyMatch(rule -> rule.rule().contains("DesignPolicy")
+                        || rule.card().fact().startsWith(RuleCard.INTERNAL_SOURCE));
     }
 
     private static void warn(YamlNode node, String message, String suggestion) {

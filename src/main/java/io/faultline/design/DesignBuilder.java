@@ -87,7 +87,8 @@ final class DesignBuilder {
         stated = scenario.have();
         actual = scenario.actual();
         values = new Assumptions(stated);
-        reserveBytes = HostMemoryReserve.bytes(stated, architecture.pooled() || actual.clusterStorage() == ClusterStorage.POOL, limits);
+        reserveBytes = HostMemoryReserve.bytes(
+                stated, architecture.pooled() || actual.clusterStorage() == ClusterStorage.POOL, limits);
         outlines = GroupOutline.of(scenario);
         technologies = outlines.stream().map(this::technologiesOf).toList();
         technologies.forEach(ofGroup -> used.addAll(ofGroup.values()));
@@ -178,7 +179,11 @@ final class DesignBuilder {
         Told shared = stated.sharedStorage();
         boolean stretched = stated.stretched() == Told.YES && (needsCluster || shared != Told.NO);
         int usualHosts = stated.get(RESILIENCY).map(Resiliency::minimumServers).orElse(stretched ? 2 : 3);
-        int primary = values.resolve(HOSTS, stated.get(SECOND_SITE_HOSTS).filter(_ -> campus).orElse(enoughHosts(stated.get(HOST_MEMORY), usualHosts, 1)));
+        int primary = values.resolve(
+                HOSTS,
+                stated.get(SECOND_SITE_HOSTS)
+                        .filter(_ -> campus)
+                        .orElse(enoughHosts(stated.get(HOST_MEMORY), usualHosts, 1)));
         Told oneCluster = stated.told(ONE_CLUSTER);
         boolean likelyCluster = primary > 1
                 && oneCluster != Told.NO
@@ -237,7 +242,12 @@ final class DesignBuilder {
                 - 2 * reserveBytes
                 - stated.get(LARGEST_VM).orElse(0L);
         long needed = usable <= 0 ? 0 : Math.ceilDiv(vmMemory, usable) + spare;
-        return (int) Math.max(usual, Math.min(needed, limits.get(architecture.pooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES)));
+        return (int) Math.max(
+                usual,
+                Math.min(
+                        needed,
+                        limits.get(
+                                architecture.pooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES)));
     }
 
     private ReplicaTarget replicaTarget(Map<Need, Technology> ofGroup) {

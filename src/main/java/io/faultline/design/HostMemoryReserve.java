@@ -2,9 +2,11 @@ package io.faultline.design;
 
 import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
 import static io.faultline.advisor.ScenarioField.CACHE_DRIVE_SIZE;
+
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
+
 /// The memory of a host that VMs cannot use.
 public final class HostMemoryReserve {
 
@@ -17,7 +19,9 @@ public final class HostMemoryReserve {
 
     /// Returns the bytes of cache metadata in each server; 0 unless the cache drives are stated.
     public static long cacheBytes(Holdings stated, ProductLimits limits) {
-        double terabytes = stated.get(CACHE_DRIVES).orElse(0) * (double) stated.get(CACHE_DRIVE_SIZE).orElse(0L) / 0x1p40;
+        double terabytes = stated.get(CACHE_DRIVES).orElse(0)
+                * (double) stated.get(CACHE_DRIVE_SIZE).orElse(0L)
+                / 0x1p40;
         return Math.round(terabytes * limits.get(ProductLimit.S2D_CACHE_MEMORY).doubleValue());
     }
 }

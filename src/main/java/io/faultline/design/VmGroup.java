@@ -52,5 +52,7 @@ public record VmGroup(
                 || (siteFailure != Technology.BACKUP && siteFailure != Technology.AZURE_SITE_RECOVERY);
     }
 
-public boolean usesBackup() { return technologies.containsValue(Technology.BACKUP); }
+    public boolean usesBackup() {
+        return technologies.containsValue(Technology.BACKUP);
+    }
 }

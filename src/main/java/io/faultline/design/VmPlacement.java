@@ -110,20 +110,29 @@ public final class VmPlacement {
 
     /// Returns the most selected VMs that fit on no other production host when some hosts are down. Each host is
     /// failed together with the fullest others, and with the largest others.
-    public static long unplacedAfterHostLoss(InfrastructureDesign design, int hostsDown, Predicate<DesignVm> moved, long reserveBytes) {
+    public static long unplacedAfterHostLoss(
+            InfrastructureDesign design, int hostsDown, Predicate<DesignVm> moved, long reserveBytes) {
         Occupancy occupancy = new Occupancy(design);
         List<Integer> fullestFirst = design.hostIndexes(DesignHost::runsProduction).stream()
-                .sorted(Comparator.comparingLong(host -> occupancy.free[host] - design.hosts().get(host).memoryBytes())).toList();
+                .sorted(Comparator.comparingLong(
+                        host -> occupancy.free[host] - design.hosts().get(host).memoryBytes()))
+                .toList();
         List<Integer> largestFirst = fullestFirst.stream()
-                .sorted(Comparator.comparingLong(host -> -design.hosts().get(host).memoryBytes())).toList();
+                .sorted(Comparator.comparingLong(
+                        host -> -design.hosts().get(host).memoryBytes()))
+                .toList();
         return Stream.of(fullestFirst, largestFirst)
-                .flatMap(order -> order.stream().limit(MOST_LOSSES)
-                        .map(host -> Stream.concat(Stream.of(host), order.stream()).distinct().limit(hostsDown).toList()))
+                .flatMap(order -> order.stream()
+                        .limit(MOST_LOSSES)
+                        .map(host -> Stream.concat(Stream.of(host), order.stream())
+                                .distinct()
+                                .limit(hostsDown)
+                                .toList()))
                 .distinct()
-                .mapToLong(lost -> occupancy.unplaced(lost, moved, reserveBytes)).max().orElse(0);
+                .mapToLong(lost -> occupancy.unplaced(lost, moved, reserveBytes))
+                .max()
+                .orElse(0);
     }
-
-
 
     /// Returns how many VMs of a stretch cluster fit on no node of the site that remains.
     public static long unplacedAfterSiteLoss(InfrastructureDesign design, boolean primaryLost, long reserveBytes) {
@@ -199,12 +208,16 @@ public final class VmPlacement {
         }
 
         /// The cluster itself does not keep the reserve, and so may place the VMs differently: both ways must work.
-        long unplaced(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) { return Math.max(evacuate(lost, moved, reserveBytes, Map.of(), (_, _) -> {}), evacuate(lost, moved, 0, Map.of(), (_, _) -> {})); }
+        long unplaced(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) {
+            return Math.max(
+                    evacuate(lost, moved, reserveBytes, Map.of(), (_, _) -> {}),
+                    evacuate(lost, moved, 0, Map.of(), (_, _) -> {}));
+        }
 
         /// Places VMs as a failover cluster does: on the node with the fewest roles that has enough memory.
         ///
-/// @return how many fit nowhere
-long evacuate(
+        /// @return how many fit nowhere
+        long evacuate(
                 List<Integer> lost,
                 Predicate<DesignVm> moved,
                 long reserveBytes,

@@ -141,7 +141,9 @@ record InventoryScenario(
         have = memory.gaps() == 0 ? have.with(LARGEST_VM, memory.largest()) : have;
         have = disks.isKnown() && disks.total() > 0 ? have.with(VM_STORAGE, disks.total()) : have;
         have = writes.isKnown() ? have.with(WRITES, writes.total()) : have;
-        List<Integer> vcpus = vms.stream().flatMap(vm -> Stream.ofNullable(vm.source().processors())).toList();
+        List<Integer> vcpus = vms.stream()
+                .flatMap(vm -> Stream.ofNullable(vm.source().processors()))
+                .toList();
         if (vcpus.size() == vms.size()) {
             long total = vcpus.stream().mapToLong(Integer::longValue).sum();
             have = have.with(ScenarioField.VCPUS, Math.clamp(total, 1, ScenarioField.MOST_VCPUS));

@@ -104,9 +104,7 @@ record ScenarioAnswerKey(List<Option> options, List<Option> correct) {
                 option.despite(),
                 blockedBy.stream().map(line -> shorten(line, prefix)).distinct().toList(),
                 option.whyNot(),
-                option.prerequisites().stream()
-                        .sorted(DECIDING_FIRST)
-                        .toList(),
+                option.prerequisites().stream().sorted(DECIDING_FIRST).toList(),
                 option.promises(),
                 option.doesNotProtect());
     }

@@ -225,7 +225,9 @@ public final class SimulationCoverage {
     }
 
     private void hostsAndVms() {
-        omit(true, "This value is checked by calculation, not simulated.",
+        omit(
+                true,
+                "This value is checked by calculation, not simulated.",
                 ScenarioField.VCPUS,
                 ScenarioField.PEAK_CPU_CORES,
                 ScenarioField.AVERAGE_WRITES,

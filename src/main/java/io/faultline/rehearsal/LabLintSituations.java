@@ -42,8 +42,7 @@ final class LabLintSituations {
                     PLACE + "/" + one.id() + ".yaml",
                     0,
                     one.id(),
-                    "No technology meets the requirements of the scenario '" + one.id() + "': "
-                            + one.againstClosest(),
+                    "No technology meets the requirements of the scenario '" + one.id() + "': " + one.againstClosest(),
                     "Relax its requirements, or add details about its environment.");
         }
     }

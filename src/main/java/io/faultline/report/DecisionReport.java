@@ -1,13 +1,12 @@
 package io.faultline.report;
 
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.report.text.EvidenceText;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Threshold;
@@ -20,6 +19,7 @@ import io.faultline.report.ReportBlock.Bullet;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.DesignValueRow;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
 import io.faultline.units.Units;
@@ -101,7 +101,8 @@ public final class DecisionReport {
         report.weakestPoints(weakPoints);
         report.positionsAndActions(notes);
         report.options(options, selected);
-        report.trace(); report.appendix();
+        report.trace();
+        report.appendix();
         String name = notes.title().isBlank() ? scenario.name() : notes.title();
         return new Report(
                 design.title(),
@@ -153,9 +154,7 @@ public final class DecisionReport {
                 "Quorum: " + VerdictText.topic(design.quorum()) + ". "
                         + design.quorum().text()));
         out.subsection("Required changes");
-        out.bullets(design.changes().stream()
-                .map(EvidenceText::change)
-                .toList());
+        out.bullets(design.changes().stream().map(EvidenceText::change).toList());
         out.subsection("Workloads");
         out.table(
                 List.of("Workload", "Type", "VMs", "Memory", "Peak writes"),
@@ -200,9 +199,12 @@ public final class DecisionReport {
                 .toList());
         ruleFindings("Quorum votes", AdviceText.quorumFindings(design));
         ruleFindings("Pool capacity", AdviceText.poolFindings(design));
-out.subsection("Other findings");
-out.bullets(EvidenceText.otherFindings(design).stream().map(found -> EvidenceText.finding(found) + " (" + found.finding().rule() + ")").toList());
-design.findings().forEach(found -> sources.add(found.finding().source()));
+        out.subsection("Other findings");
+        out.bullets(EvidenceText.otherFindings(design).stream()
+                .map(found ->
+                        EvidenceText.finding(found) + " (" + found.finding().rule() + ")")
+                .toList());
+        design.findings().forEach(found -> sources.add(found.finding().source()));
     }
 
     private void assumptions() {
@@ -210,8 +212,9 @@ design.findings().forEach(found -> sources.add(found.finding().source()));
         out.subsection("Open questions");
         out.bullets(design.questions().stream().map(Check::text).toList());
         out.subsection("Not checked");
-out.bullets(design.checks(CheckOutcome.NOT_CHECKED).stream().map(this::cite).toList());
-out.subsection("Assumed values");
+        out.bullets(
+                design.checks(CheckOutcome.NOT_CHECKED).stream().map(this::cite).toList());
+        out.subsection("Assumed values");
         out.bullets(values.stream()
                 .filter(row -> row.origin() == Origin.ASSUMED)
                 .map(row -> row.label() + ": " + row.value())
@@ -220,7 +223,9 @@ out.subsection("Assumed values");
         findings.ifPresent(found -> out.bullets(found.environment().assumptions()));
         out.subsection("Warnings");
         out.bullets(Stream.concat(
-                        Stream.concat(scenario.warnings().stream(), design.checks(CheckOutcome.WARNING).stream().map(this::cite)),
+                        Stream.concat(
+                                scenario.warnings().stream(),
+                                design.checks(CheckOutcome.WARNING).stream().map(this::cite)),
                         findings.stream().flatMap(found -> found.environment().warnings().stream()))
                 .toList());
         ruleFindings("Contradictory inputs", advice.findings(Finding.About.CONTRADICTION));
@@ -229,7 +234,8 @@ out.subsection("Assumed values");
                 .filter(row -> !row.omittedBecause().isEmpty())
                 .map(row -> row.label() + " (" + row.value() + "): " + row.omittedBecause())
                 .toList());
-        out.subsection("Disabled rules"); out.bullets(EvidenceText.exceptions(scenario));
+        out.subsection("Disabled rules");
+        out.bullets(EvidenceText.exceptions(scenario));
         out.bullets(advice.silenced().stream()
                 .map(rule -> rule.rule() + ": " + AdviceText.disabled(rule))
                 .toList());
@@ -271,7 +277,9 @@ out.subsection("Assumed values");
                 IntStream.range(0, designs.size())
                         .mapToObj(index -> option(designs.get(index), index == selected))
                         .toList());
-        List<Option> unused = Stream.concat(advice.options().stream(), advice.further().stream().filter(option -> option.fit() == Option.Fit.BLOCKED))
+        List<Option> unused = Stream.concat(
+                        advice.options().stream(),
+                        advice.further().stream().filter(option -> option.fit() == Option.Fit.BLOCKED))
                 .filter(option -> !advice.design().core().contains(option))
                 .toList();
         out.subsection("Rejected technologies");
@@ -293,7 +301,8 @@ out.subsection("Assumed values");
     private Bullet technology(Option option, String role) {
         return new Bullet(
                 option.technology().displayName() + role,
-                Stream.of(option.blockedBy(), AdviceText.outstanding(option), option.whyNot()).flatMap(List::stream)
+                Stream.of(option.blockedBy(), AdviceText.outstanding(option), option.whyNot())
+                        .flatMap(List::stream)
                         .map(this::cite)
                         .distinct()
                         .toList());
@@ -315,23 +324,36 @@ out.subsection("Assumed values");
     }
 
     /// Lists the values behind each failure and change, then the passes that Sizing does not show.
-private void trace() {
- out.section("Rule trace");
- out.prose(EvidenceText.basis(scenario));
- out.nestedBullets(Stream.concat(design.checks(CheckOutcome.FAILED).stream(), design.changes().stream().flatMap(change -> change.causes().stream())).distinct()
-   .map(check -> new Bullet(cite(check), check.inputs().isEmpty() ? List.of() : List.of(String.join("; ", check.inputs())))).toList());
- out.subsection("Further checks passed");
- List<Check> sizing = design.sizing();
- out.bullets(Stream.of(design.checks(CheckOutcome.PASSED), design.cpuCompatibility().trace(), design.quorum().trace()).flatMap(List::stream)
-   .filter(check -> check.result() == CheckOutcome.PASSED && !sizing.contains(check)).map(this::cite).toList());
-}
+    private void trace() {
+        out.section("Rule trace");
+        out.prose(EvidenceText.basis(scenario));
+        out.nestedBullets(Stream.concat(
+                        design.checks(CheckOutcome.FAILED).stream(),
+                        design.changes().stream().flatMap(change -> change.causes().stream()))
+                .distinct()
+                .map(check -> new Bullet(
+                        cite(check), check.inputs().isEmpty() ? List.of() : List.of(String.join("; ", check.inputs()))))
+                .toList());
+        out.subsection("Further checks passed");
+        List<Check> sizing = design.sizing();
+        out.bullets(Stream.of(
+                        design.checks(CheckOutcome.PASSED),
+                        design.cpuCompatibility().trace(),
+                        design.quorum().trace())
+                .flatMap(List::stream)
+                .filter(check -> check.result() == CheckOutcome.PASSED && !sizing.contains(check))
+                .map(this::cite)
+                .toList());
+    }
 
-private void appendix() {
+    private void appendix() {
         out.section("Sources");
         sources.remove("");
-List<String> internal = sources.stream().filter(source -> !source.startsWith("https://")).toList();
-internal.forEach(sources::remove);
-out.bullets(internal);
+        List<String> internal = sources.stream()
+                .filter(source -> !source.startsWith("https://"))
+                .toList();
+        internal.forEach(sources::remove);
+        out.bullets(internal);
         if (!sources.isEmpty()) {
             out.add(new ReportBlock.Links(List.copyOf(sources)));
         }

@@ -1,17 +1,16 @@
 package io.faultline.report;
 
-import io.faultline.advisor.facts.CheckOutcome;
-import java.util.stream.Collectors;
-import io.faultline.report.text.EvidenceText;
-import io.faultline.advisor.RuleExemption;
-import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.RuleExemption;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.environment.Environment;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes the first page of a record. Every list and text has a limit, so that the page fits on A4 and Letter paper
@@ -52,9 +52,9 @@ final class SummaryPage {
         findings.flatMap(found -> found.environment().platformNotice())
                 .ifPresent(notice -> out.add(new ReportBlock.Notice(notice)));
         Scenario scenario = design.design().scenario();
-out.prose(shorten(EvidenceText.basis(scenario), REASON));
-out.prose(exceptions(scenario));
-out.subsection("Why");
+        out.prose(shorten(EvidenceText.basis(scenario), REASON));
+        out.prose(exceptions(scenario));
+        out.subsection("Why");
         if (notes.reason().isBlank()) {
             out.bullets(first(design.advice().design().because().stream().map(Line::text), 2));
         } else {
@@ -63,8 +63,8 @@ out.subsection("Why");
         out.subsection("Requirements at a glance");
         out.table(List.of("Requirement", "Target", "Result", "Verdict"), rows(design.requirements()));
         String unchecked = EvidenceText.subjects(design.checks(CheckOutcome.NOT_CHECKED));
-out.prose(unchecked.isEmpty() ? "" : shorten("Not checked: " + unchecked + ".", REASON));
-int changes = design.changes().size();
+        out.prose(unchecked.isEmpty() ? "" : shorten("Not checked: " + unchecked + ".", REASON));
+        int changes = design.changes().size();
         out.subsection(
                 changes > BULLETS
                         ? "Top required changes (" + BULLETS + " of " + changes + ")"
@@ -84,13 +84,17 @@ int changes = design.changes().size();
     }
 
     /// Gives the reasons if they fit, and otherwise at least names every rule.
-private static String exceptions(Scenario scenario) {
- List<String> all = EvidenceText.exceptions(scenario);
- String full = String.join(" · ", all);
- String text = full.length() <= BULLET || all.size() == 1 ? full : scenario.exemptions().stream().map(RuleExemption::rule).collect(Collectors.joining(", ")) + "; see Disabled rules.";
- return all.isEmpty() ? "" : shorten("Exceptions (" + all.size() + "): " + text, REASON); }
+    private static String exceptions(Scenario scenario) {
+        List<String> all = EvidenceText.exceptions(scenario);
+        String full = String.join(" · ", all);
+        String text = full.length() <= BULLET || all.size() == 1
+                ? full
+                : scenario.exemptions().stream().map(RuleExemption::rule).collect(Collectors.joining(", "))
+                        + "; see Disabled rules.";
+        return all.isEmpty() ? "" : shorten("Exceptions (" + all.size() + "): " + text, REASON);
+    }
 
-private static String scope(Environment environment) {
+    private static String scope(Environment environment) {
         return " Scope: " + shorten(environment.title(), SHORT_NAME) + ", with "
                 + Phrases.count(environment.hosts().size(), "host") + " and "
                 + Phrases.count(environment.vms().size(), "VM") + " today.";
@@ -132,7 +136,8 @@ private static String scope(Environment environment) {
     }
 
     private static String result(RequirementVerdict verdict) {
-        return verdict.simulated().filter(result -> result.missed() > 0).isPresent() ? VerdictText.simulated(verdict) + " (simulated)"
+        return verdict.simulated().filter(result -> result.missed() > 0).isPresent()
+                ? VerdictText.simulated(verdict) + " (simulated)"
                 : VerdictText.expected(verdict) + (verdict.expected().isPresent() ? " (calculated)" : "");
     }
 

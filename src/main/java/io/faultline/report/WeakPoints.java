@@ -1,8 +1,7 @@
 package io.faultline.report;
 
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.report.text.EvidenceText;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.Threshold;
@@ -12,6 +11,7 @@ import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.report.text.AdviceText;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
 import io.faultline.units.Units;
@@ -54,7 +54,8 @@ record WeakPoints(AssessedDesign design, List<Threshold> thresholds, Optional<En
         return Stream.of(
                         unmet(),
                         design.questions().stream().limit(1).map(question -> lead + question.text()),
-                        designFailures(), design.checks(CheckOutcome.WARNING).stream().map(EvidenceText::cite),
+                        designFailures(),
+                        design.checks(CheckOutcome.WARNING).stream().map(EvidenceText::cite),
                         // That a target could be made stricter is no risk.
                         thresholds.stream()
                                 .filter(threshold -> Need.of(threshold.key()).isEmpty())

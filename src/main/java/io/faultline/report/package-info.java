@@ -6,7 +6,8 @@
 @ApplicationModule(
         allowedDependencies = {
             "advisor",
-            "advisor :: facts", "advisor :: format",
+            "advisor :: facts",
+            "advisor :: format",
             "assessment",
             "assessment :: check",
             "design",

@@ -27,7 +27,8 @@ public record WorkshopInputs(
         String problem,
         LocalDate today) {
 
-    static WorkshopInputs of(int revision, Scenario given, EnvironmentOptions options, Optional<Inventory> inventory, LocalDate today) {
+    static WorkshopInputs of(
+            int revision, Scenario given, EnvironmentOptions options, Optional<Inventory> inventory, LocalDate today) {
         Optional<InventoryClusters> clusters = inventory.map(InventoryClusters::of);
         Optional<Environment> environment = Optional.empty();
         String problem = "";

@@ -29,9 +29,12 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
 
     /// Returns the inputs at the revision of the header or a later one.
     synchronized WorkshopInputs get(Header workshop, LocalDate today) {
-        WorkshopInputs cached = inputs.computeIfPresent(workshop.id(), (_, known) -> known.today().equals(today)
-                ? known
-                : WorkshopInputs.of(known.revision(), known.given(), known.options(), known.inventory(), today));
+        WorkshopInputs cached = inputs.computeIfPresent(
+                workshop.id(),
+                (_, known) -> known.today().equals(today)
+                        ? known
+                        : WorkshopInputs.of(
+                                known.revision(), known.given(), known.options(), known.inventory(), today));
         if (cached != null && cached.revision() == workshop.revision()) {
             return cached;
         }

@@ -37,8 +37,11 @@ record PublicSignatures(SortedMap<String, SortedSet<String>> byType) {
 
     /// Returns what a rule can import or call in this build.
     static PublicSignatures reachableFromRules() throws IOException {
-        Path classes = Path.of(URI.create(
-                Advisor.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+        Path classes = Path.of(URI.create(Advisor.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
         try (Stream<Path> files = Files.walk(classes.resolve("io/faultline/advisor"))) {
             return reachableFrom(files.map(file -> classes.relativize(file).toString())
                     .filter(file -> file.endsWith(".class") && !file.contains("$"))

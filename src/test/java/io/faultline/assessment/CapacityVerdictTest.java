@@ -1,24 +1,25 @@
 package io.faultline.assessment;
 
-import io.faultline.design.Architecture;
-import io.faultline.assessment.check.Check;
-import io.faultline.advisor.facts.CheckOutcome;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Map;
-import io.faultline.advisor.Option;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.faultline.advisor.ProductLimits;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.Technology;
-import org.junit.jupiter.api.Test;
-import io.faultline.assessment.check.VerdictState;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.faultline.assessment.Assessments.ASSESSOR;
 import static io.faultline.assessment.Assessments.changes;
 import static io.faultline.assessment.Assessments.reasons;
 import static io.faultline.assessment.SoundScenario.HOST_FAILURE;
 import static io.faultline.assessment.SoundScenario.POOL;
 import static io.faultline.assessment.SoundScenario.objections;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Option;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.check.Check;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.design.Architecture;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Each limit with the last value that passes and the first that fails, calculated apart from the product.
 class CapacityVerdictTest {
@@ -55,7 +56,8 @@ class CapacityVerdictTest {
         backup  | DTG-003 | restoreTime: 4h, restoreRate: ?MB/s                    | 376     | 375
         backup  | DBK-004 | restoreTime: 4h, vmStorage: ?TB                        | 49      | 50
         """)
-    void theLastSufficientValueIsMetAndTheNextIsNot(String kind, String rule, String have, String enough, String tooLittle) {
+    void theLastSufficientValueIsMetAndTheNextIsNot(
+            String kind, String rule, String have, String enough, String tooLittle) {
         AssessedDesign sufficient = assess(kind, have.replace("?", enough));
         AssessedDesign insufficient = assess(kind, have.replace("?", tooLittle));
 
@@ -71,13 +73,15 @@ class CapacityVerdictTest {
             case "pool" -> assess(HOST_FAILURE, POOL + ", " + have, Technology.FAILOVER_CLUSTERING, true);
             case "drain" -> assess("plannedHostMaintenance: yes", have, Technology.LIVE_MIGRATION, false);
             case "replica" -> assess("siteDisaster: { rpo: 15m, rto: 18m }", have, Technology.HYPER_V_REPLICA, false);
-            default -> assess("siteDisaster: { rpo: 24h, rto: 8h }", "backupInterval: 24h, " + have, Technology.BACKUP, false);
+            default ->
+                assess("siteDisaster: { rpo: 24h, rto: 8h }", "backupInterval: 24h, " + have, Technology.BACKUP, false);
         };
     }
 
     private static AssessedDesign assess(String needs, String have, Technology technology, boolean pooled) {
         Scenario scenario = SoundScenario.of(needs, have);
-        return ASSESSOR.assess(scenario, new Architecture(Map.of(scenario.wanted().getFirst(), technology), pooled));
+        return ASSESSOR.assess(
+                scenario, new Architecture(Map.of(scenario.wanted().getFirst(), technology), pooled));
     }
 
     @Test
@@ -85,13 +89,18 @@ class CapacityVerdictTest {
         AssessedDesign design = assess("cluster", "hosts: 3, hostCores: 16, vmCount: 600");
 
         assertThat(changes(design)).containsExactly("Add 8 hosts of 512 GB (11 in total)");
-        assertThat(design.changes().getFirst().causes().getFirst().inputs()).contains("Cores remaining: 32", "vCPUs per core: 18.75", "Permitted vCPUs per core: 4");
+        assertThat(design.changes().getFirst().causes().getFirst().inputs())
+                .contains("Cores remaining: 32", "vCPUs per core: 18.75", "Permitted vCPUs per core: 4");
     }
 
     @Test
     void aMissingFigureIsListedAsNotCheckedUntilItIsStated() {
-        assertThat(assess("cluster", "").checks(CheckOutcome.NOT_CHECKED)).extracting(Check::rule).containsExactly("DCU-001", "DCU-002", "DST-011");
-        assertThat(assess("cluster", "vcpus: 200, peakCpuCores: 40").checks(CheckOutcome.NOT_CHECKED)).extracting(Check::rule).containsExactly("DST-011");
+        assertThat(assess("cluster", "").checks(CheckOutcome.NOT_CHECKED))
+                .extracting(Check::rule)
+                .containsExactly("DCU-001", "DCU-002", "DST-011");
+        assertThat(assess("cluster", "vcpus: 200, peakCpuCores: 40").checks(CheckOutcome.NOT_CHECKED))
+                .extracting(Check::rule)
+                .containsExactly("DST-011");
     }
 
     @ParameterizedTest
@@ -113,28 +122,41 @@ class CapacityVerdictTest {
     @ParameterizedTest
     @CsvSource({"no, 1", "yes, 0"})
     void twoEqualRoomsGetACampusClusterBeforeAndAfterTheyAreJoined(String joined, int changes) {
-        AssessedDesign design = ASSESSOR.assess(SoundScenario.of(HOST_FAILURE + ", noExternalSan: yes, siteDisaster: { rpo: 0s, rto: 20m }",
-                POOL + ", resiliency: unknown, windows: 2025, secondSiteWindows: 2025, hosts: 2, secondSiteHosts: 2, betweenSites: 25Gbit/s, roundTrip: 0.3ms, stretched: " + joined)).recommended();
+        AssessedDesign design = ASSESSOR.assess(SoundScenario.of(
+                        HOST_FAILURE + ", noExternalSan: yes, siteDisaster: { rpo: 0s, rto: 20m }",
+                        POOL
+                                + ", resiliency: unknown, windows: 2025, secondSiteWindows: 2025, hosts: 2, secondSiteHosts: 2, betweenSites: 25Gbit/s, roundTrip: 0.3ms, stretched: "
+                                + joined))
+                .recommended();
 
-        assertThat(design.technologies()).contains(Technology.CAMPUS_CLUSTER).doesNotContain(Technology.STORAGE_REPLICA);
+        assertThat(design.technologies())
+                .contains(Technology.CAMPUS_CLUSTER)
+                .doesNotContain(Technology.STORAGE_REPLICA);
         assertThat(design.changes()).hasSize(changes);
     }
 
     @Test
     void aRejectedTechnologyNamesTheLatencyInTheVerdictAndInTheComparison() {
-        AssessedDesign design = ASSESSOR.assess(SoundScenario.of("siteDisaster: { rpo: 0s }", "roundTrip: 18ms")).recommended();
+        AssessedDesign design = ASSESSOR.assess(SoundScenario.of("siteDisaster: { rpo: 0s }", "roundTrip: 18ms"))
+                .recommended();
         Option storageReplica = design.advice().option(Technology.STORAGE_REPLICA);
 
         assertThat(storageReplica.fit()).isEqualTo(Option.Fit.BLOCKED);
-        assertThat(storageReplica.blockedBy().getFirst().text()).contains("18 ms", "5 ms").isIn(reasons(design));
+        assertThat(storageReplica.blockedBy().getFirst().text())
+                .contains("18 ms", "5 ms")
+                .isIn(reasons(design));
     }
 
     @Test
     void theJsonHasOneExpectedRpoForADesign() {
-        var json = AssessmentJson.of(ASSESSOR.assess(SoundScenario.of("siteDisaster: { rpo: 15m }", "betweenSites: 100Mbit/s, writes: 8MB/s, replicasSeeded: yes")), ProductLimits.shipped());
+        var json = AssessmentJson.of(
+                ASSESSOR.assess(SoundScenario.of(
+                        "siteDisaster: { rpo: 15m }", "betweenSites: 100Mbit/s, writes: 8MB/s, replicasSeeded: yes")),
+                ProductLimits.shipped());
 
         assertThat(json.at("/designs/0/claims/0/text").asString()).contains("RPO 8 min 22 s");
         assertThat(json.at("/technologies/0/claims/0")).isEqualTo(json.at("/designs/0/claims/0"));
-        assertThat(json.at("/designs/0/claims/0/rpo/most")).isEqualTo(json.at("/designs/0/requirements/0/expected/rpo"));
+        assertThat(json.at("/designs/0/claims/0/rpo/most"))
+                .isEqualTo(json.at("/designs/0/requirements/0/expected/rpo"));
     }
 }

@@ -1,21 +1,22 @@
 package io.faultline.assessment;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.faultline.report.DecisionNotes;
-import io.faultline.report.DecisionReport;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.Technology;
-import org.junit.jupiter.api.Test;
-import io.faultline.assessment.check.VerdictState;
-import io.faultline.fabric.Witness;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.faultline.assessment.Assessments.ASSESSOR;
 import static io.faultline.assessment.Assessments.changes;
 import static io.faultline.assessment.SoundScenario.HOST_FAILURE;
 import static io.faultline.assessment.SoundScenario.POOL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Technology;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.fabric.Witness;
+import io.faultline.report.DecisionNotes;
+import io.faultline.report.DecisionReport;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PolicyVerdictTest {
 
@@ -45,7 +46,8 @@ class PolicyVerdictTest {
         String line = "policy: { " + policy + " }";
         AssessedDesign changed = recommend(needs, violating.replace("POOL", POOL), line);
 
-        assertThat(recommend(needs, compliant.replace("POOL", POOL), line).state()).isEqualTo(VerdictState.MET);
+        assertThat(recommend(needs, compliant.replace("POOL", POOL), line).state())
+                .isEqualTo(VerdictState.MET);
         assertThat(recommend(needs, violating.replace("POOL", POOL)).state()).isEqualTo(VerdictState.MET);
         assertThat(changed.state()).isEqualTo(VerdictState.MET_IF);
         assertThat(changes(changed)).singleElement().asString().startsWith(change);
@@ -54,14 +56,17 @@ class PolicyVerdictTest {
     @Test
     void withoutCloudServicesNoDesignUsesAzure() {
         String needs = HOST_FAILURE + ", siteDisaster: { rpo: 15m, rto: 2h }";
-        String have = "hosts: 2, witness: no, witnessKind: unknown, azure: yes, toAzure: 1Gbit/s, secondSite: no, secondSiteHosts: unknown, betweenSites: unknown";
+        String have =
+                "hosts: 2, witness: no, witnessKind: unknown, azure: yes, toAzure: 1Gbit/s, secondSite: no, secondSiteHosts: unknown, betweenSites: unknown";
 
         assertThat(recommend(needs, have).technologies()).contains(Technology.AZURE_SITE_RECOVERY);
         assertThat(changes(recommend(needs, have))).containsExactly("Configure a cloud witness");
-        assertThat(ASSESSOR.assess(SoundScenario.of(needs, have, "policy: { allowCloudServices: no }")).allDesigns()).allSatisfy(design -> {
-            assertThat(design.technologies()).doesNotContain(Technology.AZURE_SITE_RECOVERY);
-            assertThat(design.design().witness()).contains(Witness.Kind.FILE_SHARE);
-        });
+        assertThat(ASSESSOR.assess(SoundScenario.of(needs, have, "policy: { allowCloudServices: no }"))
+                        .allDesigns())
+                .allSatisfy(design -> {
+                    assertThat(design.technologies()).doesNotContain(Technology.AZURE_SITE_RECOVERY);
+                    assertThat(design.design().witness()).contains(Witness.Kind.FILE_SHARE);
+                });
     }
 
     @Test
@@ -69,17 +74,24 @@ class PolicyVerdictTest {
         String have = "vmMemory: unknown, spareMemoryForOneHost: yes";
 
         assertThat(recommend(HOST_FAILURE, have).state()).isEqualTo(VerdictState.MET);
-        assertThat(recommend(HOST_FAILURE, have, "policy: { spareHosts: 2 }").state()).isEqualTo(VerdictState.UNKNOWN);
+        assertThat(recommend(HOST_FAILURE, have, "policy: { spareHosts: 2 }").state())
+                .isEqualTo(VerdictState.UNKNOWN);
     }
 
     @ParameterizedTest
     @CsvSource({"2026-12-01, MET, is disabled until 2026-12-01", "2026-11-30, MET_IF, expired on 2026-11-30"})
     void anExceptionHoldsThroughItsLastDayAndStandsOnPageOne(String expires, VerdictState state, String text) {
-        Scenario scenario = SoundScenario.of(HOST_FAILURE, "vcpus: 500", "policy: { spareHosts: 1 }", "off: [{ rule: DCU-001, reason: Idle test VMs, expires: " + expires + " }]");
+        Scenario scenario = SoundScenario.of(
+                HOST_FAILURE,
+                "vcpus: 500",
+                "policy: { spareHosts: 1 }",
+                "off: [{ rule: DCU-001, reason: Idle test VMs, expires: " + expires + " }]");
         Assessment assessment = ASSESSOR.assess(scenario);
-        var report = DecisionReport.write(scenario, assessment.designs(), 0, Optional.empty(), List.of(), Optional.empty(), DecisionNotes.NONE);
+        var report = DecisionReport.write(
+                scenario, assessment.designs(), 0, Optional.empty(), List.of(), Optional.empty(), DecisionNotes.NONE);
 
         assertThat(assessment.recommended().state()).isEqualTo(state);
-        assertThat(report.summary().toString()).contains(text, "Idle test VMs", "Assessment date: 2026-12-01", "N+1", "Not checked: ", "CPU load");
+        assertThat(report.summary().toString())
+                .contains(text, "Idle test VMs", "Assessment date: 2026-12-01", "N+1", "Not checked: ", "CPU load");
     }
 }

@@ -1,70 +1,87 @@
 package io.faultline.assessment;
 
-import io.faultline.assessment.check.VerdictState;
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.advisor.Advisor;
-import io.faultline.advisor.Answer;
-import java.util.ArrayList;
 import static io.faultline.advisor.ScenarioField.BACKUP_LINK;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
-import io.faultline.assessment.check.Change;
-import io.faultline.advisor.Demand;
-import java.time.Duration;
-import java.util.EnumMap;
-import java.util.function.Function;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import io.faultline.advisor.Holdings;
-import io.faultline.design.InfrastructureDesign;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.LongUnaryOperator;
-import io.faultline.advisor.Need;
 import static io.faultline.advisor.ScenarioField.RESTORE_RATE;
-import io.faultline.assessment.check.RemediableCheck;
-import io.faultline.assessment.check.RequirementResult;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.format.ScenarioText;
 import static io.faultline.advisor.ScenarioField.TO_AZURE;
-import java.util.function.UnaryOperator;
 import static io.faultline.assessment.Assessments.ASSESSOR;
 import static io.faultline.assessment.Assessments.changes;
-import static io.faultline.assessment.Assessments.reasons;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.format.ScenarioText;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.RemediableCheck;
+import io.faultline.assessment.check.RequirementResult;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.design.InfrastructureDesign;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
 
 /// Checks what must hold for the calculated verdicts of every scenario.
 public final class VerdictProperties {
 
-    private static final List<ScenarioField<Long>> CAPACITIES = List.of(HOST_MEMORY, SECOND_SITE_HOST_MEMORY, BETWEEN_SITES, TO_AZURE, STORAGE_NETWORK,
-            CAPACITY_DRIVE_SIZE, SECOND_SITE_STORAGE, BACKUP_LINK, RESTORE_RATE);
-    private static final List<ScenarioField<Integer>> COUNTS = List.of(HOST_CORES, SECOND_SITE_HOST_CORES, CAPACITY_DRIVES, CONCURRENT_VM_STARTS);
+    private static final List<ScenarioField<Long>> CAPACITIES = List.of(
+            HOST_MEMORY,
+            SECOND_SITE_HOST_MEMORY,
+            BETWEEN_SITES,
+            TO_AZURE,
+            STORAGE_NETWORK,
+            CAPACITY_DRIVE_SIZE,
+            SECOND_SITE_STORAGE,
+            BACKUP_LINK,
+            RESTORE_RATE);
+    private static final List<ScenarioField<Integer>> COUNTS =
+            List.of(HOST_CORES, SECOND_SITE_HOST_CORES, CAPACITY_DRIVES, CONCURRENT_VM_STARTS);
 
     /// Hosts and pools can also be too large for their Windows Server version.
-private static final List<String> MAXIMUM_SIZES = List.of("DPL-016", "PO-006", "PO-007");
+    private static final List<String> MAXIMUM_SIZES = List.of("DPL-016", "PO-006", "PO-007");
 
-private final List<String> violations = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
     private final List<String> displaced = new ArrayList<>();
-private int worsened;
+    private int worsened;
     private int applied;
 
-    public List<String> violations() { return violations; }
+    public List<String> violations() {
+        return violations;
+    }
 
     /// Returns the designs whose changes also completed another design, which covers as much and took their place.
-public List<String> displaced() { return displaced; }
+    public List<String> displaced() {
+        return displaced;
+    }
 
-/// Returns how many verdicts became worse with less capacity or a stricter target.
-    int worsened() { return worsened; }
+    /// Returns how many verdicts became worse with less capacity or a stricter target.
+    int worsened() {
+        return worsened;
+    }
 
     /// Returns for how many designs the required changes were applied.
-    public int applied() { return applied; }
+    public int applied() {
+        return applied;
+    }
 
     public void check(long seed, String text) {
         Scenario scenario = Scenario.of("drawn.yaml", text);
@@ -73,21 +90,30 @@ public List<String> displaced() { return displaced; }
             String context = "seed " + seed + ", " + design.title() + ": ";
             checkCitations(context, design);
             checkMonotonicity(context, design.design());
-            if (!design.changes().isEmpty()) { checkStillOffered(context, scenario, design); }
+            if (!design.changes().isEmpty()) {
+                checkStillOffered(context, scenario, design);
+            }
         }
     }
 
     private void checkCitations(String context, AssessedDesign design) {
         for (RequirementVerdict verdict : design.requirements()) {
-            if (verdict.trace().isEmpty() || verdict.trace().stream().anyMatch(check -> check.rule().isEmpty() || check.source().isEmpty() || check.text().contains("{"))) {
-                violations.add(context + verdict.need() + " has no complete trace: " + verdict.questions() + verdict.reasons());
+            if (verdict.trace().isEmpty()
+                    || verdict.trace().stream()
+                            .anyMatch(check -> check.rule().isEmpty()
+                                    || check.source().isEmpty()
+                                    || check.text().contains("{"))) {
+                violations.add(context + verdict.need() + " has no complete trace: " + verdict.questions()
+                        + verdict.reasons());
             }
         }
     }
 
     private void checkMonotonicity(String context, InfrastructureDesign design) {
         DesignEvaluator evaluator = new DesignEvaluator(Advisor.shipped());
-        Function<Scenario, List<RequirementResult>> judge = scenario -> evaluator.evaluate(design.values().given(), scenario, design.architecture()).results();
+        Function<Scenario, List<RequirementResult>> judge = scenario -> evaluator
+                .evaluate(design.values().given(), scenario, design.architecture())
+                .results();
         List<RequirementResult> built = judge.apply(design.scenario());
         Map<String, Scenario> looser = variants(design.scenario(), amount -> amount * 2);
         variants(design.scenario(), amount -> Math.ceilDiv(amount, 2)).forEach((name, stricter) -> {
@@ -100,8 +126,15 @@ public List<String> displaced() { return displaced; }
         for (int i = 0; i < more.size(); i++) {
             int order = less.get(i).state().compareTo(more.get(i).state());
             worsened += order > 0 ? 1 : 0;
-            if (order < 0 && more.get(i).checks(CheckOutcome.FAILED).stream().noneMatch(check -> MAXIMUM_SIZES.contains(check.rule()))) {
-                violations.add(context + " reverses the order: " + more.get(i).all().filter(RemediableCheck::isUnresolved).map(check -> check.check().text()).toList());
+            if (order < 0
+                    && more.get(i).checks(CheckOutcome.FAILED).stream()
+                            .noneMatch(check -> MAXIMUM_SIZES.contains(check.rule()))) {
+                violations.add(context + " reverses the order: "
+                        + more.get(i)
+                                .all()
+                                .filter(RemediableCheck::isUnresolved)
+                                .map(check -> check.check().text())
+                                .toList());
             }
         }
     }
@@ -109,22 +142,37 @@ public List<String> displaced() { return displaced; }
     private static Map<String, Scenario> variants(Scenario scenario, LongUnaryOperator scale) {
         Map<String, Scenario> variants = new LinkedHashMap<>();
         Holdings have = scenario.have();
-        CAPACITIES.forEach(field -> have.get(field).ifPresent(value -> variants.put(field.key(), scenario.withHoldings(have.with(field, scale.applyAsLong(value))))));
-        COUNTS.forEach(field -> have.get(field).ifPresent(value -> variants.put(field.key(), scenario.withHoldings(have.with(field, (int) scale.applyAsLong(value))))));
-        UnaryOperator<Answer<Duration>> scaled = target -> target.optional().map(time -> Answer.of(Duration.ofSeconds(scale.applyAsLong(time.toSeconds())))).orElse(target);
+        CAPACITIES.forEach(field -> have.get(field)
+                .ifPresent(value ->
+                        variants.put(field.key(), scenario.withHoldings(have.with(field, scale.applyAsLong(value))))));
+        COUNTS.forEach(field -> have.get(field)
+                .ifPresent(value -> variants.put(
+                        field.key(), scenario.withHoldings(have.with(field, (int) scale.applyAsLong(value))))));
+        UnaryOperator<Answer<Duration>> scaled = target -> target.optional()
+                .map(time -> Answer.of(Duration.ofSeconds(scale.applyAsLong(time.toSeconds()))))
+                .orElse(target);
         Map<Need, Demand> demands = new EnumMap<>(scenario.demands());
-        demands.replaceAll((need, demand) -> new Demand(need, demand.wanted(), scaled.apply(demand.rpo()), scaled.apply(demand.rto())));
+        demands.replaceAll((need, demand) ->
+                new Demand(need, demand.wanted(), scaled.apply(demand.rpo()), scaled.apply(demand.rto())));
         variants.put("time for the targets", scenario.withDemands(demands));
         return variants;
     }
 
     private void checkStillOffered(String context, Scenario scenario, AssessedDesign design) {
         applied++;
-        Assessment after = ASSESSOR.assess(Scenario.of("changed.yaml", ScenarioText.of(Change.applyAll(scenario, design.changes()))));
-        List<AssessedDesign> ready = after.allDesigns().stream().filter(other -> other.changes().isEmpty()).toList();
+        Assessment after = ASSESSOR.assess(
+                Scenario.of("changed.yaml", ScenarioText.of(Change.applyAll(scenario, design.changes()))));
+        List<AssessedDesign> ready = after.allDesigns().stream()
+                .filter(other -> other.changes().isEmpty())
+                .toList();
         if (ready.stream().noneMatch(other -> other.title().equals(design.title()))) {
-            boolean asGood = ready.stream().anyMatch(other -> other.count(VerdictState.NOT_MET) <= design.count(VerdictState.NOT_MET));
-            (asGood ? displaced : violations).add(context + "is replaced by " + after.allDesigns().stream().map(other -> other.title() + changes(other)).toList());
+            boolean asGood = ready.stream()
+                    .anyMatch(other -> other.count(VerdictState.NOT_MET) <= design.count(VerdictState.NOT_MET));
+            (asGood ? displaced : violations)
+                    .add(context + "is replaced by "
+                            + after.allDesigns().stream()
+                                    .map(other -> other.title() + changes(other))
+                                    .toList());
         }
     }
 }

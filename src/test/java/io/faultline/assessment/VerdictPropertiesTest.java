@@ -1,17 +1,18 @@
 package io.faultline.assessment;
 
-import io.faultline.assessment.check.Check;
-import io.faultline.advisor.facts.CheckOutcome;
-import java.util.Locale;
-import io.faultline.proof.RandomScenarios;
-import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.faultline.assessment.check.VerdictState;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.faultline.assessment.Assessments.ASSESSOR;
 import static io.faultline.assessment.Assessments.changes;
 import static io.faultline.assessment.SoundScenario.HOST_FAILURE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.check.Check;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.proof.RandomScenarios;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// `bench designs` checks the same properties on 3,000 scenarios.
 @Tag("long")
@@ -20,11 +21,13 @@ class VerdictPropertiesTest {
     @Test
     void verdictsCiteRulesFollowCapacityAndSurviveTheirOwnChanges() {
         VerdictProperties properties = new VerdictProperties();
-        for (long seed = 1; seed <= 40; seed++) { properties.check(seed, RandomScenarios.small(seed)); }
+        for (long seed = 1; seed <= 40; seed++) {
+            properties.check(seed, RandomScenarios.small(seed));
+        }
 
         assertThat(properties.violations()).isEmpty();
         assertThat(properties.displaced()).isEmpty();
-assertThat(properties.worsened()).isGreaterThan(100);
+        assertThat(properties.worsened()).isGreaterThan(100);
         assertThat(properties.applied()).isGreaterThan(20);
     }
 
@@ -36,15 +39,28 @@ assertThat(properties.worsened()).isGreaterThan(100);
             int spare = random.nextInt(1, 3);
             int perHost = random.nextInt(10, 40);
             int vms = running * perHost;
-            String have = String.format(Locale.ROOT, "vmCount: %d, vmMemory: %dGB, vcpus: %d, peakCpuCores: %d, hostMemory: %dGB, hostCores: %d, secondSiteHosts: %d, "
-                    + "secondSiteHostCores: 40, secondSiteStorage: 10TB, hosts: ", vms, 8 * vms, 4 * vms, vms / 2, 8 * perHost + 8, perHost, running);
+            String have = String.format(
+                    Locale.ROOT,
+                    "vmCount: %d, vmMemory: %dGB, vcpus: %d, peakCpuCores: %d, hostMemory: %dGB, hostCores: %d, secondSiteHosts: %d, "
+                            + "secondSiteHostCores: 40, secondSiteStorage: 10TB, hosts: ",
+                    vms,
+                    8 * vms,
+                    4 * vms,
+                    vms / 2,
+                    8 * perHost + 8,
+                    perHost,
+                    running);
             String needs = HOST_FAILURE + ", plannedHostMaintenance: yes, siteDisaster: { rpo: 10m, rto: 1h }";
             String policy = "policy: { spareHosts: " + spare + " }";
-            AssessedDesign sound = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare), policy)).recommended();
-            AssessedDesign reduced = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare - 1), policy)).recommended();
+            AssessedDesign sound = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare), policy))
+                    .recommended();
+            AssessedDesign reduced = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare - 1), policy))
+                    .recommended();
 
             assertThat(sound.state()).as(have).isEqualTo(VerdictState.MET);
-            assertThat(sound.checks(CheckOutcome.NOT_CHECKED)).extracting(Check::rule).containsExactly("DST-011");
+            assertThat(sound.checks(CheckOutcome.NOT_CHECKED))
+                    .extracting(Check::rule)
+                    .containsExactly("DST-011");
             assertThat(changes(reduced)).singleElement().asString().startsWith("Add 1 host");
         }
     }

@@ -20,21 +20,28 @@ final class DesignsBench {
                 1,
                 RandomScenarios::fullSize);
         boolean verdicts = checkVerdicts(first, options.number("--seeds", 3_000));
-if (!small || !large || !verdicts) {
+        if (!small || !large || !verdicts) {
             System.exit(1);
         }
     }
 
     private static boolean checkVerdicts(int first, int count) {
- VerdictProperties properties = new VerdictProperties();
- for (long seed = first; seed < first + count; seed++) { properties.check(seed, RandomScenarios.small(seed)); }
- properties.violations().forEach(System.out::println);
- properties.displaced().forEach(System.out::println);
- System.out.println("calculated verdicts: " + properties.violations().size() + " violations; changes applied for " + properties.applied() + " designs");
- Goal.atMost("designs that another replaced after their changes", properties.displaced().size(), 0);
- return properties.violations().isEmpty(); }
+        VerdictProperties properties = new VerdictProperties();
+        for (long seed = first; seed < first + count; seed++) {
+            properties.check(seed, RandomScenarios.small(seed));
+        }
+        properties.violations().forEach(System.out::println);
+        properties.displaced().forEach(System.out::println);
+        System.out.println("calculated verdicts: " + properties.violations().size()
+                + " violations; changes applied for " + properties.applied() + " designs");
+        Goal.atMost(
+                "designs that another replaced after their changes",
+                properties.displaced().size(),
+                0);
+        return properties.violations().isEmpty();
+    }
 
-private static boolean check(String what, int first, int count, int runs, LongFunction<String> scenarios) {
+    private static boolean check(String what, int first, int count, int runs, LongFunction<String> scenarios) {
         DesignProperties properties = new DesignProperties(runs);
         for (long seed = first; seed < first + count; seed++) {
             int known = properties.violations().size();

@@ -90,7 +90,8 @@ class AdviseOutputTest {
 
     @Test
     void anInventorySuppliesTheVcpusAndKeepsThePolicy() throws IOException {
-        assertThat(withInventory(HOST_FAILURE + "policy: {spareHosts: N+2}", "--format", "markdown").out())
+        assertThat(withInventory(HOST_FAILURE + "policy: {spareHosts: N+2}", "--format", "markdown")
+                        .out())
                 .contains("vcpus: 6", "spareHosts: 2", "assessmentDate: 2027-01-15");
     }
 

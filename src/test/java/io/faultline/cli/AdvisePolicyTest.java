@@ -3,8 +3,8 @@ package io.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.advisor.format.OrganizationPolicyReader;
+import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.source.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,11 +24,13 @@ class AdvisePolicyTest {
     private Path folder = Path.of("");
 
     private Ran advise(String scenario, String policy, String... options) throws IOException {
-        Path file = Files.writeString(folder.resolve("s.yaml"),
+        Path file = Files.writeString(
+                folder.resolve("s.yaml"),
                 "format: faultline/scenario/1\nneeds: {unplannedHostFailure: yes}\n" + scenario);
         List<String> arguments = new ArrayList<>(List.of("advise", file.toString(), "--format", "markdown"));
         if (!policy.isEmpty()) {
-            arguments.add("--policy=" + Files.writeString(folder.resolve("p.yaml"), "format: faultline/policy/1\n" + policy));
+            arguments.add(
+                    "--policy=" + Files.writeString(folder.resolve("p.yaml"), "format: faultline/policy/1\n" + policy));
         }
         arguments.addAll(List.of(options));
         return Ran.by(arguments.toArray(String[]::new));
@@ -78,15 +80,20 @@ class AdvisePolicyTest {
         Path rules = folder.resolve("rules");
         FileSystemUtils.copyRecursively(Path.of("rules"), rules);
         Path rule = folder.resolve(RuleLibrary.shipped().rules().stream()
-                .filter(file -> file.id().equals("FC-040")).findFirst().orElseThrow().path());
+                .filter(file -> file.id().equals("FC-040"))
+                .findFirst()
+                .orElseThrow()
+                .path());
         Files.writeString(rule, Files.readString(rule) + "// DesignPolicy\n");
         RuleLibrary library = RuleLibrary.in(rules);
         String text = "format: faultline/scenario/1\nneeds: {}\noff: [FC-040, FC-014]";
 
         for (boolean permitted : List.of(true, false)) {
-            var policy = OrganizationPolicyReader.read("p.yaml", "format: faultline/policy/1\n" + (permitted ? "off: [FC-040]" : ""));
+            var policy = OrganizationPolicyReader.read(
+                    "p.yaml", "format: faultline/policy/1\n" + (permitted ? "off: [FC-040]" : ""));
             assertThat(new EnforcedPolicy("p.yaml", policy)
-                            .applyTo(Scenario.of("s.yaml", text), Yaml.read("s.yaml", text), library).off())
+                            .applyTo(Scenario.of("s.yaml", text), Yaml.read("s.yaml", text), library)
+                            .off())
                     .isEqualTo(permitted ? List.of("FC-014", "FC-040") : List.of("FC-014"));
         }
     }

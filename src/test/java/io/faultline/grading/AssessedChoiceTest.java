@@ -81,7 +81,8 @@ class AssessedChoiceTest {
 
     @Test
     void aPolicyExcludesAnAlternative() {
-        assertThat(answer(library("rules: 4", TWO_TARGETS), "AZURE_SITE_RECOVERY").points())
+        assertThat(answer(library("rules: 4", TWO_TARGETS), "AZURE_SITE_RECOVERY")
+                        .points())
                 .isEqualTo(10);
 
         LabLibrary noCloud = library("rules: 4", TWO_TARGETS + "policy: { allowCloudServices: no }\n");
@@ -102,8 +103,9 @@ class AssessedChoiceTest {
     @Test
     void anUnknownVersionOfTheScoringRulesIsReportedOnce() {
         assertThatThrownBy(() -> library("rules: 5", TWO_TARGETS).lab(DraftLab.ID))
-                .isInstanceOfSatisfying(ProblemException.class, refused -> assertThat(refused.problems())
-                        .hasSize(1))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        refused -> assertThat(refused.problems()).hasSize(1))
                 .hasMessageContaining("lab.yaml:7");
     }
 

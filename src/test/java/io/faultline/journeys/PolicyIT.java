@@ -42,7 +42,8 @@ class PolicyIT extends Journey {
         open("/advisor?case=no-san&edit");
         input("capacityDriveSize").fill("3.84 TB");
         openPolicy("spareHost: 2");
-        assertThat(page.locator("#policy")).containsText("policy.yaml:2: The key 'spareHost' is not known. Did you mean spareHosts?");
+        assertThat(page.locator("#policy"))
+                .containsText("policy.yaml:2: The key 'spareHost' is not known. Did you mean spareHosts?");
         openPolicy(POLICY);
         assertThat(input("spareHosts")).hasValue("N+2");
         input("headroomPercent").fill("95%");
@@ -55,7 +56,9 @@ class PolicyIT extends Journey {
         assertThat(page.locator(".summary h1")).isInViewport();
 
         Scenario saved = reloadAndSave();
-        assertEquals(List.of("N+2", "20% headroom", "no cloud services", "file share witness only"), saved.policy().describe());
+        assertEquals(
+                List.of("N+2", "20% headroom", "no cloud services", "file share witness only"),
+                saved.policy().describe());
         assertEquals(List.of("FC-014"), saved.off());
         assertEquals(Optional.empty(), saved.assessmentDate());
         assertEquals(Optional.of(3_840_000_000_000L), saved.have().get(ScenarioField.CAPACITY_DRIVE_SIZE));
@@ -83,15 +86,26 @@ class PolicyIT extends Journey {
         JoinIT.button(page, "Enable rule FC-040").waitFor();
 
         Scenario saved = reloadAndSave();
-        assertEquals(List.of(new RuleExemption("FC-040", "It's accepted", Optional.of(LocalDate.of(2099, 6, 30)))), saved.exemptions());
+        assertEquals(
+                List.of(new RuleExemption("FC-040", "It's accepted", Optional.of(LocalDate.of(2099, 6, 30)))),
+                saved.exemptions());
         assertEquals(Optional.empty(), saved.assessmentDate());
     }
 
     @Test
     void aRecordKeepsItsDateUntilItIsUpdated() {
-        Scenario scenario = AnswerFixture.scenario("needs: { storageMoveWithoutDowntime: yes }\noff: [{ rule: FC-040, expires: 2020-06-30 }]");
-        var decision = new Decision("", Optional.empty(), Map.of(), "Within budget", "", "",
-                Optional.of(LocalDate.of(2020, 1, 31)), Optional.empty(), Map.of());
+        Scenario scenario = AnswerFixture.scenario(
+                "needs: { storageMoveWithoutDowntime: yes }\noff: [{ rule: FC-040, expires: 2020-06-30 }]");
+        var decision = new Decision(
+                "",
+                Optional.empty(),
+                Map.of(),
+                "Within budget",
+                "",
+                "",
+                Optional.of(LocalDate.of(2020, 1, 31)),
+                Optional.empty(),
+                Map.of());
         open("/advisor/record?s=" + ScenarioLink.of(scenario) + "&n=" + decision.text());
         Locator record = page.locator(".paper-ground");
         assertThat(record).containsText("assessmentDate: 2020-01-31");
@@ -130,8 +144,10 @@ class PolicyIT extends Journey {
         page.getByRole(AriaRole.RADIO).first().check();
         page.getByLabel("Reason for the decision").fill("It keeps the policy.");
         JoinIT.button(page, "Record decision").click();
-        assertThat(page.locator("main")).containsText(Pattern.compile("assessmentDate: .*vcpus: 46.*spareHosts: 2", Pattern.DOTALL),
-                new LocatorAssertions.ContainsTextOptions().setTimeout(90_000));
+        assertThat(page.locator("main"))
+                .containsText(
+                        Pattern.compile("assessmentDate: .*vcpus: 46.*spareHosts: 2", Pattern.DOTALL),
+                        new LocatorAssertions.ContainsTextOptions().setTimeout(90_000));
     }
 
     private Scenario reloadAndSave() throws IOException {
@@ -139,7 +155,8 @@ class PolicyIT extends Journey {
         page.reload();
         page.waitForURL(url -> url.contains("&r=")); // the link to share
         page.reload();
-        var download = page.waitForDownload(() -> page.getByText("Save scenario file").click());
+        var download =
+                page.waitForDownload(() -> page.getByText("Save scenario file").click());
         return Scenario.of("saved", Files.readString(download.path()));
     }
 
@@ -154,7 +171,8 @@ class PolicyIT extends Journey {
 
     private void openPolicy(String yaml) {
         byte[] content = ("format: faultline/policy/1\n" + yaml).getBytes(StandardCharsets.UTF_8);
-        page.waitForFileChooser(() -> press("Open policy file")).setFiles(new FilePayload("policy.yaml", "text/plain", content));
+        page.waitForFileChooser(() -> press("Open policy file"))
+                .setFiles(new FilePayload("policy.yaml", "text/plain", content));
     }
 
     private void press(String button) {

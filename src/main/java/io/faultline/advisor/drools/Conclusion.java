@@ -1,6 +1,5 @@
 package io.faultline.advisor.drools;
 
-import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.Claim;
 import io.faultline.advisor.DesignReview;
 import io.faultline.advisor.Finding;
@@ -9,6 +8,7 @@ import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.RuleResult;
 
 /// What one rule concluded, before it is sorted.
 public sealed interface Conclusion {
@@ -40,7 +40,7 @@ public sealed interface Conclusion {
 
     record Checked(RuleResult sentence) implements Conclusion {}
 
-record Found(Finding sentence) implements Conclusion {}
+    record Found(Finding sentence) implements Conclusion {}
 
     record Crosses(Processor from, Processor to, Finding sentence) implements Conclusion {}
 

@@ -3,7 +3,8 @@ package io.faultline.advisor.drools;
 /// What a rule may match. [FactDescriptions] shows it beside each sentence as an input that led to it. The first row
 /// comes of a scenario, the second of a running fabric.
 public sealed interface Fact
-        permits Wanted, DescribedFact,
+        permits Wanted,
+                DescribedFact,
                 LibraryLimits,
                 Given,
                 Version,

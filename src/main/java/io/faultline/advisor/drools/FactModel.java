@@ -40,7 +40,8 @@ public enum FactModel {
         return switch (this) {
             case V1 -> 1;
             case V2 -> 2;
-            case V3 -> 3; case V4 -> 4;
+            case V3 -> 3;
+            case V4 -> 4;
         };
     }
 

@@ -19,8 +19,11 @@ import java.util.stream.Stream;
 /// so that a suite outlives a fact that gets another field.
 public final class FactText {
 
-    private static final List<Class<?>> KINDS = Stream.of(Fact.class, DesignFact.class).flatMap(root -> Arrays.stream(root.getPermittedSubclasses())).filter(kind -> kind.isRecord() && kind != DesignLimits.class)
-            .filter(kind -> DesignFact.class.isAssignableFrom(kind) || Stream.of(kind.getRecordComponents()).allMatch(one -> isPlain(one.getType())))
+    private static final List<Class<?>> KINDS = Stream.of(Fact.class, DesignFact.class)
+            .flatMap(root -> Arrays.stream(root.getPermittedSubclasses()))
+            .filter(kind -> kind.isRecord() && kind != DesignLimits.class)
+            .filter(kind -> DesignFact.class.isAssignableFrom(kind)
+                    || Stream.of(kind.getRecordComponents()).allMatch(one -> isPlain(one.getType())))
             .collect(Collectors.toUnmodifiableList());
 
     private FactText() {}
@@ -103,7 +106,9 @@ public final class FactText {
             if (name.endsWith("PerSecond")) {
                 return name.endsWith("BitsPerSecond") ? node.bitsPerSecond() : node.bytesPerSecond();
             }
-            return name.endsWith("Bytes") ? node.bytes() : name.endsWith("Seconds") ? node.duration().toSeconds() : node.number();
+            return name.endsWith("Bytes")
+                    ? node.bytes()
+                    : name.endsWith("Seconds") ? node.duration().toSeconds() : node.number();
         };
     }
 
@@ -111,7 +116,8 @@ public final class FactText {
         if (type == List.class) {
             return List.of();
         }
-        if (type == int.class || type == double.class) { return 0;
+        if (type == int.class || type == double.class) {
+            return 0;
         }
         if (type == long.class) {
             return 0L;

@@ -1,14 +1,16 @@
 package io.faultline.advisor.drools;
 
+import io.faultline.advisor.Technology;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import io.faultline.advisor.Technology;
+
 /// Determines which technologies a finding of fact models 1 to 3 concerns. Those rules have no way to say so.
 final class FindingSubjects {
 
     /// Released rules that conclude from the absence of a suitable technology among the original six.
-    private static final List<String> ABOUT_ORIGINAL_TECHNOLOGIES = List.of("TG-012", "TG-015", "TG-024", "SC-006", "SC-007", "SC-009");
+    private static final List<String> ABOUT_ORIGINAL_TECHNOLOGIES =
+            List.of("TG-012", "TG-015", "TG-024", "SC-006", "SC-007", "SC-009");
 
     private FindingSubjects() {}
 

@@ -1,10 +1,5 @@
 package io.faultline.advisor.drools;
 
-import io.faultline.advisor.facts.Affects;
-import io.faultline.advisor.facts.CheckSteps;
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.DesignReview;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Finding.About;
@@ -15,6 +10,11 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.Affects;
+import io.faultline.advisor.facts.CheckSteps;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.advisor.facts.RuleResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -181,7 +181,15 @@ public final class Report extends DefaultAgendaEventListener {
 
     private Finding finding(About about, Weight weight, String text) {
         String rule = rule(text);
-        return new Finding(about, weight, text, rule, inputs(), sources.apply(rule), matchedNeeds(), FindingSubjects.of(rule, speaking == null ? List.of() : speaking.getObjects()));
+        return new Finding(
+                about,
+                weight,
+                text,
+                rule,
+                inputs(),
+                sources.apply(rule),
+                matchedNeeds(),
+                FindingSubjects.of(rule, speaking == null ? List.of() : speaking.getObjects()));
     }
 
     private String rule(String text) {

@@ -1,14 +1,14 @@
 package io.faultline.advisor.drools;
 
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.advisor.facts.DesignLimits;
-import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.DesignLimits;
+import io.faultline.advisor.facts.RuleResult;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.source.Problem;
@@ -56,14 +56,16 @@ public final class RuleBase {
     private final LibraryLimits limits;
     private final Function<String, FactModel> modelByRule;
     private final Set<FactModel> models;
-private final Set<String> ignored;
+    private final Set<String> ignored;
 
     private RuleBase(
             KieBase base,
             UnaryOperator<String> sources,
             LibraryLimits limits,
             Function<String, FactModel> modelByRule,
-            Set<FactModel> models, Set<String> ignored) { this.ignored = ignored;
+            Set<FactModel> models,
+            Set<String> ignored) {
+        this.ignored = ignored;
         this.base = base;
         this.sources = sources;
         this.limits = limits;
@@ -109,7 +111,8 @@ private final Set<String> ignored;
                 sources,
                 new LibraryLimits(ProductLimits.shipped()),
                 _ -> FactModel.CURRENT,
-                Set.of(FactModel.CURRENT), Set.of());
+                Set.of(FactModel.CURRENT),
+                Set.of());
     }
 
     /// Returns the same compiled rules with other limits.
@@ -126,11 +129,18 @@ private final Set<String> ignored;
     public RuleBase withModels(Map<String, FactModel> byRule) {
         Map<String, FactModel> copy = Map.copyOf(byRule);
         return new RuleBase(
-                base, sources, limits, id -> copy.getOrDefault(id, FactModel.CURRENT), Set.copyOf(copy.values()), ignored);
+                base,
+                sources,
+                limits,
+                id -> copy.getOrDefault(id, FactModel.CURRENT),
+                Set.copyOf(copy.values()),
+                ignored);
     }
 
     /// Returns the same compiled rules, of which those with the given IDs do not fire.
-    public RuleBase ignoring(Set<String> ids) { return new RuleBase(base, sources, limits, modelByRule, models, ids); }
+    public RuleBase ignoring(Set<String> ids) {
+        return new RuleBase(base, sources, limits, modelByRule, models, ids);
+    }
 
     public ProductLimits limits() {
         return limits.values();
@@ -175,7 +185,12 @@ private final Set<String> ignored;
     /// Each rule sees the facts in its own model.
     public Judgement judge(Collection<? extends Fact> facts, Set<String> off) {
         if (!facts.isEmpty() && facts.iterator().next() instanceof DesignFact) {
-            return new Judgement(check(facts, off).stream().<Conclusion>map(Conclusion.Checked::new).sorted(ORDER).toList(), Set.of());
+            return new Judgement(
+                    check(facts, off).stream()
+                            .<Conclusion>map(Conclusion.Checked::new)
+                            .sorted(ORDER)
+                            .toList(),
+                    Set.of());
         }
         Collection<? extends Fact> current = withLimitsFact(facts);
         if (!models.contains(FactModel.V1)) {
@@ -231,7 +246,8 @@ private final Set<String> ignored;
             session.setGlobal("advice", report);
             session.addEventListener(report);
             facts.forEach(session::insert);
-            session.fireAllRules(match -> !ignored.contains(String.valueOf(match.getRule().getMetaData().get("id"))));
+            session.fireAllRules(match -> !ignored.contains(
+                    String.valueOf(match.getRule().getMetaData().get("id"))));
         } finally {
             session.dispose();
         }
@@ -264,7 +280,8 @@ private final Set<String> ignored;
             case Line line ->
                 line.technology().ordinal() * 16
                         + line.need().map(need -> need.ordinal() + 1).orElse(0);
-            case Finding finding -> finding.about().ordinal(); default -> 0;
+            case Finding finding -> finding.about().ordinal();
+            default -> 0;
         };
     }
 

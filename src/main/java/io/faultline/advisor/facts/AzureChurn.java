@@ -6,4 +6,5 @@ package io.faultline.advisor.facts;
 public record AzureChurn(
         @Figure("Writes per VM") long vmBytesPerSecond,
         @Figure("VM count and writes specified") boolean certain,
-        @Figure("Limit at this frequency") long limitBytesPerSecond) implements DesignFact {}
+        @Figure("Limit at this frequency") long limitBytesPerSecond)
+        implements DesignFact {}

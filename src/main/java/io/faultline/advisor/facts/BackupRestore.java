@@ -7,5 +7,10 @@ public record BackupRestore(
         @Figure(value = "Data to restore", optional = true) long dataBytes,
         @Figure(value = "Restore time", optional = true) long restoreSeconds,
         @Figure(value = "Rate required", optional = true) long requiredBytesPerSecond,
-        @Figure(value = "Measured restore rate", optional = true) long rateBytesPerSecond,
-        @Figure(value = "Network of the restore hosts", optional = true) long networkBytesPerSecond) implements DesignFact {}
+
+        @Figure(value = "Measured restore rate", optional = true)
+        long rateBytesPerSecond,
+
+        @Figure(value = "Network of the restore hosts", optional = true)
+        long networkBytesPerSecond)
+        implements DesignFact {}

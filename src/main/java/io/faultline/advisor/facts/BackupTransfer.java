@@ -10,4 +10,7 @@ public record BackupTransfer(
         @Figure("Sized for") String basis,
         @Figure(value = "Change rate", optional = true) long changeBytesPerSecond,
         @Figure("All writes specified") boolean complete,
-        @Figure(value = "Required with headroom", optional = true) long requiredBitsPerSecond) implements DesignFact {}
+
+        @Figure(value = "Required with headroom", optional = true)
+        long requiredBitsPerSecond)
+        implements DesignFact {}

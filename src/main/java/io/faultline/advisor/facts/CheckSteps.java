@@ -1,7 +1,8 @@
 package io.faultline.advisor.facts;
 
-import java.util.function.Consumer;
 import io.faultline.advisor.Piece;
+import java.util.function.Consumer;
+
 /// The steps of one design rule. The first step whose condition holds is the result; without one the rule is silent.
 public final class CheckSteps {
 
@@ -15,7 +16,9 @@ public final class CheckSteps {
     }
 
     /// Makes the affected requirements Not met.
-    public CheckSteps failIf(boolean condition, String reason) { return failIf(condition, Remedy.NONE, reason); }
+    public CheckSteps failIf(boolean condition, String reason) {
+        return failIf(condition, Remedy.NONE, reason);
+    }
 
     /// Makes the remedy a required change, or the affected requirements Not met if it is not possible.
     public CheckSteps failIf(boolean condition, Remedy remedy, String reason) {
@@ -47,27 +50,43 @@ public final class CheckSteps {
         return step(condition, CheckOutcome.PASSED, Remedy.NONE, Piece.OTHER, evidence);
     }
 
-    public void fail(Remedy remedy, String reason) { failIf(true, remedy, reason); }
+    public void fail(Remedy remedy, String reason) {
+        failIf(true, remedy, reason);
+    }
 
-    public void fail(String reason) { failIf(true, reason); }
+    public void fail(String reason) {
+        failIf(true, reason);
+    }
 
-public void ask(Piece piece, String question) { askIf(true, piece, question); }
+    public void ask(Piece piece, String question) {
+        askIf(true, piece, question);
+    }
 
-public void propose(Remedy remedy, String question) { proposeIf(true, remedy, question); }
+    public void propose(Remedy remedy, String question) {
+        proposeIf(true, remedy, question);
+    }
 
-public void warn(String warning) { warnIf(true, warning); }
+    public void warn(String warning) {
+        warnIf(true, warning);
+    }
 
-public void skip(String subject) { skipIf(true, subject); }
+    public void skip(String subject) {
+        skipIf(true, subject);
+    }
 
-    public void pass(String evidence) { passIf(true, evidence); }
+    public void pass(String evidence) {
+        passIf(true, evidence);
+    }
 
     private CheckSteps step(boolean condition, CheckOutcome outcome, Remedy remedy, Piece piece, String text) {
         if (condition && !decided) {
             decided = true;
             String disabled = "Disabled rule " + firing.rule() + ": it would report this. ";
-            results.accept(firing.disabled()
-                    ? new RuleResult(firing, CheckOutcome.NOT_CHECKED, Remedy.NONE, Piece.OTHER, disabled + text)
-                    : new RuleResult(firing, outcome, remedy, piece, text));
+            results.accept(
+                    firing.disabled()
+                            ? new RuleResult(
+                                    firing, CheckOutcome.NOT_CHECKED, Remedy.NONE, Piece.OTHER, disabled + text)
+                            : new RuleResult(firing, outcome, remedy, piece, text));
         }
         return this;
     }

@@ -10,6 +10,10 @@ public record CpuCapacity(
         @Figure(value = "vCPUs", optional = true) long vcpus,
         @Figure("vCPUs specified (otherwise one per VM)") boolean vcpusStated,
         @Figure(value = "vCPUs per core", optional = true) double vcpusPerCore,
-        @Figure(value = "Cores busy at peak", optional = true) double busyCores,
+
+        @Figure(value = "Cores busy at peak", optional = true)
+        double busyCores,
+
         @Figure(value = "CPU load", optional = true) double loadPercent,
-        @Figure("CPU free") double freePercent) implements DesignFact {}
+        @Figure("CPU free") double freePercent)
+        implements DesignFact {}

@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Technology;
+
 /// The worst data loss of a requirement, and its RPO.
 ///
 /// Present for each requirement.
@@ -10,6 +11,12 @@ public record DataLossEstimate(
         @Figure("Expected data loss") long expectedSeconds,
         @Figure("RPO specified") boolean hasTarget,
         @Figure("RPO") long targetSeconds,
-        @Figure(value = "Replication frequency", optional = true) long frequencySeconds,
+
+        @Figure(value = "Replication frequency", optional = true)
+        long frequencySeconds,
+
         @Figure("Link and writes specified") boolean linkKnown,
-        @Figure("Data loss if an unspecified latency is high") long highLatencySeconds) implements DesignFact {}
+
+        @Figure("Data loss if an unspecified latency is high")
+        long highLatencySeconds)
+        implements DesignFact {}

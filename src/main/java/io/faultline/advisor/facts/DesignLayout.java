@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+
 /// How the hosts and the storage of a design are arranged.
 ///
 /// Present always.
@@ -14,6 +15,10 @@ public record DesignLayout(
         @Figure("Hosts form one cluster") Told oneCluster,
         @Figure("Shared storage available") Told sharedStorage,
         @Figure("Hosts from an inventory") boolean fromInventory,
-        @Figure(value = "VMs per host with one host down", optional = true) int vmsPerHost,
+
+        @Figure(value = "VMs per host with one host down", optional = true)
+        int vmsPerHost,
+
         @Figure("VMs placed on another host") long movedVms,
-        @Figure("Conflicting figures") String conflicts) implements DesignFact {}
+        @Figure("Conflicting figures") String conflicts)
+        implements DesignFact {}

@@ -3,6 +3,7 @@ package io.faultline.advisor.facts;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
+
 /// One need of one workload, and the technology that the design uses for it.
 ///
 /// Present for each requirement.
@@ -11,4 +12,5 @@ public record DesignRequirement(
         @Figure("Workload type") Workload.Kind kind,
         @Figure("Requirement") Need need,
         @Figure("Technology") Technology technology,
-        @Figure("Application replicates itself") boolean applicationReplicated) implements DesignFact {}
+        @Figure("Application replicates itself") boolean applicationReplicated)
+        implements DesignFact {}

@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Technology;
+
 /// The worst downtime of a requirement, and its RTO.
 ///
 /// Present for each requirement.
@@ -11,5 +12,10 @@ public record DowntimeEstimate(
         @Figure("RTO specified") boolean hasTarget,
         @Figure("RTO") long targetSeconds,
         @Figure("VMs restart") boolean restartsVms,
-        @Figure(value = "VMs that each host starts", optional = true) int vmsPerHost,
-        @Figure("Downtime if an unspecified latency is high") long highLatencySeconds) implements DesignFact {}
+
+        @Figure(value = "VMs that each host starts", optional = true)
+        int vmsPerHost,
+
+        @Figure("Downtime if an unspecified latency is high")
+        long highLatencySeconds)
+        implements DesignFact {}

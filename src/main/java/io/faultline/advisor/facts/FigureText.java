@@ -1,23 +1,24 @@
 package io.faultline.advisor.facts;
 
-import io.faultline.advisor.Sizes;
-import java.util.ArrayList;
-import java.math.BigDecimal;
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Matcher;
 import io.faultline.advisor.Need;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
-import java.lang.reflect.RecordComponent;
-import java.math.RoundingMode;
+import io.faultline.advisor.Sizes;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
 import io.faultline.units.Units;
+import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /// Formats the figures of facts with their units, for messages and traces.
 final class FigureText {
 
@@ -57,7 +58,8 @@ final class FigureText {
                 Object value = read(component, fact);
                 String text = format(name, value);
                 boolean empty = text.isEmpty() || (value instanceof Number number && number.doubleValue() == 0);
-                lines.add(figure.value() + ": " + (figure.optional() && empty ? "not specified" : text.isEmpty() ? "none" : text));
+                lines.add(figure.value() + ": "
+                        + (figure.optional() && empty ? "not specified" : text.isEmpty() ? "none" : text));
             }
         });
         return lines;
@@ -94,6 +96,9 @@ final class FigureText {
     private static String decimal(double value, int places) {
         BigDecimal exact = BigDecimal.valueOf(value);
         BigDecimal rounded = exact.setScale(places, RoundingMode.HALF_UP).stripTrailingZeros();
-        return (rounded.scale() > 0 ? rounded : exact.setScale(3, RoundingMode.HALF_UP).stripTrailingZeros()).toPlainString();
+        return (rounded.scale() > 0
+                        ? rounded
+                        : exact.setScale(3, RoundingMode.HALF_UP).stripTrailingZeros())
+                .toPlainString();
     }
 }

@@ -7,4 +7,5 @@ public record HostDrain(
         @Figure(value = "Data to copy", optional = true) long copiedBytes,
         @Figure("All figures specified") boolean complete,
         @Figure(value = "Drain time", optional = true) long drainSeconds,
-        @Figure("Time permitted") long windowSeconds) implements DesignFact {}
+        @Figure("Time permitted") long windowSeconds)
+        implements DesignFact {}

@@ -10,4 +10,5 @@ public record InitialReplication(
         @Figure("All figures specified") boolean complete,
         @Figure("Time permitted") long windowSeconds,
         @Figure("Seeded or finished") boolean seeded,
-        @Figure("To Azure") boolean azure) implements DesignFact {}
+        @Figure("To Azure") boolean azure)
+        implements DesignFact {}

@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+
 /// The memory that remains for VMs in one situation, and the demand on it including growth.
 ///
 /// Present for each case that applies.
@@ -17,4 +18,5 @@ public record MemoryCapacity(
         @Figure("Host sizes specified") boolean hostsSized,
         @Figure("VM memory specified") boolean vmsSized,
         @Figure("Inventory lacks sizes") boolean incompleteInventory,
-        @Figure("Stated to be sufficient") Told statedSufficient) implements DesignFact {}
+        @Figure("Stated to be sufficient") Told statedSufficient)
+        implements DesignFact {}

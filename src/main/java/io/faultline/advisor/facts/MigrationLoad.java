@@ -7,7 +7,13 @@ public record MigrationLoad(
         @Figure("Host network") long networkBitsPerSecond,
         @Figure("Network specified") boolean networkStated,
         @Figure(value = "WAN link", optional = true) long wanBitsPerSecond,
-        @Figure(value = "Memory write rate", optional = true) long dirtyBytesPerSecond,
-        @Figure(value = "Required for one migration", optional = true) long singleBitsPerSecond,
+
+        @Figure(value = "Memory write rate", optional = true)
+        long dirtyBytesPerSecond,
+
+        @Figure(value = "Required for one migration", optional = true)
+        long singleBitsPerSecond,
+
         @Figure("Required for simultaneous migrations") long requiredBitsPerSecond,
-        @Figure("Speed of one TCP stream") long streamBitsPerSecond) implements DesignFact {}
+        @Figure("Speed of one TCP stream") long streamBitsPerSecond)
+        implements DesignFact {}

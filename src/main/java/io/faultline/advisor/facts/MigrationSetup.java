@@ -7,4 +7,5 @@ public record MigrationSetup(
         @Figure(value = "Authentication", optional = true) String authentication,
         @Figure("SMB performance option") boolean smb,
         @Figure("ReFS volumes") boolean refs,
-        @Figure("Dedicated migration network") boolean dedicatedNetwork) implements DesignFact {}
+        @Figure("Dedicated migration network") boolean dedicatedNetwork)
+        implements DesignFact {}

@@ -5,7 +5,10 @@ package io.faultline.advisor.facts;
 /// Present if the pool can be built.
 public record PoolCapacity(
         @Figure("Usable capacity") long usableBytes,
-        @Figure(value = "Capacity required", optional = true) long requiredBytes,
+
+        @Figure(value = "Capacity required", optional = true)
+        long requiredBytes,
+
         @Figure("Capacity free") double freePercent,
         @Figure("Drives specified") boolean drivesStated,
         @Figure("Inventory lacks sizes") boolean incompleteInventory,
@@ -14,4 +17,5 @@ public record PoolCapacity(
         @Figure("Volumes") int volumes,
         @Figure("Largest volume") long largestVolumeBytes,
         @Figure("Volume limit") int maximumVolumes,
-        @Figure("Volume size limit") long maximumVolumeBytes) implements DesignFact {}
+        @Figure("Volume size limit") long maximumVolumeBytes)
+        implements DesignFact {}

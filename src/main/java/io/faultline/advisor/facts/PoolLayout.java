@@ -10,9 +10,13 @@ public record PoolLayout(
         @Figure("Capacity drives per server") int capacityDrives,
         @Figure("Hard disks") boolean hardDisks,
         @Figure("Cache drives per server") int cacheDrives,
-        @Figure(value = "Cache memory per server", optional = true) long cacheMemoryBytes,
+
+        @Figure(value = "Cache memory per server", optional = true)
+        long cacheMemoryBytes,
+
         @Figure("Resiliency") String resiliency,
         @Figure("Fewest servers for this resiliency") int minimumServers,
         @Figure("Most servers for this resiliency") int maximumServers,
         @Figure("Nested resiliency") boolean nested,
-        @Figure("Server failures that volumes tolerate") int toleratedServers) implements DesignFact {}
+        @Figure("Server failures that volumes tolerate") int toleratedServers)
+        implements DesignFact {}

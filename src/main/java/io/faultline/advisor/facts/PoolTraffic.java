@@ -6,5 +6,9 @@ package io.faultline.advisor.facts;
 public record PoolTraffic(
         @Figure(value = "Peak writes", optional = true) long writeBytesPerSecond,
         @Figure("All writes specified") boolean complete,
-        @Figure(value = "Traffic per node and direction", optional = true) long requiredBitsPerSecond,
-        @Figure(value = "Storage network", optional = true) long networkBitsPerSecond) implements DesignFact {}
+
+        @Figure(value = "Traffic per node and direction", optional = true)
+        long requiredBitsPerSecond,
+
+        @Figure(value = "Storage network", optional = true) long networkBitsPerSecond)
+        implements DesignFact {}

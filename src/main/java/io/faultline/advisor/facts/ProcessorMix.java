@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+
 /// The processors between which VMs would live-migrate.
 ///
 /// Present always.
@@ -10,4 +11,5 @@ public record ProcessorMix(
         @Figure("Vendors") long vendors,
         @Figure("Unknown generations") long unknownGenerations,
         @Figure("Directions that lose features") long blockedDirections,
-        @Figure("Processor compatibility mode") Told compatibilityMode) implements DesignFact {}
+        @Figure("Processor compatibility mode") Told compatibilityMode)
+        implements DesignFact {}

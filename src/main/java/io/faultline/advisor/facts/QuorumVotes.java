@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+
 /// The votes of the cluster, and those that remain after a failure.
 ///
 /// Present with a cluster.
@@ -16,4 +17,5 @@ public record QuorumVotes(
         @Figure("Successive node failures tolerated") int successiveFailures,
         @Figure("Protects against a site failure") boolean protectsSite,
         @Figure("Voters") String members,
-        @Figure("Tolerance") String tolerance) implements DesignFact {}
+        @Figure("Tolerance") String tolerance)
+        implements DesignFact {}

@@ -9,4 +9,5 @@ public record ReplicationSetup(
         @Figure("To Azure") boolean azure,
         @Figure("Largest log as a share of its disks") double logPercent,
         @Figure("Bandwidth required") long requiredBitsPerSecond,
-        @Figure("Host network") long networkBitsPerSecond) implements DesignFact {}
+        @Figure("Host network") long networkBitsPerSecond)
+        implements DesignFact {}

@@ -5,7 +5,14 @@ package io.faultline.advisor.facts;
 /// Present with backup.
 public record RestoreHosts(
         @Figure("Restore hosts stated to be available") boolean arranged,
-        @Figure(value = "Memory at the second site", optional = true) long availableBytes,
+
+        @Figure(value = "Memory at the second site", optional = true)
+        long availableBytes,
+
         @Figure(value = "Memory required", optional = true) long requiredBytes,
-        @Figure(value = "Memory per host there", optional = true) long hostBytes,
-        @Figure("Largest VM") long largestVmBytes) implements DesignFact {}
+
+        @Figure(value = "Memory per host there", optional = true)
+        long hostBytes,
+
+        @Figure("Largest VM") long largestVmBytes)
+        implements DesignFact {}

@@ -1,36 +1,50 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Sentence;
 import java.util.List;
 import java.util.Optional;
-import io.faultline.advisor.Piece;
 import java.util.function.Predicate;
-import io.faultline.advisor.Sentence;
+
 /// What one design rule reported. The text is formatted on demand, because most designs are discarded unread.
 ///
 /// @param piece    what a question or a failure is about
 /// @param template the message, with `{name}` for the figures of the matched facts
-public record RuleResult(Firing firing, CheckOutcome outcome, Remedy remedy, Piece piece, String template) implements Sentence {
+public record RuleResult(Firing firing, CheckOutcome outcome, Remedy remedy, Piece piece, String template)
+        implements Sentence {
 
     /// One match of a design rule.
     ///
     /// @param disabled whether an exception is in force for the rule
-    public record Firing(String rule, String source, DesignTopic topic, Affects affects, List<DesignFact> facts, boolean disabled) {}
+    public record Firing(
+            String rule, String source, DesignTopic topic, Affects affects, List<DesignFact> facts, boolean disabled) {}
 
     @Override
-    public String text() { return FigureText.fill(template, firing.facts()); }
+    public String text() {
+        return FigureText.fill(template, firing.facts());
+    }
 
     @Override
-    public String rule() { return firing.rule(); }
+    public String rule() {
+        return firing.rule();
+    }
 
     @Override
-    public String source() { return firing.source(); }
+    public String source() {
+        return firing.source();
+    }
 
     @Override
-    public List<String> inputs() { return inputs(_ -> true); }
+    public List<String> inputs() {
+        return inputs(_ -> true);
+    }
 
     /// Returns the matched figures with the selected names, each with its label and unit.
     public List<String> inputs(Predicate<String> names) {
-        return firing.facts().stream().flatMap(fact -> FigureText.describe(fact, names).stream()).distinct().toList();
+        return firing.facts().stream()
+                .flatMap(fact -> FigureText.describe(fact, names).stream())
+                .distinct()
+                .toList();
     }
 
     /// Returns the first matched fact of a type.

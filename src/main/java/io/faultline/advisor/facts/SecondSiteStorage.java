@@ -4,6 +4,9 @@ package io.faultline.advisor.facts;
 ///
 /// Present if VMs are recovered there, except in a campus cluster.
 public record SecondSiteStorage(
-        @Figure(value = "Storage at the second site", optional = true) long availableBytes,
+        @Figure(value = "Storage at the second site", optional = true)
+        long availableBytes,
+
         @Figure(value = "Storage required", optional = true) long requiredBytes,
-        @Figure("Storage free") double freePercent) implements DesignFact {}
+        @Figure("Storage free") double freePercent)
+        implements DesignFact {}

@@ -4,5 +4,5 @@
 @NamedInterface("facts")
 package io.faultline.advisor.facts;
 
-import org.springframework.modulith.NamedInterface;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

@@ -15,7 +15,8 @@ final class ExemptionText {
     static List<RuleExemption> read(YamlNode root) {
         List<YamlNode> entries = root.optional("off").map(YamlNode::list).orElse(List.of());
         if (entries.size() > MOST_ENTRIES) {
-            root.required("off").report("off has " + entries.size() + " entries.", "List at most " + MOST_ENTRIES + " rules.");
+            root.required("off")
+                    .report("off has " + entries.size() + " entries.", "List at most " + MOST_ENTRIES + " rules.");
         }
         return entries.stream().map(ExemptionText::entry).toList();
     }

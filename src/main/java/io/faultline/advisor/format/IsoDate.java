@@ -15,7 +15,9 @@ public final class IsoDate {
     /// Returns the date; empty if the text is not a calendar date with a four-digit year.
     public static Optional<LocalDate> parse(String text) {
         try {
-            return Optional.of(text.strip()).filter(date -> date.matches("\\d{4}-.*")).map(LocalDate::parse);
+            return Optional.of(text.strip())
+                    .filter(date -> date.matches("\\d{4}-.*"))
+                    .map(LocalDate::parse);
         } catch (DateTimeParseException invalid) {
             return Optional.empty();
         }

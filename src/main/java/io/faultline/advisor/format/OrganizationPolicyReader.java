@@ -19,8 +19,16 @@ public final class OrganizationPolicyReader {
     public record PolicyFile(OrganizationPolicy policy, List<RuleExemption> exemptions) {}
 
     static final String FORMAT = "faultline/policy/1";
-    static final List<String> KEYS = List.of("name", "spareHosts", "headroomPercent", "vcpusPerCore",
-            "allowCloudServices", "oldestWindows", "requireSupportedWindows", "witnessTypes", "resiliencyTypes");
+    static final List<String> KEYS = List.of(
+            "name",
+            "spareHosts",
+            "headroomPercent",
+            "vcpusPerCore",
+            "allowCloudServices",
+            "oldestWindows",
+            "requireSupportedWindows",
+            "witnessTypes",
+            "resiliencyTypes");
 
     private static final Pattern SPARE_HOSTS = Pattern.compile("(?:[Nn] ?\\+ ?)?([1-8])");
     private static final Pattern PERCENT = Pattern.compile("([1-8]?\\d|90) ?%?");
@@ -35,18 +43,21 @@ public final class OrganizationPolicyReader {
         return Yaml.read(file, text, root -> {
             YamlNode format = root.required("format");
             if (!format.text().equals(FORMAT) && format.isText()) {
-                format.report("The format '" + format.text() + "' is not that of a policy.",
+                format.report(
+                        "The format '" + format.text() + "' is not that of a policy.",
                         "Use a file with format: " + FORMAT + ".");
                 root.check(); // every key of another kind of file would be an error too
             }
-            root.onlyKeys(Stream.concat(KEYS.stream(), Stream.of("format", "off")).toList());
+            root.onlyKeys(
+                    Stream.concat(KEYS.stream(), Stream.of("format", "off")).toList());
             return new PolicyFile(values(root), ExemptionText.read(root));
         });
     }
 
     static OrganizationPolicy section(YamlNode node) {
         if (!node.isMap()) {
-            node.report("policy must contain the policy's values.",
+            node.report(
+                    "policy must contain the policy's values.",
                     "Write policy: { spareHosts: 2 }, or pass a policy file with --policy.");
             return OrganizationPolicy.NONE;
         }
@@ -55,15 +66,23 @@ public final class OrganizationPolicyReader {
 
     private static OrganizationPolicy values(YamlNode node) {
         return new OrganizationPolicy(
-                node.optional("name").map(YamlNode::text).orElse("").replaceAll("\\s+", " ").strip(),
+                node.optional("name")
+                        .map(YamlNode::text)
+                        .orElse("")
+                        .replaceAll("\\s+", " ")
+                        .strip(),
                 limit(node, "spareHosts").flatMap(OrganizationPolicyReader::spareHosts),
                 limit(node, "headroomPercent").flatMap(OrganizationPolicyReader::headroomPercent),
                 limit(node, "vcpusPerCore").flatMap(OrganizationPolicyReader::vcpusPerCore),
                 limit(node, "allowCloudServices").map(YamlNode::bool).orElse(true),
                 limit(node, "oldestWindows").map(ScenarioReader::windows),
                 limit(node, "requireSupportedWindows").map(YamlNode::bool).orElse(false),
-                limit(node, "witnessTypes").map(types -> allowed(types, Witness.Kind.class)).orElse(List.of()),
-                limit(node, "resiliencyTypes").map(types -> allowed(types, Resiliency.class)).orElse(List.of()));
+                limit(node, "witnessTypes")
+                        .map(types -> allowed(types, Witness.Kind.class))
+                        .orElse(List.of()),
+                limit(node, "resiliencyTypes")
+                        .map(types -> allowed(types, Resiliency.class))
+                        .orElse(List.of()));
     }
 
     /// A key without a value is an error, because skipping it would silently drop a limit.
@@ -77,12 +96,14 @@ public final class OrganizationPolicyReader {
 
     /// Reads `2` or `N+2`; anything else is reported on the node.
     public static Optional<Integer> spareHosts(YamlNode node) {
-        return orReport(node, number(node, SPARE_HOSTS).map(Integer::valueOf), "Use 1 to 8 spare hosts, such as 2 or N+2.");
+        return orReport(
+                node, number(node, SPARE_HOSTS).map(Integer::valueOf), "Use 1 to 8 spare hosts, such as 2 or N+2.");
     }
 
     /// Reads `20` or `20%`; anything else is reported on the node.
     public static Optional<Integer> headroomPercent(YamlNode node) {
-        return orReport(node, number(node, PERCENT).map(Integer::valueOf), "Use a whole percentage from 0 to 90, such as 20%.");
+        return orReport(
+                node, number(node, PERCENT).map(Integer::valueOf), "Use a whole percentage from 0 to 90, such as 20%.");
     }
 
     /// Reads `4`, `2.5` or `4:1`; anything else is reported on the node.
@@ -107,6 +128,7 @@ public final class OrganizationPolicyReader {
     }
 
     private static <E extends Enum<E>> List<E> allowed(YamlNode node, Class<E> type) {
-        return (node.isText() ? List.of(node) : node.list()).stream().map(item -> item.oneOf(type)).toList();
+        return (node.isText() ? List.of(node) : node.list())
+                .stream().map(item -> item.oneOf(type)).toList();
     }
 }

@@ -72,14 +72,16 @@ public final class ScenarioReader {
         Stream<YamlNode> owners = Stream.concat(
                 root.optional("have").stream(),
                 root.optional("workloads").stream().flatMap(all -> all.list().stream()));
-        return owners.flatMap(owner -> Stream.of("writes", "memoryWrites", "averageWrites", "restoreRate").flatMap(key -> owner.optional(key).stream()))
+        return owners.flatMap(owner -> Stream.of("writes", "memoryWrites", "averageWrites", "restoreRate")
+                        .flatMap(key -> owner.optional(key).stream()))
                 .filter(rate -> rate.text().strip().endsWith("b/s"))
                 .map(rate -> Problem.at(
                                 file,
                                 rate.line(),
                                 rate.text(),
                                 rate.path() + " '" + rate.text() + "' is read as "
-                                        + Units.byteRate(FieldType.WRITE_RATE.reader().apply(rate)) + ": bytes, not bits.")
+                                        + Units.byteRate(
+                                                FieldType.WRITE_RATE.reader().apply(rate)) + ": bytes, not bits.")
                         .maybe("If the value is in bits, divide it by 8. For bytes, use a capital B."));
     }
 

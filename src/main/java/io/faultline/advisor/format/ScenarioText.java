@@ -37,9 +37,11 @@ public final class ScenarioText {
                     scenario.workloads().stream().map(WorkloadText::write).toList());
         }
         if (!scenario.policy().equals(OrganizationPolicy.NONE)) {
-            written.section("policy", PolicyText.values(scenario.policy()).entrySet().stream()
-                    .map(value -> "  " + value.getKey() + ": " + value.getValue())
-                    .toList());
+            written.section(
+                    "policy",
+                    PolicyText.values(scenario.policy()).entrySet().stream()
+                            .map(value -> "  " + value.getKey() + ": " + value.getValue())
+                            .toList());
         }
         written.text.append(ExemptionText.write(scenario.exemptions()));
         return written.text.toString();

@@ -61,7 +61,9 @@ final class CardText {
     private static String link(String file, String text, String rule) {
         Matcher link = LINK.matcher(text);
         if (!link.find()) {
- if (rule.contains("@fact(\"" + RuleCard.INTERNAL_SOURCE)) { return text.replaceAll("\\s+", " "); }
+            if (rule.contains("@fact(\"" + RuleCard.INTERNAL_SOURCE)) {
+                return text.replaceAll("\\s+", " ");
+            }
             throw missing(file, "a public https link under '## Source'");
         }
         return link.group();

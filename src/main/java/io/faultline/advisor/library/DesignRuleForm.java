@@ -1,9 +1,10 @@
 package io.faultline.advisor.library;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /// Rejects design rules that would compile but never be heard, since that would approve what they forbid.
 final class DesignRuleForm {
 
@@ -22,16 +23,26 @@ final class DesignRuleForm {
         String code = RuleText.withoutWords(file.rule());
         Matcher older = OLDER_FACT.matcher(code);
         if (older.find()) {
-            throw ProblemException.of(Problem.at(file.path(), RuleText.line(code, older.start()), older.group(), "A design rule cannot match a scenario fact.")
+            throw ProblemException.of(Problem.at(
+                            file.path(),
+                            RuleText.line(code, older.start()),
+                            older.group(),
+                            "A design rule cannot match a scenario fact.")
                     .maybe("Use only the facts in io.faultline.advisor.facts; rules/design-rules.md lists them."));
         }
         if (!code.contains("advice.check")) {
-            throw ProblemException.of(Problem.at(file.path(), RuleText.line(code, RuleText.then(code)), "", "A rule on design facts must report with advice.check.")
+            throw ProblemException.of(Problem.at(
+                            file.path(),
+                            RuleText.line(code, RuleText.then(code)),
+                            "",
+                            "A rule on design facts must report with advice.check.")
                     .maybe("See rules/design-rules.md for an example."));
         }
         if (!supported) {
-            throw ProblemException.of(Problem.at(file.path(), 0, file.id(), "A complete library with design rules needs fact model 4.")
-                    .maybe("Set factModel to 4 in library.yaml and copy the shipped design rules into the folder, or remove index.txt."));
+            throw ProblemException.of(
+                    Problem.at(file.path(), 0, file.id(), "A complete library with design rules needs fact model 4.")
+                            .maybe(
+                                    "Set factModel to 4 in library.yaml and copy the shipped design rules into the folder, or remove index.txt."));
         }
     }
 }

@@ -50,8 +50,12 @@ public record RuleFile(String path, String rule, RuleCard card, String suite) {
     }
 
     /// Returns whether the rule judges the facts of a design.
-    public boolean isDesignRule() { return rule.contains("io.faultline.advisor.facts."); }
+    public boolean isDesignRule() {
+        return rule.contains("io.faultline.advisor.facts.");
+    }
 
     /// Returns whether design rules decide this rule's subject, so that assessments ignore it.
-    public boolean isSuperseded() { return rule.contains("@supersededBy("); }
+    public boolean isSuperseded() {
+        return rule.contains("@supersededBy(");
+    }
 }

@@ -32,9 +32,15 @@ public final class RuleLibrary {
     private final Map<String, FactModel> declaredModels;
     private final ProductLimits limits;
     private final String revision;
-private final Optional<RuleLibrary> designRuleSource;
+    private final Optional<RuleLibrary> designRuleSource;
 
-    private RuleLibrary(Map<String, RuleFile> rules, Map<String, FactModel> declaredModels, ProductLimits limits, Optional<RuleLibrary> designRuleSource) { this.limits = limits; this.designRuleSource = designRuleSource;
+    private RuleLibrary(
+            Map<String, RuleFile> rules,
+            Map<String, FactModel> declaredModels,
+            ProductLimits limits,
+            Optional<RuleLibrary> designRuleSource) {
+        this.limits = limits;
+        this.designRuleSource = designRuleSource;
         this.rules = Collections.unmodifiableMap(rules);
         this.declaredModels = Collections.unmodifiableMap(new TreeMap<>(declaredModels));
         List<String> parts =
@@ -83,8 +89,8 @@ private final Optional<RuleLibrary> designRuleSource;
             own.keySet().forEach(id -> models.put(id, model));
         }
         boolean hasDesignRules = !standsAlone || models.containsValue(FactModel.V4);
-own.values().forEach(rule -> DesignRuleForm.validate(rule, hasDesignRules));
-return new RuleLibrary(all, models, limits, hasDesignRules ? Optional.empty() : Optional.of(shipped()));
+        own.values().forEach(rule -> DesignRuleForm.validate(rule, hasDesignRules));
+        return new RuleLibrary(all, models, limits, hasDesignRules ? Optional.empty() : Optional.of(shipped()));
     }
 
     /// `topic/name` of every rule that lies in a folder, sorted.
@@ -115,18 +121,30 @@ return new RuleLibrary(all, models, limits, hasDesignRules ? Optional.empty() : 
     }
 
     public Optional<RuleCard> card(String id) {
-        return find(id).map(RuleFile::card); }
+        return find(id).map(RuleFile::card);
+    }
 
     /// Returns a rule of this library, or a shipped design rule that it inherits.
     public Optional<RuleFile> find(String id) {
-        return Optional.ofNullable(rules.get(id)).or(() -> designRuleSource.flatMap(shipped -> shipped.find(id)).filter(RuleFile::isDesignRule));
+        return Optional.ofNullable(rules.get(id))
+                .or(() -> designRuleSource.flatMap(shipped -> shipped.find(id)).filter(RuleFile::isDesignRule));
     }
 
     /// Returns every ID that an exception can name.
-public List<String> ids() { return Stream.concat(rules.keySet().stream(), designRuleSource.stream().flatMap(shipped -> shipped.rules().stream()).filter(RuleFile::isDesignRule).map(RuleFile::id)).toList(); }
+    public List<String> ids() {
+        return Stream.concat(
+                        rules.keySet().stream(),
+                        designRuleSource.stream()
+                                .flatMap(shipped -> shipped.rules().stream())
+                                .filter(RuleFile::isDesignRule)
+                                .map(RuleFile::id))
+                .toList();
+    }
 
-/// Returns whether this is a complete library of an older fact model, whose designs the shipped rules judge.
-    public boolean inheritsDesignRules() { return designRuleSource.isPresent(); }
+    /// Returns whether this is a complete library of an older fact model, whose designs the shipped rules judge.
+    public boolean inheritsDesignRules() {
+        return designRuleSource.isPresent();
+    }
 
     /// Changes when any rule, limit or declared fact model does: a short hash of them all.
     public String revision() {

@@ -45,7 +45,9 @@ public record RuleSuite(String rule, List<Case> cases) {
             root.onlyKeys("rule", "reports", "silent");
             List<Case> cases = Stream.concat(
                             root.required("reports").list().stream().map(node -> read(node, true)),
-                            root.optional("silent").stream().flatMap(silent -> silent.list().stream()).map(node -> read(node, false)))
+                            root.optional("silent").stream()
+                                    .flatMap(silent -> silent.list().stream())
+                                    .map(node -> read(node, false)))
                     .toList();
             return new RuleSuite(root.required("rule").text(), cases);
         });
@@ -103,10 +105,15 @@ public record RuleSuite(String rule, List<Case> cases) {
     }
 
     private static List<String> states(List<Conclusion> said) {
-        return said.stream().flatMap(conclusion -> switch (conclusion) {
- case Conclusion.Needs needs -> Stream.of(needs.prerequisite().state());
- case Conclusion.Checked checked -> Stream.of(checked.sentence().outcome().title().toLowerCase(Locale.ROOT));
- default -> Stream.<String>empty(); }).toList();
+        return said.stream()
+                .flatMap(conclusion -> switch (conclusion) {
+                    case Conclusion.Needs needs ->
+                        Stream.of(needs.prerequisite().state());
+                    case Conclusion.Checked checked ->
+                        Stream.of(checked.sentence().outcome().title().toLowerCase(Locale.ROOT));
+                    default -> Stream.<String>empty();
+                })
+                .toList();
     }
 
     private static Case read(YamlNode node, boolean reports) {

@@ -1,13 +1,13 @@
 package io.faultline.advisor.library;
 
-import java.util.stream.Collectors;
-import java.util.regex.MatchResult;
-import java.util.Set;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The text of a rule, looked at without understanding it.
 public final class RuleText {
@@ -16,8 +16,8 @@ public final class RuleText {
     private static final Pattern FIGURE = Pattern.compile("(?<![\\w.])\\d+(?![\\w.])");
     private static final Pattern VERSION = Pattern.compile("\"(20\\d\\d(?:R2)?)\"");
     private static final Pattern NAME = Pattern.compile("(?<![$\\w])\\w+");
-private static final Pattern PLACEHOLDER = Pattern.compile("(?<=\\{)\\w+");
-private static final Pattern THEN = Pattern.compile("(?m)^then\\s*$");
+    private static final Pattern PLACEHOLDER = Pattern.compile("(?<=\\{)\\w+");
+    private static final Pattern THEN = Pattern.compile("(?m)^then\\s*$");
     private static final Pattern WHEN = Pattern.compile("(?m)^when\\s*$");
 
     /// A number, and where it begins.
@@ -31,12 +31,17 @@ private static final Pattern THEN = Pattern.compile("(?m)^then\\s*$");
     }
 
     /// Returns the identifiers in the code of a rule, and the placeholders in its messages.
-public static Set<String> names(String text) {
- String body = text.substring(when(text));
- return Stream.concat(NAME.matcher(withoutWords(body)).results(), PLACEHOLDER.matcher(body).results()).map(MatchResult::group)
-   .map(name -> name.equals("olderThan") ? "version" : name).collect(Collectors.toSet()); }
+    public static Set<String> names(String text) {
+        String body = text.substring(when(text));
+        return Stream.concat(
+                        NAME.matcher(withoutWords(body)).results(),
+                        PLACEHOLDER.matcher(body).results())
+                .map(MatchResult::group)
+                .map(name -> name.equals("olderThan") ? "version" : name)
+                .collect(Collectors.toSet());
+    }
 
-public static int when(String text) {
+    public static int when(String text) {
         return place(WHEN, text, 0);
     }
 

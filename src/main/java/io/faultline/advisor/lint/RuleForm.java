@@ -35,7 +35,9 @@ public final class RuleForm {
     public static List<RuleFinding> check(RuleFile file, Facts facts) {
         RuleForm form = new RuleForm(file);
         form.rule();
-        if (!file.card().fact().startsWith(RuleCard.INTERNAL_SOURCE)) { form.source(facts); }
+        if (!file.card().fact().startsWith(RuleCard.INTERNAL_SOURCE)) {
+            form.source(facts);
+        }
         return form.findings;
     }
 

@@ -115,7 +115,12 @@ public final class RuleLint {
                                     "The test suite is for '" + suite.rule() + "', but the rule is " + file.id() + ".")
                             .maybe("Correct the 'rule' key in the test suite."));
         }
-        if (suite.cases().stream().map(one -> one.reports() + (file.isDesignRule() ? one.state().orElse("") : "")).distinct().count() < 2) {
+        if (suite.cases().stream()
+                        .map(one -> one.reports()
+                                + (file.isDesignRule() ? one.state().orElse("") : ""))
+                        .distinct()
+                        .count()
+                < 2) {
             add(
                     "R040",
                     Problem.at(

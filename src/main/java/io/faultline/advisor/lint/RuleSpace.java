@@ -1,6 +1,5 @@
 package io.faultline.advisor.lint;
 
-import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Finding.About;
@@ -15,6 +14,7 @@ import io.faultline.advisor.drools.DesignChoice;
 import io.faultline.advisor.drools.FactModel;
 import io.faultline.advisor.drools.FactText;
 import io.faultline.advisor.drools.RuleBase;
+import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleFinding;
@@ -161,7 +161,8 @@ public final class RuleSpace {
     /// and the shipped limits, so they may miss a rule of another library that does report in its suite.
     private void idle() {
         RuleBase base = advisor.compiled();
-        boolean drawnForLibrary = model.compareTo(FactModel.V3) >= 0 && base.limits().hasShippedValues();
+        boolean drawnForLibrary =
+                model.compareTo(FactModel.V3) >= 0 && base.limits().hasShippedValues();
         for (RuleFile file : advisor.library().rules()) {
             if (spoke.contains(file.id())) {
                 continue;
@@ -170,7 +171,9 @@ public final class RuleSpace {
             boolean aboutFabric = suite.cases().stream()
                     .filter(one -> one.scenario().isEmpty()
                             && (one.facts().stream().allMatch(FactText::isOfFabric)
-                                    || one.facts().stream().anyMatch(fact -> fact instanceof DesignChoice || fact instanceof DesignFact)))
+                                    || one.facts().stream()
+                                            .anyMatch(fact ->
+                                                    fact instanceof DesignChoice || fact instanceof DesignFact)))
                     .flatMap(one -> base.judge(one.facts(), Set.of()).conclusions().stream())
                     .map(Conclusion::rule)
                     .anyMatch(file.id()::equals);

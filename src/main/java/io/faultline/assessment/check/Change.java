@@ -1,8 +1,5 @@
 package io.faultline.assessment.check;
 
-import io.faultline.advisor.facts.CheckOutcome;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.ActualEnvironment.FailoverRestriction;
 import io.faultline.advisor.Holdings;
@@ -10,9 +7,12 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Workload;
+import io.faultline.advisor.facts.CheckOutcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Something to buy or configure for a design, with the scenario values that result.
 ///
@@ -21,7 +21,12 @@ import java.util.List;
 /// @param topic               a later change with the same topic replaces this one
 /// @param replicatedWorkloads indexes of the workloads that get `applicationReplication: yes`
 public record Change(
-        Piece piece, String text, List<Check> causes, String topic, Holdings values, List<Integer> replicatedWorkloads) {
+        Piece piece,
+        String text,
+        List<Check> causes,
+        String topic,
+        Holdings values,
+        List<Integer> replicatedWorkloads) {
 
     /// Changes no value, but where the VMs of an inventory run.
     public static final Change FREE_HOST = new Change(
@@ -51,7 +56,9 @@ public record Change(
 
     /// Returns the failures that it resolves; empty if it only settles a question.
     public String reason() {
-        return Check.select(causes.stream(), CheckOutcome.FAILED).stream().map(Check::text).collect(Collectors.joining(" "));
+        return Check.select(causes.stream(), CheckOutcome.FAILED).stream()
+                .map(Check::text)
+                .collect(Collectors.joining(" "));
     }
 
     /// Returns this change in place of an earlier one on the same topic, which keeps its causes and its other values.
@@ -59,7 +66,12 @@ public record Change(
         return new Change(
                 piece,
                 text,
-                Stream.concat(earlier.causes.stream(), causes.stream().filter(cause -> earlier.causes.stream().noneMatch(known -> known.rule().equals(cause.rule())))).toList(),
+                Stream.concat(
+                                earlier.causes.stream(),
+                                causes.stream()
+                                        .filter(cause -> earlier.causes.stream()
+                                                .noneMatch(known -> known.rule().equals(cause.rule()))))
+                        .toList(),
                 topic,
                 earlier.values.overriddenBy(values),
                 replicatedWorkloads);

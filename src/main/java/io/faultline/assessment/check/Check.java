@@ -1,13 +1,14 @@
 package io.faultline.assessment.check;
 
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Sentence;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import java.util.HashSet;
 import java.util.List;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.Sentence;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /// What one rule or one simulation reported about a design.
 ///
 /// @param piece  what the check is about
@@ -15,7 +16,15 @@ import java.util.stream.Stream;
 /// @param rule   the ID of the rule; empty if a simulation decided or no rule reported
 /// @param inputs the values that the rule compared, each with its label
 /// @param source a link, or the name of an internal document; may be empty
-public record Check(CheckOutcome result, DesignTopic topic, Piece piece, String text, String rule, List<String> inputs, String source) implements Sentence {
+public record Check(
+        CheckOutcome result,
+        DesignTopic topic,
+        Piece piece,
+        String text,
+        String rule,
+        List<String> inputs,
+        String source)
+        implements Sentence {
 
     /// Returns the result of a simulation, or the statement that no rule reported.
     public static Check withoutRule(CheckOutcome result, DesignTopic topic, String text) {
@@ -29,8 +38,11 @@ public record Check(CheckOutcome result, DesignTopic topic, Piece piece, String 
     /// Returns the checks with an outcome, without those that repeat an earlier text.
     public static List<Check> select(Stream<Check> checks, CheckOutcome outcome) {
         Set<String> seen = new HashSet<>();
-        return checks.filter(check -> check.result == outcome && seen.add(check.text)).toList();
+        return checks.filter(check -> check.result == outcome && seen.add(check.text))
+                .toList();
     }
 
-    Check withText(String other) { return new Check(result, topic, piece, other, rule, inputs, source); }
+    Check withText(String other) {
+        return new Check(result, topic, piece, other, rule, inputs, source);
+    }
 }

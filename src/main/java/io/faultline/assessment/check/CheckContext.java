@@ -1,25 +1,25 @@
 package io.faultline.assessment.check;
 
 import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
-import io.faultline.design.DesignVm;
 import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
-import io.faultline.design.GroupFigure;
-import io.faultline.advisor.OrganizationPolicy;
-import io.faultline.design.StorageLayout;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.VM_COUNT;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.design.DesignValues;
+import io.faultline.design.DesignVm;
+import io.faultline.design.GroupFigure;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.Origin;
+import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.design.VmGroup;
 import java.util.ArrayList;
@@ -30,15 +30,11 @@ import java.util.function.Predicate;
 /// The design under review, with its requirements and the limits that it is calculated with.
 public final class CheckContext {
 
-    
-
     public final InfrastructureDesign design;
     public final DesignValues values;
     public final Topology topology;
     public final ProductLimits limits;
     public final List<Requirement> requirements = new ArrayList<>();
-
-    
 
     public CheckContext(InfrastructureDesign design, ProductLimits limits) {
         this.design = design;
@@ -59,18 +55,6 @@ public final class CheckContext {
         return requirements.stream().anyMatch(scope);
     }
 
-
-
-
-
-
-
-
-
-
-
-
-
     public <T> T limit(ProductLimit<T> limit) {
         return limits.get(limit);
     }
@@ -86,45 +70,72 @@ public final class CheckContext {
     }
 
     /// Returns the same architecture after one more change.
-public CheckContext after(Change change) { return new CheckContext(rebuild(Change.applyAll(design.scenario(), List.of(change))), limits); }
+    public CheckContext after(Change change) {
+        return new CheckContext(rebuild(Change.applyAll(design.scenario(), List.of(change))), limits);
+    }
 
-private InfrastructureDesign rebuild(Scenario changed) {
+    private InfrastructureDesign rebuild(Scenario changed) {
         return InfrastructureDesign.build(values.given(), changed, design.architecture(), limits);
     }
 
-    public OrganizationPolicy policy() { return design.scenario().policy(); }
+    public OrganizationPolicy policy() {
+        return design.scenario().policy();
+    }
 
-    public boolean isPooled() { return topology.storage() == StorageLayout.Kind.POOL; }
+    public boolean isPooled() {
+        return topology.storage() == StorageLayout.Kind.POOL;
+    }
 
     /// Returns a stated size or rate; 0 if it is not stated.
-    public long stated(ScenarioField<Long> field) { return values.stated().get(field).orElse(0L); }
+    public long stated(ScenarioField<Long> field) {
+        return values.stated().get(field).orElse(0L);
+    }
 
     /// Returns how many hosts may be down at once: as the policy says, or one if a requirement needs a spare host.
-    public int spareHosts() { return policy().spareHosts().orElse(any(Requirement::needsSpareHost) ? 1 : 0); }
+    public int spareHosts() {
+        return policy().spareHosts().orElse(any(Requirement::needsSpareHost) ? 1 : 0);
+    }
 
     /// Returns an amount after the stated growth, rounded up.
     public long grown(long amount) {
-        return amount + (long) Math.ceil((double) amount * values.stated().get(GROWTH_PERCENT).orElse(0) / 100);
+        return amount
+                + (long) Math.ceil(
+                        (double) amount * values.stated().get(GROWTH_PERCENT).orElse(0) / 100);
     }
 
     /// Returns the size of the disks of some groups; 0 if it is not known.
     public long diskBytes(Predicate<VmGroup> selected) {
-        if (design.groups().stream().allMatch(selected)) { return stated(VM_STORAGE); }
+        if (design.groups().stream().allMatch(selected)) {
+            return stated(VM_STORAGE);
+        }
         return design.hasActualVms() && values.isStated(VM_STORAGE)
-                ? design.vms().stream().filter(vm -> selected.test(design.group(vm))).mapToLong(DesignVm::diskBytes).sum() : 0;
+                ? design.vms().stream()
+                        .filter(vm -> selected.test(design.group(vm)))
+                        .mapToLong(DesignVm::diskBytes)
+                        .sum()
+                : 0;
     }
 
     /// Returns the sustained write rate of some groups: the stated average of all VMs, or their own peak if that is
     /// lower or no average is stated.
     public GroupFigure.Total sustainedWrites(Predicate<VmGroup> selected) {
         GroupFigure.Total peak = design.writes(selected);
-        return !values.isStated(AVERAGE_WRITES) || (peak.complete() && peak.amount() < stated(AVERAGE_WRITES) && !design.groups().stream().allMatch(selected))
-                ? peak : new GroupFigure.Total(stated(AVERAGE_WRITES), true);
+        return !values.isStated(AVERAGE_WRITES)
+                        || (peak.complete()
+                                && peak.amount() < stated(AVERAGE_WRITES)
+                                && !design.groups().stream().allMatch(selected))
+                ? peak
+                : new GroupFigure.Total(stated(AVERAGE_WRITES), true);
     }
 
     /// Returns the number of VMs in some groups as far as it is stated.
     public int statedVms(Predicate<VmGroup> selected) {
-        return values.isStated(VM_COUNT) && design.groups().stream().allMatch(selected) ? design.vms().size()
-                : design.groups().stream().filter(selected).filter(VmGroup::countStated).mapToInt(VmGroup::vmCount).sum();
+        return values.isStated(VM_COUNT) && design.groups().stream().allMatch(selected)
+                ? design.vms().size()
+                : design.groups().stream()
+                        .filter(selected)
+                        .filter(VmGroup::countStated)
+                        .mapToInt(VmGroup::vmCount)
+                        .sum();
     }
 }

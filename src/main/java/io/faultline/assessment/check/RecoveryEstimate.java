@@ -22,7 +22,8 @@ public record RecoveryEstimate(Duration rpo, List<Part> phases) {
         AZURE_PROVISIONING("VM creation in Azure"),
         BACKUP_RESTORE("restore"),
         APPLICATION_FAILOVER("application failover"),
-        VM_BOOT("VM boot"), VM_START_QUEUE("start of further VMs");
+        VM_BOOT("VM boot"),
+        VM_START_QUEUE("start of further VMs");
 
         private final String title;
 
@@ -54,5 +55,12 @@ public record RecoveryEstimate(Duration rpo, List<Part> phases) {
                 && demand.rto().holds(target -> rto().compareTo(target) <= 0) != Told.NO;
     }
 
-public boolean restartsVms() { for (Part part : phases) { if (part.phase() == Phase.VM_BOOT) { return true; } } return false; }
+    public boolean restartsVms() {
+        for (Part part : phases) {
+            if (part.phase() == Phase.VM_BOOT) {
+                return true;
+            }
+        }
+        return false;
+    }
 }

@@ -1,12 +1,11 @@
 package io.faultline.assessment.check;
 
-import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
-import static io.faultline.advisor.ScenarioField.RESTORE_RATE;
-import io.faultline.design.VmGroup;
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
+import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
 import static io.faultline.advisor.ScenarioField.DECISION;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
+import static io.faultline.advisor.ScenarioField.RESTORE_RATE;
 import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
@@ -24,6 +23,7 @@ import io.faultline.assessment.check.RecoveryEstimate.Part;
 import io.faultline.assessment.check.RecoveryEstimate.Phase;
 import io.faultline.design.DesignValues;
 import io.faultline.design.ReplicaTarget;
+import io.faultline.design.VmGroup;
 import io.faultline.fabric.cluster.ClusterSettings;
 import io.faultline.fabric.cluster.Route;
 import java.time.Duration;
@@ -39,12 +39,14 @@ public final class RecoveryEstimator {
     private final DesignValues values;
     private final Map<ReplicaTarget, ReplicationLink> links = new EnumMap<>(ReplicaTarget.class);
     private final long replicatedWrites;
-private final long backupBytes;
-private final VmStarts starts;
+    private final long backupBytes;
+    private final VmStarts starts;
 
     public RecoveryEstimator(CheckContext context) {
         this.context = context;
-        values = context.values; starts = VmStarts.of(context); backupBytes = context.diskBytes(VmGroup::usesBackup);
+        values = context.values;
+        starts = VmStarts.of(context);
+        backupBytes = context.diskBytes(VmGroup::usesBackup);
         for (ReplicaTarget target : ReplicaTarget.values()) {
             ReplicationLink.to(target, context.design, context.limits).ifPresent(link -> links.put(target, link));
         }
@@ -59,29 +61,51 @@ private final VmStarts starts;
 
     /// Returns the estimate if a latency that the scenario leaves out is too high for synchronous replication.
     public RecoveryEstimate atHighLatency(Requirement requirement, RecoveryEstimate usual) {
-        return dependsOnUnknownLatency(requirement) ? withStartQueue(requirement, withReplicationMode(requirement, false)) : usual;
+        return dependsOnUnknownLatency(requirement)
+                ? withStartQueue(requirement, withReplicationMode(requirement, false))
+                : usual;
     }
 
     /// Returns how many VMs each host starts in the recovery; 0 if that is not known.
-    public int vmsPerHost(Requirement requirement) { return starts.vmsPerHost(requirement); }
+    public int vmsPerHost(Requirement requirement) {
+        return starts.vmsPerHost(requirement);
+    }
 
     /// Returns in how many batches a host starts its VMs.
     public int startBatches(Requirement requirement) {
-        return Math.max(1, Math.ceilDiv(vmsPerHost(requirement), values.stated().get(CONCURRENT_VM_STARTS).orElse(context.limit(ProductLimit.CONCURRENT_VM_STARTS))));
+        return Math.max(
+                1,
+                Math.ceilDiv(
+                        vmsPerHost(requirement),
+                        values.stated()
+                                .get(CONCURRENT_VM_STARTS)
+                                .orElse(context.limit(ProductLimit.CONCURRENT_VM_STARTS))));
     }
 
     private RecoveryEstimate withStartQueue(Requirement requirement, RecoveryEstimate single) {
-        if (!single.restartsVms() || startBatches(requirement) == 1) { return single; }
-        Part queue = new Part(Phase.VM_START_QUEUE, values.get(GUEST_BOOT).multipliedBy(startBatches(requirement) - 1L), !values.isStated(CONCURRENT_VM_STARTS));
-        return new RecoveryEstimate(single.rpo(), Stream.concat(single.phases().stream(), Stream.of(queue)).toList());
+        if (!single.restartsVms() || startBatches(requirement) == 1) {
+            return single;
+        }
+        Part queue = new Part(
+                Phase.VM_START_QUEUE,
+                values.get(GUEST_BOOT).multipliedBy(startBatches(requirement) - 1L),
+                !values.isStated(CONCURRENT_VM_STARTS));
+        return new RecoveryEstimate(
+                single.rpo(),
+                Stream.concat(single.phases().stream(), Stream.of(queue)).toList());
     }
 
     /// Returns the stated restore time or what the stated restore rate needs, whichever is longer.
     public Part restore() {
         long rate = context.stated(RESTORE_RATE);
-        if (rate == 0 || backupBytes == 0) { return part(Phase.BACKUP_RESTORE, RESTORE_TIME); }
+        if (rate == 0 || backupBytes == 0) {
+            return part(Phase.BACKUP_RESTORE, RESTORE_TIME);
+        }
         long stated = values.stated().get(RESTORE_TIME).orElse(Duration.ZERO).toSeconds();
-        return new Part(Phase.BACKUP_RESTORE, Duration.ofSeconds(Math.max(stated, Math.min(Integer.MAX_VALUE, Math.ceilDiv(backupBytes, rate)))), false);
+        return new Part(
+                Phase.BACKUP_RESTORE,
+                Duration.ofSeconds(Math.max(stated, Math.min(Integer.MAX_VALUE, Math.ceilDiv(backupBytes, rate)))),
+                false);
     }
 
     private RecoveryEstimate ofOneVm(Requirement requirement) {

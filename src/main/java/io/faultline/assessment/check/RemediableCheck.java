@@ -1,13 +1,14 @@
 package io.faultline.assessment.check;
 
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
 import io.faultline.advisor.facts.RuleResult;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /// A check with the changes that would resolve it. Both are produced on demand, since most designs are discarded.
 public final class RemediableCheck {
 
@@ -27,7 +28,8 @@ public final class RemediableCheck {
         outcome = result.outcome();
         topic = result.firing().topic();
         piece = result.piece();
-        writer = () -> new Check(outcome, topic, piece, result.text(), result.rule(), result.inputs(compared), result.source());
+        writer = () -> new Check(
+                outcome, topic, piece, result.text(), result.rule(), result.inputs(compared), result.source());
         this.finder = finder;
     }
 
@@ -40,24 +42,40 @@ public final class RemediableCheck {
     }
 
     public Check check() {
-        if (check == null) { check = writer.get(); }
+        if (check == null) {
+            check = writer.get();
+        }
         return check;
     }
 
-    public CheckOutcome outcome() { return outcome; }
+    public CheckOutcome outcome() {
+        return outcome;
+    }
 
-    public DesignTopic topic() { return topic; }
+    public DesignTopic topic() {
+        return topic;
+    }
 
-    public Piece piece() { return piece; }
+    public Piece piece() {
+        return piece;
+    }
 
-    public boolean is(CheckOutcome other) { return outcome == other; }
+    public boolean is(CheckOutcome other) {
+        return outcome == other;
+    }
 
     /// Returns whether it keeps a requirement from being met.
-    public boolean isUnresolved() { return is(CheckOutcome.OPEN) || is(CheckOutcome.FAILED); }
+    public boolean isUnresolved() {
+        return is(CheckOutcome.OPEN) || is(CheckOutcome.FAILED);
+    }
 
     public List<Change> remedies() {
         if (remedies == null) {
-            remedies = isUnresolved() ? finder.get().stream().map(change -> change.because(check())).toList() : List.of();
+            remedies = isUnresolved()
+                    ? finder.get().stream()
+                            .map(change -> change.because(check()))
+                            .toList()
+                    : List.of();
         }
         return remedies;
     }

@@ -78,7 +78,11 @@ public final class Remedies {
     }
 
     public static Change compatibilityMode() {
-        return Change.of(Piece.SETTING, "Enable processor compatibility mode on every VM, which requires shutting each one down", COMPATIBILITY_MODE, true);
+        return Change.of(
+                Piece.SETTING,
+                "Enable processor compatibility mode on every VM, which requires shutting each one down",
+                COMPATIBILITY_MODE,
+                true);
     }
 
     public static Change frequency(Duration frequency) {
@@ -121,7 +125,6 @@ public final class Remedies {
         return Arrays.stream(NETWORK_GIGABITS)
                 .map(gigabits -> gigabits * GIGABIT)
                 .filter(speed -> speed >= bitsPerSecond)
-                
                 .mapToObj(speed -> Change.of(
                         Piece.NETWORK, "Connect the hosts at " + LinkSizing.format(speed), STORAGE_NETWORK, speed))
                 .toList();
@@ -139,7 +142,10 @@ public final class Remedies {
                 context.values.isNo(LOCAL_DRIVES)
                         ? List.of(Change.of(Piece.DRIVES, "Install local drives in every host", LOCAL_DRIVES, true))
                         : List.of();
-            case NETWORK -> hostNetwork(context.limit(ProductLimit.S2D_MINIMUM_NETWORK)).stream().limit(1).toList();
+            case NETWORK ->
+                hostNetwork(context.limit(ProductLimit.S2D_MINIMUM_NETWORK)).stream()
+                        .limit(1)
+                        .toList();
             case WINDOWS -> windowsOrDomain(context);
             case DATACENTER -> List.of(datacenterEdition());
             case PROCESSORS -> oneVendor(context);
@@ -208,7 +214,13 @@ public final class Remedies {
             case "datacenterEdition" -> Piece.DATACENTER;
             case "sharedStorage" -> Piece.SHARED_STORAGE;
             case "secondVolume" -> Piece.VOLUME;
-            case "localDrives", "capacityDrives", "capacityDriveSize", "capacityMedia", "cacheDrives", "cacheDriveSize", "secondSiteStorage" -> Piece.DRIVES;
+            case "localDrives",
+                    "capacityDrives",
+                    "capacityDriveSize",
+                    "capacityMedia",
+                    "cacheDrives",
+                    "cacheDriveSize",
+                    "secondSiteStorage" -> Piece.DRIVES;
             case "storageNetwork", "rdma", "clusterNetworks", "ownMigrationNetwork" -> Piece.NETWORK;
             case "betweenSites", "toAzure", "backupLink" -> Piece.LINE;
             case "secondSite", "roundTrip" -> Piece.SECOND_SITE;

@@ -1,19 +1,21 @@
 package io.faultline.assessment.check;
 
+import io.faultline.advisor.OrganizationPolicy;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import java.util.EnumSet;
 import java.util.List;
-import io.faultline.advisor.OrganizationPolicy;
 import java.util.Set;
-import io.faultline.advisor.Technology;
+
 /// The topics on which a rule must have reported before a requirement can be met.
 public final class RequiredEvidence {
 
     private RequiredEvidence() {}
 
     /// Returns a question for each topic that applies to a requirement and that no rule has judged.
-    public static List<RemediableCheck> missing(Requirement requirement, List<RemediableCheck> checks, CheckContext context) {
+    public static List<RemediableCheck> missing(
+            Requirement requirement, List<RemediableCheck> checks, CheckContext context) {
         Set<DesignTopic> open = EnumSet.allOf(DesignTopic.class);
         for (RemediableCheck check : checks) {
             if (check.is(CheckOutcome.PASSED) || check.isUnresolved() || mayStayUnchecked(check.topic())) {
@@ -22,14 +24,21 @@ public final class RequiredEvidence {
         }
         open.removeIf(topic -> !applies(topic, requirement, context));
         // A design that lacks hosts or a site has no figures yet for the topics that build on them.
-        if (open.isEmpty() || checks.stream().anyMatch(check -> check.isUnresolved() && check.topic().compareTo(DesignTopic.POLICY) <= 0)) {
+        if (open.isEmpty()
+                || checks.stream()
+                        .anyMatch(check -> check.isUnresolved() && check.topic().compareTo(DesignTopic.POLICY) <= 0)) {
             return List.of();
         }
-        return open.stream().map(topic -> new RemediableCheck(question(topic), List::of)).toList();
+        return open.stream()
+                .map(topic -> new RemediableCheck(question(topic), List::of))
+                .toList();
     }
 
     public static Check question(DesignTopic topic) {
-        return Check.withoutRule(CheckOutcome.OPEN, topic, topic.title() + ": no rule confirmed this. Are its design rules disabled or missing?");
+        return Check.withoutRule(
+                CheckOutcome.OPEN,
+                topic,
+                topic.title() + ": no rule confirmed this. Are its design rules disabled or missing?");
     }
 
     /// CPU figures are optional, and an exception to a policy would be useless if it made the verdict Unknown.
@@ -54,7 +63,11 @@ public final class RequiredEvidence {
     }
 
     private static boolean restricts(OrganizationPolicy policy, CheckContext context) {
-        return policy.spareHosts().isPresent() || !policy.allowCloudServices() || policy.oldestWindows().isPresent() || policy.requireSupportedWindows()
-                || (context.topology.clustered() && !policy.witnessTypes().isEmpty()) || (context.isPooled() && !policy.resiliencyTypes().isEmpty());
+        return policy.spareHosts().isPresent()
+                || !policy.allowCloudServices()
+                || policy.oldestWindows().isPresent()
+                || policy.requireSupportedWindows()
+                || (context.topology.clustered() && !policy.witnessTypes().isEmpty())
+                || (context.isPooled() && !policy.resiliencyTypes().isEmpty());
     }
 }

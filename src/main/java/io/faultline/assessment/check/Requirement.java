@@ -1,9 +1,9 @@
 package io.faultline.assessment.check;
 
-import io.faultline.advisor.facts.Affects;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.Affects;
 import io.faultline.design.Architecture;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.Topology;
@@ -71,7 +71,8 @@ public record Requirement(VmGroup group, Demand demand, Technology technology) {
             case CLUSTER -> usesCluster(topology);
             case STRETCH_CLUSTER -> spansSites();
             case SECOND_SITE -> usesSecondSite();
-            case CROSS_SITE_VMS -> (usesSecondSite() && !application) || (topology.stretched() && usesCluster(topology));
+            case CROSS_SITE_VMS ->
+                (usesSecondSite() && !application) || (topology.stretched() && usesCluster(topology));
             case LIVE_MIGRATION -> uses(Technology.LIVE_MIGRATION);
         };
     }

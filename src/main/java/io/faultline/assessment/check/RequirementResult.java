@@ -1,14 +1,15 @@
 package io.faultline.assessment.check;
 
-import java.util.ArrayList;
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.facts.CheckOutcome;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import io.faultline.advisor.facts.DesignTopic;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import io.faultline.advisor.Piece;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /// The checks on one requirement of one design.
 public final class RequirementResult {
 
@@ -23,30 +24,47 @@ public final class RequirementResult {
         this.designChecks = designChecks;
     }
 
-    public Requirement requirement() { return requirement; }
+    public Requirement requirement() {
+        return requirement;
+    }
 
-    public RecoveryEstimate estimate() { return estimate; }
+    public RecoveryEstimate estimate() {
+        return estimate;
+    }
 
     /// Returns what the design rules report.
-    public List<RemediableCheck> designChecks() { return designChecks; }
+    public List<RemediableCheck> designChecks() {
+        return designChecks;
+    }
 
     /// Returns what the scenario rules report.
-    public List<RemediableCheck> reported() { return reported; }
+    public List<RemediableCheck> reported() {
+        return reported;
+    }
 
     /// Adds what the scenario rules report, except a prerequisite about which a design rule already fails or asks.
     void addReported(List<RemediableCheck> checks) {
         for (RemediableCheck check : checks) {
-            boolean repeated = check.isUnresolved() && check.piece() != Piece.OTHER
-                    && designChecks.stream().anyMatch(other -> other.piece() == check.piece() && other.outcome().compareTo(check.outcome()) >= 0);
-            if (!repeated) { reported.add(check); }
+            boolean repeated = check.isUnresolved()
+                    && check.piece() != Piece.OTHER
+                    && designChecks.stream()
+                            .anyMatch(other -> other.piece() == check.piece()
+                                    && other.outcome().compareTo(check.outcome()) >= 0);
+            if (!repeated) {
+                reported.add(check);
+            }
         }
     }
 
     public boolean missesTarget() {
-        return designChecks.stream().anyMatch(check -> check.is(CheckOutcome.FAILED) && (check.topic() == DesignTopic.RPO || check.topic() == DesignTopic.RTO));
+        return designChecks.stream()
+                .anyMatch(check -> check.is(CheckOutcome.FAILED)
+                        && (check.topic() == DesignTopic.RPO || check.topic() == DesignTopic.RTO));
     }
 
-    public Stream<RemediableCheck> all() { return Stream.concat(designChecks.stream(), reported.stream()); }
+    public Stream<RemediableCheck> all() {
+        return Stream.concat(designChecks.stream(), reported.stream());
+    }
 
     public List<Check> checks(CheckOutcome outcome) {
         return Check.select(all().filter(check -> check.is(outcome)).map(RemediableCheck::check), outcome);
@@ -54,16 +72,25 @@ public final class RequirementResult {
 
     /// Returns why the technology was rejected: a failed check, the one that is hardest to resolve.
     public Optional<Check> obstacle() {
-        return all().filter(check -> check.is(CheckOutcome.FAILED)).max(Comparator.comparingInt(this::hardness)).map(failed -> {
-            String purchase = failed.remedies().stream().limit(1).filter(change -> !change.piece().isFree())
-                    .map(change -> " It would require a purchase: " + change.text() + ".").collect(Collectors.joining());
-            return failed.check().withText(requirement.technology().displayName() + ": " + failed.check().text() + purchase);
-        });
+        return all().filter(check -> check.is(CheckOutcome.FAILED))
+                .max(Comparator.comparingInt(this::hardness))
+                .map(failed -> {
+                    String purchase = failed.remedies().stream()
+                            .limit(1)
+                            .filter(change -> !change.piece().isFree())
+                            .map(change -> " It would require a purchase: " + change.text() + ".")
+                            .collect(Collectors.joining());
+                    return failed.check()
+                            .withText(requirement.technology().displayName() + ": "
+                                    + failed.check().text() + purchase);
+                });
     }
 
     private int hardness(RemediableCheck failed) {
         int withoutRemedy = designChecks.contains(failed) ? Integer.MAX_VALUE : 0;
-        return failed.remedies().isEmpty() ? withoutRemedy : failed.remedies().getFirst().piece().cost();
+        return failed.remedies().isEmpty()
+                ? withoutRemedy
+                : failed.remedies().getFirst().piece().cost();
     }
 
     /// Returns the state with the design's changes taken as made, so never `MET_IF`.

@@ -1,9 +1,5 @@
 package io.faultline.assessment.check;
 
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.advisor.facts.DesignTopic;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import static io.faultline.advisor.ScenarioField.DECISION;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import static io.faultline.advisor.ScenarioField.GUEST_CLUSTERS;
@@ -31,6 +27,8 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.design.DesignValues;
 import io.faultline.design.GroupFigure;
 import io.faultline.design.ReplicaTarget;
@@ -39,7 +37,9 @@ import io.faultline.design.VmGroup;
 import io.faultline.fabric.Witness;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -69,14 +69,14 @@ public final class RuleChecks {
             boolean withinTargets) {}
 
     /// In released libraries, these are not marked as superseded.
-private static final List<String> MEMORY_PREREQUISITES = List.of("FC-013", "LM-018", "HR-015");
+    private static final List<String> MEMORY_PREREQUISITES = List.of("FC-013", "LM-018", "HR-015");
 
-private final CheckContext context;
+    private final CheckContext context;
     private final DesignValues values;
     private final Reviewer reviewer;
     private final Holdings holdings;
-private final Set<Finding> found = new LinkedHashSet<>();
-private final Set<String> blocking = new HashSet<>();
+    private final Set<Finding> found = new LinkedHashSet<>();
+    private final Set<String> blocking = new HashSet<>();
 
     public RuleChecks(CheckContext context, Reviewer reviewer) {
         this.context = context;
@@ -87,11 +87,11 @@ private final Set<String> blocking = new HashSet<>();
 
     /// Adds the rules' checks to each result.
     ///
-/// @param ofWhole the findings on the design's scenario with all its workloads
-public void addTo(List<RequirementResult> results, List<Finding> ofWhole) {
-found.addAll(ofWhole);
-Set<String> firedOnWhole = ofWhole.stream().map(Finding::rule).collect(Collectors.toSet());
-Set<String> firedOnSlice = new HashSet<>();
+    /// @param ofWhole the findings on the design's scenario with all its workloads
+    public void addTo(List<RequirementResult> results, List<Finding> ofWhole) {
+        found.addAll(ofWhole);
+        Set<String> firedOnWhole = ofWhole.stream().map(Finding::rule).collect(Collectors.toSet());
+        Set<String> firedOnSlice = new HashSet<>();
         Set<Integer> missingTargets = results.stream()
                 .filter(RequirementResult::missesTarget)
                 .map(result -> result.requirement().group().index())
@@ -108,17 +108,27 @@ Set<String> firedOnSlice = new HashSet<>();
         }
         slices.forEach((slice, members) -> {
             DesignReview review = reviewer.review(scenario(slice, members), selections(slice));
-for (Finding finding : review.findings()) { firedOnSlice.add(finding.rule()); if (!firedOnWhole.contains(finding.rule())) { found.add(finding); } }
+            for (Finding finding : review.findings()) {
+                firedOnSlice.add(finding.rule());
+                if (!firedOnWhole.contains(finding.rule())) {
+                    found.add(finding);
+                }
+            }
             Map<Need, List<RemediableCheck>> byNeed = new EnumMap<>(Need.class);
             for (RequirementResult member : members) {
                 member.addReported(
                         byNeed.computeIfAbsent(member.requirement().need(), _ -> checks(review, member.requirement())));
             }
         });
-for (Finding finding : ofWhole) {
- if (finding.weight() == Finding.Weight.BAD && !firedOnSlice.contains(finding.rule()) && !isAboutUncoveredNeed(finding)) {
-   results.stream().filter(result -> blocks(finding, result.requirement())).forEach(result -> result.addReported(List.of(check(finding))));
- } }
+        for (Finding finding : ofWhole) {
+            if (finding.weight() == Finding.Weight.BAD
+                    && !firedOnSlice.contains(finding.rule())
+                    && !isAboutUncoveredNeed(finding)) {
+                results.stream()
+                        .filter(result -> blocks(finding, result.requirement()))
+                        .forEach(result -> result.addReported(List.of(check(finding))));
+            }
+        }
     }
 
     /// Memory and bandwidth are calculated on the design itself; the rules get the results in place of raw totals.
@@ -129,7 +139,7 @@ for (Finding finding : ofWhole) {
                 .without(VM_MEMORY)
                 .without(WRITES)
                 .without(USABLE_CAPACITY);
-        
+
         if (context.design.witness().equals(Optional.of(Witness.Kind.CLOUD)) && !values.isStated(WITNESS_APART)) {
             have = have.with(WITNESS_APART, true);
         }
@@ -168,14 +178,20 @@ for (Finding finding : ofWhole) {
     }
 
     /// Returns what the design rules found about the memory for a failed host.
-private Told spareMemory(List<RequirementResult> members) {
- if (context.topology.primaryHosts() == 1 && !context.topology.stretched()) { return Told.UNKNOWN; }
- return members.stream().filter(member -> member.requirement().needsSpareHost()).flatMap(member -> member.designChecks().stream())
-   .filter(check -> check.topic() == DesignTopic.MEMORY)
-   .map(check -> check.is(CheckOutcome.OPEN) ? Told.UNKNOWN : Told.of(!check.is(CheckOutcome.FAILED))).reduce(Told::and).orElse(Told.UNKNOWN);
-}
+    private Told spareMemory(List<RequirementResult> members) {
+        if (context.topology.primaryHosts() == 1 && !context.topology.stretched()) {
+            return Told.UNKNOWN;
+        }
+        return members.stream()
+                .filter(member -> member.requirement().needsSpareHost())
+                .flatMap(member -> member.designChecks().stream())
+                .filter(check -> check.topic() == DesignTopic.MEMORY)
+                .map(check -> check.is(CheckOutcome.OPEN) ? Told.UNKNOWN : Told.of(!check.is(CheckOutcome.FAILED)))
+                .reduce(Told::and)
+                .orElse(Told.UNKNOWN);
+    }
 
-private static List<DesignReview.Selection> selections(Slice slice) {
+    private static List<DesignReview.Selection> selections(Slice slice) {
         return slice.technologies().entrySet().stream()
                 .map(entry -> new DesignReview.Selection(
                         entry.getKey(), entry.getValue(), slice.kind(), slice.applicationReplicated()))
@@ -204,11 +220,20 @@ private static List<DesignReview.Selection> selections(Slice slice) {
     private void addOption(List<RemediableCheck> checks, DesignReview review, Technology technology, Need need) {
         Option option = review.option(technology);
         for (Prerequisite met : option.prerequisites(need, Told.YES)) {
- checks.add(new RemediableCheck(Check.reported(CheckOutcome.PASSED, DesignTopic.PLATFORM, met.piece(), "Prerequisite in place: " + met.line().text() + ".", met.line()), List::of)); }
-for (Prerequisite missing : option.prerequisites(need, Told.NO)) {
             checks.add(new RemediableCheck(
                     Check.reported(
-                            CheckOutcome.FAILED, DesignTopic.PLATFORM,
+                            CheckOutcome.PASSED,
+                            DesignTopic.PLATFORM,
+                            met.piece(),
+                            "Prerequisite in place: " + met.line().text() + ".",
+                            met.line()),
+                    List::of));
+        }
+        for (Prerequisite missing : option.prerequisites(need, Told.NO)) {
+            checks.add(new RemediableCheck(
+                    Check.reported(
+                            CheckOutcome.FAILED,
+                            DesignTopic.PLATFORM,
                             missing.piece(),
                             "Missing prerequisite: " + missing.line().text() + ".",
                             missing.line()),
@@ -216,17 +241,20 @@ for (Prerequisite missing : option.prerequisites(need, Told.NO)) {
         }
         for (Prerequisite unknown : option.prerequisites(need, Told.UNKNOWN)) {
             // The design rules size memory wherever the VMs recover, and ask with figures.
-if ( !MEMORY_PREREQUISITES.contains(unknown.line().rule())) {
+            if (!MEMORY_PREREQUISITES.contains(unknown.line().rule())) {
                 String question =
                         "Is this prerequisite in place: " + unknown.line().text() + "?";
                 checks.add(new RemediableCheck(
-                        Check.reported(CheckOutcome.OPEN, DesignTopic.PLATFORM, unknown.piece(), question, unknown.line()), List::of));
+                        Check.reported(
+                                CheckOutcome.OPEN, DesignTopic.PLATFORM, unknown.piece(), question, unknown.line()),
+                        List::of));
             }
         }
         for (Line line : option.blockedBy()) {
             if (line.need().orElse(need) == need) {
                 checks.add(new RemediableCheck(
-                        Check.reported(CheckOutcome.FAILED, DesignTopic.PLATFORM, Piece.OTHER, line.text(), line), List::of));
+                        Check.reported(CheckOutcome.FAILED, DesignTopic.PLATFORM, Piece.OTHER, line.text(), line),
+                        List::of));
             }
         }
         for (DesignReview.Correction correction : review.corrections()) {
@@ -259,9 +287,11 @@ if ( !MEMORY_PREREQUISITES.contains(unknown.line().rule())) {
             case PROCESSORS -> DesignTopic.CPU_COMPATIBILITY;
             case TIMES, CAPACITY, CONTRADICTION, FABRIC -> DesignTopic.OTHER;
         };
-        return new RemediableCheck(finding.about() == Finding.About.CONTRADICTION
-                ? Check.reported(CheckOutcome.OPEN, topic, Piece.OTHER, finding.text() + " Which is correct?", finding)
-                : Check.reported(CheckOutcome.FAILED, topic, Piece.OTHER, finding.text(), finding),
+        return new RemediableCheck(
+                finding.about() == Finding.About.CONTRADICTION
+                        ? Check.reported(
+                                CheckOutcome.OPEN, topic, Piece.OTHER, finding.text() + " Which is correct?", finding)
+                        : Check.reported(CheckOutcome.FAILED, topic, Piece.OTHER, finding.text(), finding),
                 () -> topic == DesignTopic.QUORUM ? WitnessChanges.alternatives(context) : List.of());
     }
 
@@ -271,18 +301,24 @@ if ( !MEMORY_PREREQUISITES.contains(unknown.line().rule())) {
 
     /// Returns whether a finding is about a need that the design leaves uncovered for some workload.
     private boolean isAboutUncoveredNeed(Finding finding) {
-        return context.requirements.isEmpty() || context.design.groups().stream().anyMatch(group -> group.demands().stream()
-                .anyMatch(demand -> finding.needs().contains(demand.need()) && !group.technologies().containsKey(demand.need())));
+        return context.requirements.isEmpty()
+                || context.design.groups().stream()
+                        .anyMatch(group -> group.demands().stream()
+                                .anyMatch(demand -> finding.needs().contains(demand.need())
+                                        && !group.technologies().containsKey(demand.need())));
     }
 
     /// Returns every finding on the design, after [#addTo].
     public List<DesignFinding> findings() {
-        return found.stream().map(finding -> {
-            boolean applies = finding.weight() == Finding.Weight.BAD ? blocking.contains(finding.rule())
-                    : context.any(requirement -> DesignFinding.concerns(finding, requirement, context));
-            return applies || isAboutUncoveredNeed(finding) ? new DesignFinding(finding, "") : DesignFinding.aboutUnusedTechnology(finding);
-        }).toList();
+        return found.stream()
+                .map(finding -> {
+                    boolean applies = finding.weight() == Finding.Weight.BAD
+                            ? blocking.contains(finding.rule())
+                            : context.any(requirement -> DesignFinding.concerns(finding, requirement, context));
+                    return applies || isAboutUncoveredNeed(finding)
+                            ? new DesignFinding(finding, "")
+                            : DesignFinding.aboutUnusedTechnology(finding);
+                })
+                .toList();
     }
-
-
 }

@@ -1,6 +1,7 @@
 package io.faultline.assessment.check;
 
 import io.faultline.advisor.facts.CheckOutcome;
+
 /// The verdict on one requirement, from the best to the worst.
 public enum VerdictState {
     MET("Met"),
@@ -20,6 +21,12 @@ public enum VerdictState {
         return title;
     }
 
-/// Returns the verdict that the worst outcome of its checks gives.
-public static VerdictState of(CheckOutcome worst) { return switch (worst) { case PASSED, NOT_CHECKED, WARNING -> MET; case OPEN -> UNKNOWN; case FAILED -> NOT_MET; }; }
+    /// Returns the verdict that the worst outcome of its checks gives.
+    public static VerdictState of(CheckOutcome worst) {
+        return switch (worst) {
+            case PASSED, NOT_CHECKED, WARNING -> MET;
+            case OPEN -> UNKNOWN;
+            case FAILED -> NOT_MET;
+        };
+    }
 }

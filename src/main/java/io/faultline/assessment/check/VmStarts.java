@@ -1,11 +1,13 @@
 package io.faultline.assessment.check;
 
-import java.util.Arrays;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+
 import io.faultline.advisor.Technology;
 import io.faultline.design.Topology;
 import io.faultline.design.VmGroup;
+import java.util.Arrays;
+
 /// How many VMs each remaining host starts after a failure; 0 where the number of VMs or hosts is not stated.
 record VmStarts(int afterHostFailure, int afterSiteFailure) {
 
@@ -22,14 +24,17 @@ record VmStarts(int afterHostFailure, int afterSiteFailure) {
         int afterSite = 0;
         if (topology.secondaryHosts() > 0 && context.values.isStated(SECOND_SITE_HOSTS)) {
             int smaller = Math.min(topology.primaryHosts(), topology.secondaryHosts());
-            afterSite = topology.stretched() ? Math.ceilDiv(Math.ceilDiv(vms * (hosts - smaller), hosts), smaller)
+            afterSite = topology.stretched()
+                    ? Math.ceilDiv(Math.ceilDiv(vms * (hosts - smaller), hosts), smaller)
                     : Math.ceilDiv(context.statedVms(VmGroup::usesSecondSite), topology.secondaryHosts());
         }
         return new VmStarts(Math.ceilDiv(fullest, Math.max(1, hosts - 1)), afterSite);
     }
 
     int vmsPerHost(Requirement requirement) {
-        if (requirement.uses(Technology.AZURE_SITE_RECOVERY)) { return 0; }
+        if (requirement.uses(Technology.AZURE_SITE_RECOVERY)) {
+            return 0;
+        }
         return requirement.usesSecondSite() ? afterSiteFailure : afterHostFailure;
     }
 }

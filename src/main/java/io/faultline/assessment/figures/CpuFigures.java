@@ -1,23 +1,28 @@
 package io.faultline.assessment.figures;
 
-import io.faultline.assessment.check.CheckContext;
-import io.faultline.advisor.facts.CpuCapacity;
-import io.faultline.design.DesignHost;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
 import static io.faultline.advisor.ScenarioField.PEAK_CPU_CORES;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
 import static io.faultline.advisor.ScenarioField.VCPUS;
+
+import io.faultline.advisor.facts.CpuCapacity;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.design.DesignHost;
+
 /// Calculates the physical cores that remain after a failure, and the vCPUs and the load on them.
 final class CpuFigures {
 
-
     private final CheckContext context;
 
-    private CpuFigures(CheckContext context) { this.context = context; }
+    private CpuFigures(CheckContext context) {
+        this.context = context;
+    }
 
-    static void addTo(DesignFigures figures) { new CpuFigures(figures.context).calculate(figures); }
+    static void addTo(DesignFigures figures) {
+        new CpuFigures(figures.context).calculate(figures);
+    }
 
     private void calculate(DesignFigures figures) {
         RemainingHosts.of(context).forEach(remaining -> figures.add(capacity(remaining), remaining.scope()));
@@ -30,17 +35,33 @@ final class CpuFigures {
         int lowerBound = context.statedVms(remaining.groups());
         boolean stated = allVms && context.values.isStated(VCPUS) && context.values.get(VCPUS) >= lowerBound;
         long vcpus = context.grown(stated ? context.values.get(VCPUS) : lowerBound);
-        long busyHundredths = allVms ? context.grown(100L * context.values.stated().get(PEAK_CPU_CORES).orElse(0)) : 0;
+        long busyHundredths = allVms
+                ? context.grown(
+                        100L * context.values.stated().get(PEAK_CPU_CORES).orElse(0))
+                : 0;
         double load = cores == 0 ? 0 : (double) busyHundredths / (double) cores;
-        return new CpuCapacity(remaining.situation(), remaining.description(), cores, vcpus, stated,
-                cores == 0 ? 0 : (double) vcpus / (double) cores, (double) busyHundredths / 100, load, 100 - load);
+        return new CpuCapacity(
+                remaining.situation(),
+                remaining.description(),
+                cores,
+                vcpus,
+                stated,
+                cores == 0 ? 0 : (double) vcpus / (double) cores,
+                (double) busyHundredths / 100,
+                load,
+                100 - load);
     }
 
     /// Returns 0 unless the cores and the number of such hosts are known. Nodes of one cluster match by default.
     private long cores(DesignHost host) {
-        if (!context.values.isStated(host.primarySite() ? HOSTS : SECOND_SITE_HOSTS)) { return 0; }
-        boolean listed = context.design.scenario().actual().hasHostsAt(host.primarySite()) && context.values.isStated(HOST_CORES);
-        if (!host.primarySite() && !listed && context.values.isStated(SECOND_SITE_HOST_CORES)) { return context.values.get(SECOND_SITE_HOST_CORES); }
+        if (!context.values.isStated(host.primarySite() ? HOSTS : SECOND_SITE_HOSTS)) {
+            return 0;
+        }
+        boolean listed = context.design.scenario().actual().hasHostsAt(host.primarySite())
+                && context.values.isStated(HOST_CORES);
+        if (!host.primarySite() && !listed && context.values.isStated(SECOND_SITE_HOST_CORES)) {
+            return context.values.get(SECOND_SITE_HOST_CORES);
+        }
         return listed || (host.runsProduction() && context.values.isStated(HOST_CORES)) ? host.cores() : 0;
     }
 }

@@ -1,26 +1,35 @@
 package io.faultline.assessment.figures;
 
 import io.faultline.advisor.facts.Affects;
-import java.util.BitSet;
-import io.faultline.assessment.check.CheckContext;
-import java.util.function.Consumer;
 import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.RuleResult;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.RecoveryEstimator;
+import io.faultline.assessment.check.Requirement;
+import java.util.BitSet;
 import java.util.EnumMap;
-import java.util.function.IntPredicate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import io.faultline.assessment.check.RecoveryEstimator;
-import io.faultline.assessment.check.Requirement;
-import io.faultline.advisor.facts.RuleResult;
+import org.jspecify.annotations.Nullable;
+
 /// The facts of one design, each with the requirements that it is about. Not thread-safe.
 public final class DesignFigures {
 
     private static final List<Consumer<DesignFigures>> CALCULATIONS = List.of(
-            PlatformFigures::addTo, RequirementFigures::addTo, CpuFigures::addTo, MemoryFigures::addTo, StorageFigures::addTo, QuorumFigures::addTo,
-            MigrationFigures::addTo, ReplicationFigures::addTo, BackupFigures::addTo, RecoveryFigures::addTo);
+            PlatformFigures::addTo,
+            RequirementFigures::addTo,
+            CpuFigures::addTo,
+            MemoryFigures::addTo,
+            StorageFigures::addTo,
+            QuorumFigures::addTo,
+            MigrationFigures::addTo,
+            ReplicationFigures::addTo,
+            BackupFigures::addTo,
+            RecoveryFigures::addTo);
 
     /// The calculation that produced a fact, and the indexes of its requirements.
     private record Provenance(int calculation, BitSet requirements) {}
@@ -31,14 +40,22 @@ public final class DesignFigures {
     private @Nullable RecoveryEstimator estimator;
     private int calculation;
 
-    private DesignFigures(CheckContext context) { this.context = context; }
+    private DesignFigures(CheckContext context) {
+        this.context = context;
+    }
 
-    public static DesignFigures of(CheckContext context) { return calculate(context, _ -> true); }
+    public static DesignFigures of(CheckContext context) {
+        return calculate(context, _ -> true);
+    }
 
     /// Returns only those figures of another design that a rule read on this one, to try a remedy cheaply.
     public DesignFigures recalculate(RuleResult result, CheckContext other) {
-        return calculate(other, index -> index == 0 || result.firing().facts().stream().map(facts::get)
-                .anyMatch(known -> known != null && known.calculation() == index));
+        return calculate(
+                other,
+                index -> index == 0
+                        || result.firing().facts().stream()
+                                .map(facts::get)
+                                .anyMatch(known -> known != null && known.calculation() == index));
     }
 
     private static DesignFigures calculate(CheckContext context, IntPredicate selected) {
@@ -52,32 +69,47 @@ public final class DesignFigures {
         return figures;
     }
 
-    public List<DesignFact> facts() { return List.copyOf(facts.keySet()); }
+    public List<DesignFact> facts() {
+        return List.copyOf(facts.keySet());
+    }
 
     public RecoveryEstimator estimator() {
-        if (estimator == null) { estimator = new RecoveryEstimator(context); }
+        if (estimator == null) {
+            estimator = new RecoveryEstimator(context);
+        }
         return estimator;
     }
 
     /// Returns the indexes of the requirements that a result counts for.
     public BitSet affectedBy(RuleResult result) {
-        BitSet affected = (BitSet) scopes.computeIfAbsent(result.firing().affects(),
-                scope -> select(requirement -> requirement.isAmong(scope, context.topology))).clone();
+        BitSet affected = (BitSet) scopes.computeIfAbsent(
+                        result.firing().affects(),
+                        scope -> select(requirement -> requirement.isAmong(scope, context.topology)))
+                .clone();
         for (DesignFact fact : result.firing().facts()) {
             Provenance known = facts.get(fact);
-            if (known != null) { affected.and(known.requirements()); }
+            if (known != null) {
+                affected.and(known.requirements());
+            }
         }
         return affected;
     }
 
-    void add(DesignFact fact) { requirementsOf(fact).set(0, context.requirements.size()); }
+    void add(DesignFact fact) {
+        requirementsOf(fact).set(0, context.requirements.size());
+    }
 
-    void add(DesignFact fact, Predicate<Requirement> scope) { requirementsOf(fact).or(select(scope)); }
+    void add(DesignFact fact, Predicate<Requirement> scope) {
+        requirementsOf(fact).or(select(scope));
+    }
 
-    void addFor(int requirement, DesignFact fact) { requirementsOf(fact).set(requirement); }
+    void addFor(int requirement, DesignFact fact) {
+        requirementsOf(fact).set(requirement);
+    }
 
     private BitSet requirementsOf(DesignFact fact) {
-        return facts.computeIfAbsent(fact, _ -> new Provenance(calculation, new BitSet())).requirements();
+        return facts.computeIfAbsent(fact, _ -> new Provenance(calculation, new BitSet()))
+                .requirements();
     }
 
     private BitSet select(Predicate<Requirement> scope) {

@@ -1,57 +1,76 @@
 package io.faultline.assessment.figures;
 
-import io.faultline.advisor.Sizes;
-import io.faultline.advisor.facts.CapacityCase;
-import io.faultline.assessment.check.CheckContext;
-import io.faultline.design.DesignHost;
-import io.faultline.design.DesignVm;
-import io.faultline.design.GroupFigure;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import io.faultline.design.HostMemoryReserve;
-import io.faultline.assessment.check.HostSizes;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
-import java.util.List;
-import io.faultline.advisor.facts.MemoryCapacity;
-import io.faultline.design.ReplicaTarget;
-import io.faultline.assessment.check.Requirement;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
-import java.util.stream.Stream;
+
+import io.faultline.advisor.Sizes;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.CapacityCase;
+import io.faultline.advisor.facts.MemoryCapacity;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.HostSizes;
+import io.faultline.assessment.check.Requirement;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignVm;
+import io.faultline.design.GroupFigure;
+import io.faultline.design.HostMemoryReserve;
+import io.faultline.design.ReplicaTarget;
 import io.faultline.design.VmPlacement;
+import java.util.List;
+import java.util.stream.Stream;
+
 /// Calculates the memory that remains after a failure, and places the VMs on it.
 final class MemoryFigures {
 
-
     private final CheckContext context;
 
-    private MemoryFigures(CheckContext context) { this.context = context; }
+    private MemoryFigures(CheckContext context) {
+        this.context = context;
+    }
 
-    static void addTo(DesignFigures figures) { new MemoryFigures(figures.context).calculate(figures); }
+    static void addTo(DesignFigures figures) {
+        new MemoryFigures(figures.context).calculate(figures);
+    }
 
     private void calculate(DesignFigures figures) {
         List<RemainingHosts> cases = RemainingHosts.of(context);
         RemainingHosts all = RemainingHosts.allUp(context);
-        if (cases.getFirst().down() > 0 && unplaced(all) > 0) { cases.addFirst(all); }
-        if (context.design.replicatesTo(ReplicaTarget.LOCAL_HOST) && context.design.technologies().contains(Technology.LIVE_MIGRATION)) {
-            cases.add(new RemainingHosts(CapacityCase.BESIDE_REPLICAS, "With one host drained", all.hosts(), 1, _ -> true, _ -> true));
+        if (cases.getFirst().down() > 0 && unplaced(all) > 0) {
+            cases.addFirst(all);
         }
-        cases.forEach(remaining -> figures.add(capacity(remaining, context.design.memory(remaining.groups())), remaining.scope()));
+        if (context.design.replicatesTo(ReplicaTarget.LOCAL_HOST)
+                && context.design.technologies().contains(Technology.LIVE_MIGRATION)) {
+            cases.add(new RemainingHosts(
+                    CapacityCase.BESIDE_REPLICAS, "With one host drained", all.hosts(), 1, _ -> true, _ -> true));
+        }
+        cases.forEach(remaining ->
+                figures.add(capacity(remaining, context.design.memory(remaining.groups())), remaining.scope()));
         if (context.topology.stretched() && context.any(Requirement::needsSpareHost)) {
             Stream.of(true, false).forEach(primary -> figures.add(withinSite(primary), Requirement::needsSpareHost));
         }
     }
 
-    /// Without an inventory, each node runs an equal share. A site with one node has no memory left, whatever the sizes are.
+    /// Without an inventory, each node runs an equal share. A site with one node has no memory left, whatever the sizes
+    /// are.
     private MemoryCapacity withinSite(boolean primary) {
         List<DesignHost> hosts = RemainingHosts.at(context, primary);
         boolean complete = context.design.memory(_ -> true).complete();
-        long all = context.design.vms().stream().mapToLong(DesignVm::memoryBytes).sum();
-long used = !context.design.hasActualVms() ? all / context.topology.nodes() * hosts.size() : context.design.vms().stream().filter(vm -> context.design.hosts().get(vm.host()).primarySite() == primary).mapToLong(DesignVm::memoryBytes).sum();
-        return capacity(new RemainingHosts(CapacityCase.WITHIN_SITE, "With one host of a site down", hosts, 1, _ -> true, _ -> true),
+        long all =
+                context.design.vms().stream().mapToLong(DesignVm::memoryBytes).sum();
+        long used = !context.design.hasActualVms()
+                ? all / context.topology.nodes() * hosts.size()
+                : context.design.vms().stream()
+                        .filter(vm -> context.design.hosts().get(vm.host()).primarySite() == primary)
+                        .mapToLong(DesignVm::memoryBytes)
+                        .sum();
+        return capacity(
+                new RemainingHosts(
+                        CapacityCase.WITHIN_SITE, "With one host of a site down", hosts, 1, _ -> true, _ -> true),
                 new GroupFigure.Total(complete || hosts.size() == 1 ? used : 0, complete));
     }
 
@@ -60,15 +79,29 @@ long used = !context.design.hasActualVms() ? all / context.topology.nodes() * ho
         long reserve = reserve(remaining);
         long available = remaining.total(host -> Math.max(0, host.memoryBytes() - reserve));
         long required = context.grown(memory.amount());
-        return new MemoryCapacity(remaining.situation(), remaining.description(),
-                new HostSizes(context.design, primary).describe() + (primary && context.design.scenario().actual().keepsHostFree() ? " with one kept free" : ""),
-                vmSizes(required, memory), reserve, available, required, DesignFigures.freePercent(available, required), unplaced(remaining),
-                isSized(remaining) || remaining.hosts().size() == remaining.down(), memory.complete(), context.design.hasActualVms() && !context.design.memory(_ -> true).complete(),
+        return new MemoryCapacity(
+                remaining.situation(),
+                remaining.description(),
+                new HostSizes(context.design, primary).describe()
+                        + (primary && context.design.scenario().actual().keepsHostFree() ? " with one kept free" : ""),
+                vmSizes(required, memory),
+                reserve,
+                available,
+                required,
+                DesignFigures.freePercent(available, required),
+                unplaced(remaining),
+                isSized(remaining) || remaining.hosts().size() == remaining.down(),
+                memory.complete(),
+                context.design.hasActualVms()
+                        && !context.design.memory(_ -> true).complete(),
                 primary ? context.values.stated().spareMemoryForOneHost() : secondSiteSuffices(reserve));
     }
 
     private long reserve(RemainingHosts remaining) {
-        return HostMemoryReserve.bytes(context.values.stated(), context.isPooled() && remaining.hosts().getFirst().runsProduction(), context.limits);
+        return HostMemoryReserve.bytes(
+                context.values.stated(),
+                context.isPooled() && remaining.hosts().getFirst().runsProduction(),
+                context.limits);
     }
 
     /// Assumed sizes are ample for the loss of one host or site, so a shortage there is real. Beyond that they are not.
@@ -76,41 +109,82 @@ long used = !context.design.hasActualVms() ? all / context.topology.nodes() * ho
         long reserve = reserve(remaining);
         boolean listed = context.design.scenario().actual().hasHostsAt(true);
         return switch (remaining.situation()) {
-            case ALL_HOSTS_UP -> listed || context.values.isStated(HOST_MEMORY) ? VmPlacement.unplacedAsBuilt(context.design, reserve) : 0;
+            case ALL_HOSTS_UP ->
+                listed || context.values.isStated(HOST_MEMORY)
+                        ? VmPlacement.unplacedAsBuilt(context.design, reserve)
+                        : 0;
             case SPARE_HOSTS_DOWN -> {
-                boolean reliable = remaining.down() == 1 ? listed || isSized(true) : isSized(remaining) && context.design.memory(_ -> true).complete();
-                boolean allMove = context.topology.clustered() || context.design.technologies().contains(Technology.LIVE_MIGRATION) || context.policy().spareHosts().isPresent();
-                yield reliable ? VmPlacement.unplacedAfterHostLoss(context.design, remaining.down(), vm -> allMove || context.design.group(vm).replicaTarget() == ReplicaTarget.LOCAL_HOST, reserve) : 0;
+                boolean reliable = remaining.down() == 1
+                        ? listed || isSized(true)
+                        : isSized(remaining) && context.design.memory(_ -> true).complete();
+                boolean allMove = context.topology.clustered()
+                        || context.design.technologies().contains(Technology.LIVE_MIGRATION)
+                        || context.policy().spareHosts().isPresent();
+                yield reliable
+                        ? VmPlacement.unplacedAfterHostLoss(
+                                context.design,
+                                remaining.down(),
+                                vm -> allMove || context.design.group(vm).replicaTarget() == ReplicaTarget.LOCAL_HOST,
+                                reserve)
+                        : 0;
             }
-            case PRIMARY_SITE_DOWN -> context.topology.stretched() ? VmPlacement.unplacedAfterSiteLoss(context.design, true, reserve) : VmPlacement.unplacedAtSecondSite(context.design, reserve);
+            case PRIMARY_SITE_DOWN ->
+                context.topology.stretched()
+                        ? VmPlacement.unplacedAfterSiteLoss(context.design, true, reserve)
+                        : VmPlacement.unplacedAtSecondSite(context.design, reserve);
             case SECOND_SITE_DOWN -> VmPlacement.unplacedAfterSiteLoss(context.design, false, reserve);
-            case BESIDE_REPLICAS -> (long) context.design.vms().size() - VmPlacement.maintenanceHosts(context.design).size();
+            case BESIDE_REPLICAS ->
+                (long) context.design.vms().size()
+                        - VmPlacement.maintenanceHosts(context.design).size();
             case WITHIN_SITE -> 0;
         };
     }
 
     private boolean isSized(RemainingHosts remaining) {
-        return isSized(remaining.hosts().getFirst().primarySite()) && isSized(remaining.hosts().getLast().primarySite());
+        return isSized(remaining.hosts().getFirst().primarySite())
+                && isSized(remaining.hosts().getLast().primarySite());
     }
 
     private boolean isSized(boolean primarySite) {
-        if (primarySite) { return context.values.isStated(HOSTS) && context.values.isStated(HOST_MEMORY); }
-        boolean likePrimary = context.topology.stretched() && context.values.given().stretched() == Told.YES && context.values.given().has(HOST_MEMORY) && !context.design.scenario().actual().hasHostsAt(false);
-        return context.values.isStated(SECOND_SITE_HOSTS) && (context.values.isStated(SECOND_SITE_HOST_MEMORY) || likePrimary);
+        if (primarySite) {
+            return context.values.isStated(HOSTS) && context.values.isStated(HOST_MEMORY);
+        }
+        boolean likePrimary = context.topology.stretched()
+                && context.values.given().stretched() == Told.YES
+                && context.values.given().has(HOST_MEMORY)
+                && !context.design.scenario().actual().hasHostsAt(false);
+        return context.values.isStated(SECOND_SITE_HOSTS)
+                && (context.values.isStated(SECOND_SITE_HOST_MEMORY) || likePrimary);
     }
 
     /// Nodes of one cluster usually match, so a new stretch cluster does not take larger ones for granted.
     private Told secondSiteSuffices(long reserve) {
-        boolean needsLargerNodes = context.values.isYes(SECOND_SITE_CAPACITY) && context.topology.stretched() && context.values.isStated(HOST_MEMORY) && !isSized(false)
+        boolean needsLargerNodes = context.values.isYes(SECOND_SITE_CAPACITY)
+                && context.topology.stretched()
+                && context.values.isStated(HOST_MEMORY)
+                && !isSized(false)
                 && !context.design.scenario().actual().hasHostsAt(false)
-                && VmPlacement.unplacedAfterSiteLoss(context.rebuild(SECOND_SITE_HOST_MEMORY, context.values.get(HOST_MEMORY)), true, reserve) > 0;
+                && VmPlacement.unplacedAfterSiteLoss(
+                                context.rebuild(SECOND_SITE_HOST_MEMORY, context.values.get(HOST_MEMORY)),
+                                true,
+                                reserve)
+                        > 0;
         return needsLargerNodes ? Told.UNKNOWN : context.values.stated().told(SECOND_SITE_CAPACITY);
     }
 
     private String vmSizes(long required, GroupFigure.Total memory) {
-        String largest = context.values.stated().get(LARGEST_VM).map(stated -> context.design.hasActualVms() ? context.design.vms().getFirst().memoryBytes() : stated)
-                .map(bytes -> ", the largest with " + LARGEST_VM.type().formatter().apply(bytes)).orElse("");
-        return required == 0 ? "VMs" + largest
-                : (memory.complete() ? "" : "at least ") + Sizes.precise(required) + " of VMs" + (required > memory.amount() ? " including growth" : "") + largest;
+        String largest = context.values
+                .stated()
+                .get(LARGEST_VM)
+                .map(stated -> context.design.hasActualVms()
+                        ? context.design.vms().getFirst().memoryBytes()
+                        : stated)
+                .map(bytes ->
+                        ", the largest with " + LARGEST_VM.type().formatter().apply(bytes))
+                .orElse("");
+        return required == 0
+                ? "VMs" + largest
+                : (memory.complete() ? "" : "at least ") + Sizes.precise(required) + " of VMs"
+                        + (required > memory.amount() ? " including growth" : "") + largest;
     }
 }

@@ -1,74 +1,105 @@
 package io.faultline.assessment.figures;
 
-import io.faultline.design.DesignHost;
 import static io.faultline.advisor.ScenarioField.AUTHENTICATION;
-import java.util.Arrays;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import static io.faultline.advisor.ScenarioField.DRAIN_WINDOW;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.MEMORY_WRITES;
+import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
+import static io.faultline.advisor.ScenarioField.OWN_MIGRATION_NETWORK;
+import static io.faultline.advisor.ScenarioField.PERFORMANCE_OPTION;
+import static io.faultline.advisor.ScenarioField.REFS;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Processor;
+import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.HostDrain;
+import io.faultline.advisor.facts.MigrationLoad;
+import io.faultline.advisor.facts.MigrationSetup;
+import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.Phrases;
+import io.faultline.copying.MigrationPolicy;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignVm;
+import io.faultline.design.StorageLayout;
+import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.cluster.ClusterProperty;
 import io.faultline.fabric.cluster.ClusterSettings;
 import io.faultline.processor.CpuCompatibility;
-import static io.faultline.advisor.ScenarioField.DRAIN_WINDOW;
-import io.faultline.design.DesignVm;
-import static io.faultline.advisor.ScenarioField.HOSTS;
-import io.faultline.advisor.facts.HostDrain;
-import io.faultline.advisor.LinkSizing;
+import java.util.Arrays;
 import java.util.List;
-import static io.faultline.advisor.ScenarioField.MEMORY_WRITES;
-import io.faultline.advisor.facts.MigrationLoad;
-import io.faultline.fabric.MigrationPerformance;
-import io.faultline.copying.MigrationPolicy;
-import io.faultline.advisor.facts.MigrationSetup;
-import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
-import io.faultline.advisor.Need;
-import static io.faultline.advisor.ScenarioField.OWN_MIGRATION_NETWORK;
 import java.util.Optional;
-import static io.faultline.advisor.ScenarioField.PERFORMANCE_OPTION;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.advisor.Processor;
-import io.faultline.advisor.facts.ProcessorMix;
-import io.faultline.advisor.ProcessorName;
-import io.faultline.advisor.ProductLimit;
-import static io.faultline.advisor.ScenarioField.REFS;
-import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import io.faultline.design.StorageLayout;
 import java.util.stream.Stream;
-import io.faultline.advisor.Technology;
-import static io.faultline.advisor.ScenarioField.VM_STORAGE;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
+
 /// Calculates the processor differences, the bandwidth and the drain time of live migration.
 final class MigrationFigures {
 
-private static final int STANDALONE_MIGRATIONS = 2;
+    private static final int STANDALONE_MIGRATIONS = 2;
 
     private final CheckContext context;
 
-    private MigrationFigures(CheckContext context) { this.context = context; }
+    private MigrationFigures(CheckContext context) {
+        this.context = context;
+    }
 
-    static void addTo(DesignFigures figures) { new MigrationFigures(figures.context).calculate(figures); }
+    static void addTo(DesignFigures figures) {
+        new MigrationFigures(figures.context).calculate(figures);
+    }
 
     private void calculate(DesignFigures figures) {
         figures.add(processors());
-        if (!context.any(requirement -> requirement.uses(Technology.LIVE_MIGRATION))) { return; }
-        figures.add(new MigrationSetup(context.values.stated().get(AUTHENTICATION).map(Enum::name).orElse(""),
-                context.values.stated().get(PERFORMANCE_OPTION).equals(Optional.of(MigrationPerformance.SMB)) && context.values.get(WINDOWS).hasMigrationPerformance(),
-                context.values.isYes(REFS), context.values.isYes(OWN_MIGRATION_NETWORK)));
+        if (!context.any(requirement -> requirement.uses(Technology.LIVE_MIGRATION))) {
+            return;
+        }
+        figures.add(new MigrationSetup(
+                context.values.stated().get(AUTHENTICATION).map(Enum::name).orElse(""),
+                context.values.stated().get(PERFORMANCE_OPTION).equals(Optional.of(MigrationPerformance.SMB))
+                        && context.values.get(WINDOWS).hasMigrationPerformance(),
+                context.values.isYes(REFS),
+                context.values.isYes(OWN_MIGRATION_NETWORK)));
         long single = LinkSizing.requiredBitsPerSecond(context.stated(MEMORY_WRITES), context.limits);
-        figures.add(new MigrationLoad(context.values.get(STORAGE_NETWORK), context.values.isStated(STORAGE_NETWORK), context.stated(BETWEEN_SITES), context.stated(MEMORY_WRITES), single,
-                Math.max(context.limit(ProductLimit.LIVE_MIGRATION_MINIMUM_NETWORK), single * concurrentMigrations()), (long) (MigrationPolicy.HYPER_V.bytesPerSecond() * Byte.SIZE)));
+        figures.add(new MigrationLoad(
+                context.values.get(STORAGE_NETWORK),
+                context.values.isStated(STORAGE_NETWORK),
+                context.stated(BETWEEN_SITES),
+                context.stated(MEMORY_WRITES),
+                single,
+                Math.max(context.limit(ProductLimit.LIVE_MIGRATION_MINIMUM_NETWORK), single * concurrentMigrations()),
+                (long) (MigrationPolicy.HYPER_V.bytesPerSecond() * Byte.SIZE)));
         figures.add(drain(), requirement -> requirement.need() == Need.PLANNED_HOST_MAINTENANCE);
     }
 
     /// If an inventory lacks the processors of some hosts, the others can still show an incompatibility.
     private ProcessorMix processors() {
         List<Processor> stated = context.values.stated().processors().or(List.of());
-        List<Processor> present = stated.isEmpty() ? context.design.scenario().actual().processors() : stated;
-        List<Processor> all = Stream.concat(present.stream(), context.values.stated().get(NEW_HOSTS).map(ProcessorName::processor).stream()).distinct().toList();
-        var known = all.stream().flatMap(processor -> processor.known().stream()).toList();
-        long blocked = present.stream().distinct().flatMap(processor -> processor.known().stream())
-                .flatMap(from -> known.stream().filter(to -> CpuCompatibility.way(from, to) != CpuCompatibility.Way.LIVE)).count();
-        return new ProcessorMix(Phrases.shortList(all.stream().map(Processor::words).toList()), !stated.isEmpty(),
-                all.stream().map(Processor::maker).distinct().count(), (long) all.size() - known.size(), blocked, context.values.stated().compatibilityMode());
+        List<Processor> present =
+                stated.isEmpty() ? context.design.scenario().actual().processors() : stated;
+        List<Processor> all = Stream.concat(
+                        present.stream(), context.values.stated().get(NEW_HOSTS).map(ProcessorName::processor).stream())
+                .distinct()
+                .toList();
+        var known =
+                all.stream().flatMap(processor -> processor.known().stream()).toList();
+        long blocked = present.stream()
+                .distinct()
+                .flatMap(processor -> processor.known().stream())
+                .flatMap(from ->
+                        known.stream().filter(to -> CpuCompatibility.way(from, to) != CpuCompatibility.Way.LIVE))
+                .count();
+        return new ProcessorMix(
+                Phrases.shortList(all.stream().map(Processor::words).toList()),
+                !stated.isEmpty(),
+                all.stream().map(Processor::maker).distinct().count(),
+                (long) all.size() - known.size(),
+                blocked,
+                context.values.stated().compatibilityMode());
     }
 
     private HostDrain drain() {
@@ -81,10 +112,22 @@ private static final int STANDALONE_MIGRATIONS = 2;
         }
         boolean known = context.values.isStated(HOSTS) && context.values.isStated(STORAGE_NETWORK);
         // Without an inventory, the fullest host is only known to have at least an equal share.
-long fullest = context.design.hasActualVms() ? Arrays.stream(copied).max().orElse(0) : Arrays.stream(copied).sum() / context.design.hostIndexes(DesignHost::runsProduction).size();
-long bytes = known ? fullest : 0;
-        return new HostDrain(bytes, known && memory && disks == local, Math.min(Integer.MAX_VALUE, Math.ceilDiv(bytes * Byte.SIZE, Math.max(1, context.values.get(STORAGE_NETWORK)))),
-                context.values.stated().get(DRAIN_WINDOW).orElse(context.limit(ProductLimit.DRAIN_WINDOW)).toSeconds());
+        long fullest = context.design.hasActualVms()
+                ? Arrays.stream(copied).max().orElse(0)
+                : Arrays.stream(copied).sum()
+                        / context.design.hostIndexes(DesignHost::runsProduction).size();
+        long bytes = known ? fullest : 0;
+        return new HostDrain(
+                bytes,
+                known && memory && disks == local,
+                Math.min(
+                        Integer.MAX_VALUE,
+                        Math.ceilDiv(bytes * Byte.SIZE, Math.max(1, context.values.get(STORAGE_NETWORK)))),
+                context.values
+                        .stated()
+                        .get(DRAIN_WINDOW)
+                        .orElse(context.limit(ProductLimit.DRAIN_WINDOW))
+                        .toSeconds());
     }
 
     /// Returns how many live migrations of one host share its network by default. The hosts of an inventory may be
@@ -96,5 +139,4 @@ long bytes = known ? fullest : 0;
                 : STANDALONE_MIGRATIONS;
         return context.design.scenario().actual().hasHostsAt(true) ? Math.max(2, usual) : usual;
     }
-
 }

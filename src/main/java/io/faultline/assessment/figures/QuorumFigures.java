@@ -1,43 +1,66 @@
 package io.faultline.assessment.figures;
 
-import io.faultline.assessment.check.CheckContext;
 import static io.faultline.advisor.ScenarioField.HOSTS;
-import io.faultline.advisor.Need;
-import java.util.Optional;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.quorum.QuorumPlan;
-import io.faultline.advisor.facts.QuorumVotes;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
-import io.faultline.advisor.Told;
 import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
-import io.faultline.fabric.Witness;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.QuorumVotes;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.WitnessChanges;
+import io.faultline.fabric.Witness;
+import io.faultline.quorum.QuorumPlan;
+import java.util.Optional;
+
 /// Counts the votes of a cluster, and those that remain after the loss of a node or a site.
 final class QuorumFigures {
 
-
     private final CheckContext context;
 
-    private QuorumFigures(CheckContext context) { this.context = context; }
+    private QuorumFigures(CheckContext context) {
+        this.context = context;
+    }
 
-    static void addTo(DesignFigures figures) { new QuorumFigures(figures.context).calculate(figures); }
+    static void addTo(DesignFigures figures) {
+        new QuorumFigures(figures.context).calculate(figures);
+    }
 
     private void calculate(DesignFigures figures) {
         context.design.quorum().ifPresent(votes -> figures.add(count(votes)));
     }
 
     private QuorumVotes count(QuorumPlan votes) {
-        boolean counted = context.values.isStated(HOSTS) && (!context.topology.stretched() || context.values.isStated(SECOND_SITE_HOSTS));
-        String witness = context.design.witness().map(kind -> context.values.isStated(WITNESS_KIND) ? WitnessChanges.name(kind) : "witness").orElse("");
-        boolean inCloud = context.design.witness().equals(Optional.of(Witness.Kind.CLOUD)) && !context.values.isNo(WITNESS_APART);
-        int atPrimary = context.design.hostIndexes(host -> host.votes() && host.primarySite()).size();
-        String members = Phrases.count(votes.nodes(), "voting node") + (votes.witness() ? " and a " + witness : ", no witness")
-                + (votes.total() < votes.nodes() + (votes.witness() ? 1 : 0) ? "; dynamic quorum removes one vote to keep the total odd" : "");
-        return new QuorumVotes(counted ? votes.nodes() : 0, witness, votes.witness() ? Told.YES : context.values.stated().witness(),
-                inCloud ? Told.YES : context.values.stated().witnessApart(), votes.total(), votes.needed(), votes.total() - 1,
-                Math.max(0, votes.total() - Math.max(atPrimary, votes.nodes() - atPrimary)), votes.lostInTurn(),
-                context.any(requirement -> requirement.spansSites() && requirement.need() == Need.SITE_DISASTER), members,
+        boolean counted = context.values.isStated(HOSTS)
+                && (!context.topology.stretched() || context.values.isStated(SECOND_SITE_HOSTS));
+        String witness = context.design
+                .witness()
+                .map(kind -> context.values.isStated(WITNESS_KIND) ? WitnessChanges.name(kind) : "witness")
+                .orElse("");
+        boolean inCloud =
+                context.design.witness().equals(Optional.of(Witness.Kind.CLOUD)) && !context.values.isNo(WITNESS_APART);
+        int atPrimary = context.design
+                .hostIndexes(host -> host.votes() && host.primarySite())
+                .size();
+        String members = Phrases.count(votes.nodes(), "voting node")
+                + (votes.witness() ? " and a " + witness : ", no witness")
+                + (votes.total() < votes.nodes() + (votes.witness() ? 1 : 0)
+                        ? "; dynamic quorum removes one vote to keep the total odd"
+                        : "");
+        return new QuorumVotes(
+                counted ? votes.nodes() : 0,
+                witness,
+                votes.witness() ? Told.YES : context.values.stated().witness(),
+                inCloud ? Told.YES : context.values.stated().witnessApart(),
+                votes.total(),
+                votes.needed(),
+                votes.total() - 1,
+                Math.max(0, votes.total() - Math.max(atPrimary, votes.nodes() - atPrimary)),
+                votes.lostInTurn(),
+                context.any(requirement -> requirement.spansSites() && requirement.need() == Need.SITE_DISASTER),
+                members,
                 Phrases.count(votes.lostAtOnce(), "node") + (votes.lostAtOnce() == 1 ? " fails" : " fail at once"));
     }
 }

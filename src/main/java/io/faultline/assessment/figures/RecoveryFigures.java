@@ -1,30 +1,35 @@
 package io.faultline.assessment.figures;
 
-import io.faultline.assessment.check.CheckContext;
-import java.util.stream.Collectors;
-import io.faultline.advisor.facts.DataLossEstimate;
-import io.faultline.advisor.Demand;
-import io.faultline.advisor.facts.DowntimeEstimate;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import io.faultline.advisor.ProductLimit;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
+
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
+import io.faultline.advisor.facts.DataLossEstimate;
+import io.faultline.advisor.facts.DowntimeEstimate;
+import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.assessment.check.Requirement;
-import io.faultline.advisor.Technology;
-import io.faultline.advisor.Times;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /// Pairs the expected data loss and downtime of each requirement with its targets, in whole seconds.
 final class RecoveryFigures {
 
-
     private final CheckContext context;
 
-    private RecoveryFigures(CheckContext context) { this.context = context; }
+    private RecoveryFigures(CheckContext context) {
+        this.context = context;
+    }
 
-    static void addTo(DesignFigures figures) { new RecoveryFigures(figures.context).calculate(figures); }
+    static void addTo(DesignFigures figures) {
+        new RecoveryFigures(figures.context).calculate(figures);
+    }
 
     private void calculate(DesignFigures figures) {
         RecoveryEstimator estimator = figures.estimator();
@@ -35,26 +40,62 @@ final class RecoveryFigures {
             RecoveryEstimate estimate = estimator.estimate(requirement);
             RecoveryEstimate distant = estimator.atHighLatency(requirement, estimate);
             boolean periodic = requirement.replicatesVms();
-            figures.addFor(index, new DataLossEstimate(requirement.technology(), method(requirement, estimate), roundUp(estimate.rpo()), demand.rpo().isKnown(),
-                    demand.rpo().or(Duration.ZERO).toSeconds(), periodic ? context.values.get(REPLICATION_FREQUENCY).toSeconds() : 0,
-                    periodic && estimator.link(requirement).stated() && estimator.link(requirement).writes().complete(), roundUp(distant.rpo())));
-            figures.addFor(index, new DowntimeEstimate(requirement.technology(), descriptions.computeIfAbsent(estimate, RecoveryFigures::phases), roundUp(estimate.rto()), demand.rto().isKnown(),
-                    demand.rto().or(Duration.ZERO).toSeconds(), estimate.restartsVms(), estimator.vmsPerHost(requirement), roundUp(distant.rto())));
+            figures.addFor(
+                    index,
+                    new DataLossEstimate(
+                            requirement.technology(),
+                            method(requirement, estimate),
+                            roundUp(estimate.rpo()),
+                            demand.rpo().isKnown(),
+                            demand.rpo().or(Duration.ZERO).toSeconds(),
+                            periodic ? context.values.get(REPLICATION_FREQUENCY).toSeconds() : 0,
+                            periodic
+                                    && estimator.link(requirement).stated()
+                                    && estimator.link(requirement).writes().complete(),
+                            roundUp(distant.rpo())));
+            figures.addFor(
+                    index,
+                    new DowntimeEstimate(
+                            requirement.technology(),
+                            descriptions.computeIfAbsent(estimate, RecoveryFigures::phases),
+                            roundUp(estimate.rto()),
+                            demand.rto().isKnown(),
+                            demand.rto().or(Duration.ZERO).toSeconds(),
+                            estimate.restartsVms(),
+                            estimator.vmsPerHost(requirement),
+                            roundUp(distant.rto())));
         }
     }
 
     private String method(Requirement requirement, RecoveryEstimate estimate) {
-        if (estimate.rpo().isZero()) { return requirement.technology().displayName(); }
-        if (requirement.replicatesVms()) { return "Replication every " + Times.words(context.values.get(REPLICATION_FREQUENCY)); }
-        if (requirement.uses(Technology.BACKUP)) { return "A restore"; }
+        if (estimate.rpo().isZero()) {
+            return requirement.technology().displayName();
+        }
+        if (requirement.replicatesVms()) {
+            return "Replication every " + Times.words(context.values.get(REPLICATION_FREQUENCY));
+        }
+        if (requirement.uses(Technology.BACKUP)) {
+            return "A restore";
+        }
         Duration limit = context.limit(ProductLimit.SYNCHRONOUS_ROUND_TRIP);
-        return "Asynchronous replication" + context.values.stated().get(ROUND_TRIP).filter(time -> requirement.usesSecondSite() && time.compareTo(limit) >= 0)
-                .map(time -> " (the round trip is " + Times.words(time) + ", and synchronous replication needs less than " + Times.words(limit) + ")").orElse("");
+        return "Asynchronous replication"
+                + context.values
+                        .stated()
+                        .get(ROUND_TRIP)
+                        .filter(time -> requirement.usesSecondSite() && time.compareTo(limit) >= 0)
+                        .map(time -> " (the round trip is " + Times.words(time)
+                                + ", and synchronous replication needs less than " + Times.words(limit) + ")")
+                        .orElse("");
     }
 
     private static String phases(RecoveryEstimate estimate) {
-        return estimate.phases().stream().map(part -> part.phase().title() + " " + Times.words(part.length()) + (part.assumed() ? " assumed" : "")).collect(Collectors.joining(", "));
+        return estimate.phases().stream()
+                .map(part ->
+                        part.phase().title() + " " + Times.words(part.length()) + (part.assumed() ? " assumed" : ""))
+                .collect(Collectors.joining(", "));
     }
 
-    private static long roundUp(Duration time) { return time.plusNanos(999_999_999).toSeconds(); }
+    private static long roundUp(Duration time) {
+        return time.plusNanos(999_999_999).toSeconds();
+    }
 }

@@ -1,48 +1,88 @@
 package io.faultline.assessment.figures;
 
-import java.util.ArrayList;
 import io.faultline.advisor.facts.CapacityCase;
 import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.Requirement;
 import io.faultline.design.DesignHost;
+import io.faultline.design.VmGroup;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import io.faultline.assessment.check.Requirement;
 import java.util.function.ToLongFunction;
-import io.faultline.design.VmGroup;
+
 /// The hosts that must run some VMs in one situation.
 ///
 /// @param down  how many of the hosts are down; the largest are taken
 /// @param scope the requirements that depend on it
-record RemainingHosts(CapacityCase situation, String description, List<DesignHost> hosts, int down, Predicate<VmGroup> groups, Predicate<Requirement> scope) {
+record RemainingHosts(
+        CapacityCase situation,
+        String description,
+        List<DesignHost> hosts,
+        int down,
+        Predicate<VmGroup> groups,
+        Predicate<Requirement> scope) {
 
     /// Returns the situations in which a design needs both memory and processors.
     static List<RemainingHosts> of(CheckContext context) {
         List<RemainingHosts> cases = new ArrayList<>();
         RemainingHosts all = allUp(context);
         int spare = context.spareHosts();
-        cases.add(spare == 0 || spare >= all.hosts.size() ? all : new RemainingHosts(CapacityCase.SPARE_HOSTS_DOWN,
-                spare == 1 ? "With one host down" : "With " + spare + " hosts down (N+" + spare + ")", all.hosts, spare, _ -> true,
-                requirement -> requirement.needsSpareHost() || context.policy().spareHosts().isPresent()));
+        cases.add(
+                spare == 0 || spare >= all.hosts.size()
+                        ? all
+                        : new RemainingHosts(
+                                CapacityCase.SPARE_HOSTS_DOWN,
+                                spare == 1 ? "With one host down" : "With " + spare + " hosts down (N+" + spare + ")",
+                                all.hosts,
+                                spare,
+                                _ -> true,
+                                requirement -> requirement.needsSpareHost()
+                                        || context.policy().spareHosts().isPresent()));
         if (context.any(Requirement::usesSecondSite)) {
             boolean stretched = context.topology.stretched();
-            cases.add(new RemainingHosts(CapacityCase.PRIMARY_SITE_DOWN, "With the primary site down", at(context, false), 0,
-                    group -> stretched || group.usesSecondSite(), Requirement::usesSecondSite));
+            cases.add(new RemainingHosts(
+                    CapacityCase.PRIMARY_SITE_DOWN,
+                    "With the primary site down",
+                    at(context, false),
+                    0,
+                    group -> stretched || group.usesSecondSite(),
+                    Requirement::usesSecondSite));
             if (stretched) {
-                cases.add(new RemainingHosts(CapacityCase.SECOND_SITE_DOWN, "With the second site down", at(context, true), 0, _ -> true, Requirement::spansSites));
+                cases.add(new RemainingHosts(
+                        CapacityCase.SECOND_SITE_DOWN,
+                        "With the second site down",
+                        at(context, true),
+                        0,
+                        _ -> true,
+                        Requirement::spansSites));
             }
         }
         return cases;
     }
 
     static RemainingHosts allUp(CheckContext context) {
-        return new RemainingHosts(CapacityCase.ALL_HOSTS_UP, "With all hosts up", context.design.hosts().stream().filter(DesignHost::runsProduction).toList(), 0, _ -> true, _ -> true);
+        return new RemainingHosts(
+                CapacityCase.ALL_HOSTS_UP,
+                "With all hosts up",
+                context.design.hosts().stream()
+                        .filter(DesignHost::runsProduction)
+                        .toList(),
+                0,
+                _ -> true,
+                _ -> true);
     }
 
     static List<DesignHost> at(CheckContext context, boolean primarySite) {
-        return context.design.hosts().stream().filter(host -> host.primarySite() == primarySite).toList();
+        return context.design.hosts().stream()
+                .filter(host -> host.primarySite() == primarySite)
+                .toList();
     }
 
     long total(ToLongFunction<DesignHost> capacity) {
-        return hosts.stream().mapToLong(capacity).sorted().limit(Math.max(0, hosts.size() - down)).sum();
+        return hosts.stream()
+                .mapToLong(capacity)
+                .sorted()
+                .limit(Math.max(0, hosts.size() - down))
+                .sum();
     }
 }

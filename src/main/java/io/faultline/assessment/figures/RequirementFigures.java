@@ -1,40 +1,61 @@
 package io.faultline.assessment.figures;
 
 import io.faultline.advisor.ActualEnvironment;
-import io.faultline.assessment.check.CheckContext;
-import java.util.stream.Collectors;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.DesignRequirement;
-import java.util.List;
+import io.faultline.advisor.facts.VmRestriction;
+import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.Requirement;
-import java.util.Set;
-import io.faultline.advisor.Technology;
 import io.faultline.design.VmGroup;
-import io.faultline.advisor.facts.VmRestriction;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /// Describes each requirement, and the VMs of an inventory that cannot fail over.
 final class RequirementFigures {
 
-
     private final CheckContext context;
 
-    private RequirementFigures(CheckContext context) { this.context = context; }
+    private RequirementFigures(CheckContext context) {
+        this.context = context;
+    }
 
-    static void addTo(DesignFigures figures) { new RequirementFigures(figures.context).calculate(figures); }
+    static void addTo(DesignFigures figures) {
+        new RequirementFigures(figures.context).calculate(figures);
+    }
 
     private void calculate(DesignFigures figures) {
         for (int index = 0; index < context.requirements.size(); index++) {
             Requirement requirement = context.requirements.get(index);
             VmGroup group = requirement.group();
-            figures.addFor(index, new DesignRequirement(group.name(), group.kind(), requirement.need(), requirement.technology(), group.applicationReplicated()));
+            figures.addFor(
+                    index,
+                    new DesignRequirement(
+                            group.name(),
+                            group.kind(),
+                            requirement.need(),
+                            requirement.technology(),
+                            group.applicationReplicated()));
         }
         for (ActualEnvironment.FailoverRestriction restriction : ActualEnvironment.FailoverRestriction.values()) {
-            List<ActualEnvironment.ActualVm> vms = context.design.scenario().actual().vmsWith(restriction);
+            List<ActualEnvironment.ActualVm> vms =
+                    context.design.scenario().actual().vmsWith(restriction);
             if (!vms.isEmpty() && context.topology.clustered()) {
-                Set<Integer> groups = vms.stream().map(ActualEnvironment.ActualVm::workload).collect(Collectors.toSet());
+                Set<Integer> groups =
+                        vms.stream().map(ActualEnvironment.ActualVm::workload).collect(Collectors.toSet());
                 boolean onlyRestarts = restriction == ActualEnvironment.FailoverRestriction.NO_AUTO_START;
-                figures.add(new VmRestriction(restriction.name(), vms.size(), Phrases.shortList(vms.stream().map(ActualEnvironment.ActualVm::name).toList())),
+                figures.add(
+                        new VmRestriction(
+                                restriction.name(),
+                                vms.size(),
+                                Phrases.shortList(vms.stream()
+                                        .map(ActualEnvironment.ActualVm::name)
+                                        .toList())),
                         requirement -> groups.contains(requirement.group().index())
-                                && !(onlyRestarts && (requirement.uses(Technology.LIVE_MIGRATION) || requirement.uses(Technology.STORAGE_SPACES_DIRECT))));
+                                && !(onlyRestarts
+                                        && (requirement.uses(Technology.LIVE_MIGRATION)
+                                                || requirement.uses(Technology.STORAGE_SPACES_DIRECT))));
             }
         }
     }

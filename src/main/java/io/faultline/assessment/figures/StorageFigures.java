@@ -4,61 +4,81 @@ import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
-import io.faultline.assessment.check.CheckContext;
-import java.util.Collections;
 import static io.faultline.advisor.ScenarioField.DECIMAL_DRIVE_SIZES;
-import io.faultline.design.GroupFigure;
 import static io.faultline.advisor.ScenarioField.HOSTS;
-import io.faultline.design.HostMemoryReserve;
-import java.util.stream.IntStream;
 import static io.faultline.advisor.ScenarioField.LARGEST_DISK;
-import io.faultline.spaces.MediaType;
-import io.faultline.advisor.facts.PoolCapacity;
-import io.faultline.advisor.facts.PoolLayout;
-import io.faultline.advisor.PoolSize;
-import io.faultline.advisor.facts.PoolTraffic;
-import java.util.function.Predicate;
 import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
 import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.RESTORE_HOSTS;
-import io.faultline.design.ReplicaTarget;
-import io.faultline.assessment.check.Requirement;
-import io.faultline.spaces.Resiliency;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import io.faultline.advisor.facts.SecondSiteStorage;
-import io.faultline.design.StorageLayout;
-import io.faultline.advisor.Technology;
 import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.PoolSize;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.PoolCapacity;
+import io.faultline.advisor.facts.PoolLayout;
+import io.faultline.advisor.facts.PoolTraffic;
+import io.faultline.advisor.facts.SecondSiteStorage;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.Requirement;
+import io.faultline.design.GroupFigure;
+import io.faultline.design.HostMemoryReserve;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
 import io.faultline.pool.VolumeLimits;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
+import io.faultline.spaces.MediaType;
+import io.faultline.spaces.Resiliency;
+import java.util.Collections;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
 /// Calculates the capacity and the traffic of a pool, and the storage that the second site needs.
 final class StorageFigures {
 
-
     private final CheckContext context;
 
-    private StorageFigures(CheckContext context) { this.context = context; }
+    private StorageFigures(CheckContext context) {
+        this.context = context;
+    }
 
-    static void addTo(DesignFigures figures) { new StorageFigures(figures.context).calculate(figures); }
+    static void addTo(DesignFigures figures) {
+        new StorageFigures(figures.context).calculate(figures);
+    }
 
     private void calculate(DesignFigures figures) {
         if (context.isPooled()) {
             Resiliency resiliency = context.values.get(RESILIENCY);
-            figures.add(new PoolLayout(context.topology.poolServers(), context.topology.primaryHosts(), context.topology.secondaryHosts(), context.values.get(CAPACITY_DRIVES),
-                    context.values.get(CAPACITY_MEDIA) == MediaType.HDD, context.values.get(CACHE_DRIVES), HostMemoryReserve.cacheBytes(context.values.stated(), context.limits),
-                    resiliency.toString(), resiliency.minimumServers(), resiliency.maximumServers(), resiliency.isNested(), resiliency.isNested() ? 1 : resiliency.redundancy()));
+            figures.add(new PoolLayout(
+                    context.topology.poolServers(),
+                    context.topology.primaryHosts(),
+                    context.topology.secondaryHosts(),
+                    context.values.get(CAPACITY_DRIVES),
+                    context.values.get(CAPACITY_MEDIA) == MediaType.HDD,
+                    context.values.get(CACHE_DRIVES),
+                    HostMemoryReserve.cacheBytes(context.values.stated(), context.limits),
+                    resiliency.toString(),
+                    resiliency.minimumServers(),
+                    resiliency.maximumServers(),
+                    resiliency.isNested(),
+                    resiliency.isNested() ? 1 : resiliency.redundancy()));
             context.design.storage().pool().ifPresent(pool -> {
                 figures.add(capacity(pool));
                 figures.add(traffic(pool));
             });
         }
         boolean restoredThere = !context.values.isYes(RESTORE_HOSTS) && context.values.isStated(SECOND_SITE_STORAGE);
-        Predicate<Requirement> scope = requirement -> requirement.usesSecondSite() || (restoredThere && requirement.uses(Technology.BACKUP));
+        Predicate<Requirement> scope =
+                requirement -> requirement.usesSecondSite() || (restoredThere && requirement.uses(Technology.BACKUP));
         if (context.any(scope) && !(context.topology.stretched() && context.isPooled())) {
-            figures.add(secondSite(group -> context.topology.stretched() || group.usesSecondSite() || (restoredThere && group.usesBackup())), scope);
+            figures.add(
+                    secondSite(group -> context.topology.stretched()
+                            || group.usesSecondSite()
+                            || (restoredThere && group.usesBackup())),
+                    scope);
         }
     }
 
@@ -67,25 +87,49 @@ final class StorageFigures {
         boolean totalStated = context.values.isStated(USABLE_CAPACITY) || context.values.isStated(VM_STORAGE);
         long required = totalStated || context.values.isStated(LARGEST_DISK) ? context.grown(storage.totalBytes()) : 0;
         double decimalShare = context.values.get(CAPACITY_DRIVE_SIZE) < 1L << 40 ? 1e9 / 0x1p30 : 1e12 / 0x1p40;
-        long decimal = context.values.isStated(DECIMAL_DRIVE_SIZES) ? pool.usableBytes() : Math.round((double) pool.usableBytes() * decimalShare);
+        long decimal = context.values.isStated(DECIMAL_DRIVE_SIZES)
+                ? pool.usableBytes()
+                : Math.round((double) pool.usableBytes() * decimalShare);
         VolumeLimits most = VolumeLimits.of(context.values.get(WINDOWS));
-        return new PoolCapacity(pool.usableBytes(), required, DesignFigures.freePercent(pool.usableBytes(), required),
-                context.values.isStated(CAPACITY_DRIVES) && context.values.isStated(CAPACITY_DRIVE_SIZE) && context.values.isStated(HOSTS), context.design.hasActualVms() && !totalStated,
-                decimal, DesignFigures.freePercent(decimal, required), storage.volumeBytes().size(), Collections.max(storage.volumeBytes()), most.volumes(), most.sizeBytes());
+        return new PoolCapacity(
+                pool.usableBytes(),
+                required,
+                DesignFigures.freePercent(pool.usableBytes(), required),
+                context.values.isStated(CAPACITY_DRIVES)
+                        && context.values.isStated(CAPACITY_DRIVE_SIZE)
+                        && context.values.isStated(HOSTS),
+                context.design.hasActualVms() && !totalStated,
+                decimal,
+                DesignFigures.freePercent(decimal, required),
+                storage.volumeBytes().size(),
+                Collections.max(storage.volumeBytes()),
+                most.volumes(),
+                most.sizeBytes());
     }
 
     /// With k copies on n running servers, each sends W x k x (n - 1) / n^2. The worst n up to the spare hosts counts.
     private PoolTraffic traffic(PoolSize pool) {
         GroupFigure.Total writes = context.design.writes(_ -> true);
         double share = IntStream.rangeClosed(Math.max(1, pool.servers() - context.spareHosts()), pool.servers())
-                .mapToDouble(running -> Math.min(running, 1 / pool.efficiency()) * (running - 1) / running / running).max().orElse(0);
-        return new PoolTraffic(writes.amount(), writes.complete(), Math.round((double) writes.amount() * Byte.SIZE * share), context.values.isStated(HOSTS) ? context.stated(STORAGE_NETWORK) : 0);
+                .mapToDouble(running -> Math.min(running, 1 / pool.efficiency()) * (running - 1) / running / running)
+                .max()
+                .orElse(0);
+        return new PoolTraffic(
+                writes.amount(),
+                writes.complete(),
+                Math.round((double) writes.amount() * Byte.SIZE * share),
+                context.values.isStated(HOSTS) ? context.stated(STORAGE_NETWORK) : 0);
     }
 
     private SecondSiteStorage secondSite(Predicate<VmGroup> stored) {
         long disks = context.grown(context.diskBytes(stored));
         long history = context.design.replicatesTo(ReplicaTarget.SECONDARY_SITE)
-                ? Math.round((double) context.sustainedWrites(group -> group.replicaTarget() == ReplicaTarget.SECONDARY_SITE).amount() * 3_600 * context.values.get(RECOVERY_POINTS)) : 0;
+                ? Math.round(
+                        (double) context.sustainedWrites(group -> group.replicaTarget() == ReplicaTarget.SECONDARY_SITE)
+                                        .amount()
+                                * 3_600
+                                * context.values.get(RECOVERY_POINTS))
+                : 0;
         long required = disks == 0 ? 0 : disks + Math.min(history, Long.MAX_VALUE / 2);
         long available = context.stated(SECOND_SITE_STORAGE);
         return new SecondSiteStorage(available, required, DesignFigures.freePercent(available, required));

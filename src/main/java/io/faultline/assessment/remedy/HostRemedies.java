@@ -1,54 +1,76 @@
 package io.faultline.assessment.remedy;
 
-import java.util.ArrayList;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.CheckContext;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
-import io.faultline.assessment.check.HostSizes;
-import java.util.List;
-import java.util.Optional;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.ProductLimit;
-import io.faultline.assessment.check.Remedies;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
+
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.HostSizes;
+import io.faultline.assessment.check.Phrases;
+import io.faultline.assessment.check.Remedies;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+
 /// Sizes additional hosts, memory and cores.
 final class HostRemedies {
 
-private static final long MEMORY_STEP = 64L << 30;
-private static final long LARGEST_HOST = 48L << 40;
-private static final long CORE_STEP = 8;
-private static final long MOST_CORES = 256;
+    private static final long MEMORY_STEP = 64L << 30;
+    private static final long LARGEST_HOST = 48L << 40;
+    private static final long CORE_STEP = 8;
+    private static final long MOST_CORES = 256;
 
     private final RemedyRequest request;
     private final CheckContext context;
 
-    HostRemedies(RemedyRequest request) { this.request = request; context = request.context(); }
+    HostRemedies(RemedyRequest request) {
+        this.request = request;
+        context = request.context();
+    }
 
     Optional<Change> moreHosts() {
         boolean primary = request.isAboutPrimarySite();
-        int most = context.topology.clustered() && (primary || context.topology.stretched()) ? present() + mostNodes() - context.topology.nodes() : context.limit(ProductLimit.CLUSTER_NODES);
+        int most = context.topology.clustered() && (primary || context.topology.stretched())
+                ? present() + mostNodes() - context.topology.nodes()
+                : context.limit(ProductLimit.CLUSTER_NODES);
         return request.least(present(), 1, most, total -> Remedies.hosts(context, primary, (int) total));
     }
 
-    private int present() { return request.isAboutPrimarySite() ? context.topology.primaryHosts() : context.topology.secondaryHosts(); }
+    private int present() {
+        return request.isAboutPrimarySite() ? context.topology.primaryHosts() : context.topology.secondaryHosts();
+    }
 
-    private int mostNodes() { return context.limit(context.isPooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES); }
+    private int mostNodes() {
+        return context.limit(context.isPooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES);
+    }
 
     /// Prefers more hosts to other processors. The hosts of an inventory keep theirs.
     List<Change> moreCores() {
         boolean primary = request.isAboutPrimarySite();
         ScenarioField<Integer> field = primary ? HOST_CORES : SECOND_SITE_HOST_CORES;
-        Optional<Change> processors = context.values.stated().get(field).filter(_ -> !new HostSizes(context.design, primary).areListed())
-                .flatMap(now -> request.least(now / CORE_STEP * CORE_STEP, CORE_STEP, MOST_CORES,
-                        cores -> Change.of(Piece.PROCESSORS, "Equip each host" + (primary ? "" : " at the second site") + " with " + cores + " cores", field, (int) cores)));
+        Optional<Change> processors = context.values
+                .stated()
+                .get(field)
+                .filter(_ -> !new HostSizes(context.design, primary).areListed())
+                .flatMap(now -> request.least(
+                        now / CORE_STEP * CORE_STEP,
+                        CORE_STEP,
+                        MOST_CORES,
+                        cores -> Change.of(
+                                Piece.PROCESSORS,
+                                "Equip each host" + (primary ? "" : " at the second site") + " with " + cores
+                                        + " cores",
+                                field,
+                                (int) cores)));
         return Stream.concat(moreHosts().stream(), processors.stream()).toList();
     }
 
@@ -58,31 +80,49 @@ private static final long MOST_CORES = 256;
         boolean primary = request.isAboutPrimarySite();
         HostSizes sizes = new HostSizes(context.design, primary);
         List<Change> changes = new ArrayList<>();
-        request.least(sizes.smallest() / MEMORY_STEP * MEMORY_STEP, MEMORY_STEP, LARGEST_HOST, sizes::upgrade).ifPresent(changes::add);
+        request.least(sizes.smallest() / MEMORY_STEP * MEMORY_STEP, MEMORY_STEP, LARGEST_HOST, sizes::upgrade)
+                .ifPresent(changes::add);
         moreHosts().ifPresent(hosts -> {
             int added = hosts.values().get(primary ? HOSTS : SECOND_SITE_HOSTS).orElseThrow() - present();
             changes.add(added <= Math.max(1, present() / 4) ? 0 : changes.size(), hosts);
         });
-        if (primary && sizes.areListed() && present() > 1 && request.isResolvedBy(Change.FREE_HOST)) { changes.addFirst(Change.FREE_HOST); }
+        if (primary && sizes.areListed() && present() > 1 && request.isResolvedBy(Change.FREE_HOST)) {
+            changes.addFirst(Change.FREE_HOST);
+        }
         ScenarioField<Boolean> enough = primary ? SPARE_MEMORY_FOR_ONE_HOST : SECOND_SITE_CAPACITY;
-        return context.values.isNo(enough) ? changes.stream().map(change -> change.and(enough, true)).toList() : changes;
+        return context.values.isNo(enough)
+                ? changes.stream().map(change -> change.and(enough, true)).toList()
+                : changes;
     }
 
     /// Returns the changes for a shortage that the scenario states without figures.
     List<Change> spareMemory() {
-        Change memory = Change.of(Piece.MEMORY, "Add memory until the VMs of any one host fit on the others", SPARE_MEMORY_FOR_ONE_HOST, true);
+        Change memory = Change.of(
+                Piece.MEMORY,
+                "Add memory until the VMs of any one host fit on the others",
+                SPARE_MEMORY_FOR_ONE_HOST,
+                true);
         return context.values.isStated(HOSTS) && context.topology.nodes() < mostNodes()
-                ? List.of(Remedies.hosts(context, true, context.topology.primaryHosts() + 1).and(SPARE_MEMORY_FOR_ONE_HOST, true), memory) : List.of(memory);
+                ? List.of(
+                        Remedies.hosts(context, true, context.topology.primaryHosts() + 1)
+                                .and(SPARE_MEMORY_FOR_ONE_HOST, true),
+                        memory)
+                : List.of(memory);
     }
 
     Change balanceSites() {
-        int total = context.topology.campus() ? Math.max(context.topology.primaryHosts(), context.topology.secondaryHosts()) : context.limit(ProductLimit.S2D_MINIMUM_NODES);
+        int total = context.topology.campus()
+                ? Math.max(context.topology.primaryHosts(), context.topology.secondaryHosts())
+                : context.limit(ProductLimit.S2D_MINIMUM_NODES);
         return Remedies.hosts(context, context.topology.primaryHosts() < total, total);
     }
 
     Change equipSecondSite() {
         Piece piece = context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS;
-        if (context.topology.secondaryHosts() == 0 || !context.design.memory(group -> context.topology.stretched() || group.usesSecondSite()).complete()) {
+        if (context.topology.secondaryHosts() == 0
+                || !context.design
+                        .memory(group -> context.topology.stretched() || group.usesSecondSite())
+                        .complete()) {
             return Change.of(
                     piece,
                     "Provide hosts at the second site with as much memory as the protected VMs have",
@@ -98,5 +138,4 @@ private static final long MOST_CORES = 256;
                 .and(SECOND_SITE_HOST_MEMORY, context.values.get(SECOND_SITE_HOST_MEMORY))
                 .and(SECOND_SITE_CAPACITY, true);
     }
-
 }

@@ -1,72 +1,102 @@
 package io.faultline.assessment.remedy;
 
-import io.faultline.advisor.Answer;
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
 import static io.faultline.advisor.ScenarioField.BACKUP_LINK;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
-import io.faultline.advisor.facts.BackupTransfer;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.CheckContext;
-import java.util.Comparator;
 import static io.faultline.advisor.ScenarioField.DECISION;
-import io.faultline.advisor.Demand;
-import java.time.Duration;
-import java.util.function.Function;
-import io.faultline.design.GroupFigure;
-import io.faultline.advisor.Holdings;
-import io.faultline.advisor.LinkSizing;
-import java.util.List;
-import java.util.function.LongFunction;
-import io.faultline.advisor.facts.MigrationLoad;
-import java.util.Optional;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.advisor.Piece;
-import java.util.function.Predicate;
-import io.faultline.advisor.ProductLimit;
 import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
 import static io.faultline.advisor.ScenarioField.RESTORE_HOSTS;
 import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
-import io.faultline.design.ReplicaTarget;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Workload;
+import io.faultline.advisor.facts.BackupTransfer;
+import io.faultline.advisor.facts.MigrationLoad;
+import io.faultline.advisor.facts.RuleResult;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.check.Requirement;
-import io.faultline.advisor.facts.RuleResult;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE;
-import io.faultline.advisor.ScenarioField;
-import java.util.stream.Stream;
-import io.faultline.advisor.Technology;
+import io.faultline.design.GroupFigure;
+import io.faultline.design.ReplicaTarget;
 import io.faultline.design.VmGroup;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
 import io.faultline.fabric.WindowsVersion;
-import io.faultline.advisor.Workload;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /// Sizes links, and the settings of replication and backup.
 final class ProtectionRemedies {
 
-private static final List<Duration> BACKUP_INTERVALS = Stream.of(24, 12, 8, 4, 2, 1).map(Duration::ofHours).toList();
+    private static final List<Duration> BACKUP_INTERVALS =
+            Stream.of(24, 12, 8, 4, 2, 1).map(Duration::ofHours).toList();
 
     private final RemedyRequest request;
     private final CheckContext context;
 
-    ProtectionRemedies(RemedyRequest request) { this.request = request; context = request.context(); }
+    ProtectionRemedies(RemedyRequest request) {
+        this.request = request;
+        context = request.context();
+    }
 
     /// Starts at the calculated bandwidth and goes up in steps of its second digit.
     List<Change> fasterLink() {
         RuleResult result = request.result();
         Optional<BackupTransfer> backup = result.matched(BackupTransfer.class);
         if (backup.isPresent()) {
-            ScenarioField<Long> field = context.values.isStated(BACKUP_LINK) || !context.values.isStated(BETWEEN_SITES) ? BACKUP_LINK : BETWEEN_SITES;
-            return leastSpeed(backup.get().requiredBitsPerSecond(), speed -> Change.of(Piece.LINE, "Provide a " + backup.get().name() + " of " + LinkSizing.format(speed), field, speed));
+            ScenarioField<Long> field = context.values.isStated(BACKUP_LINK) || !context.values.isStated(BETWEEN_SITES)
+                    ? BACKUP_LINK
+                    : BETWEEN_SITES;
+            return leastSpeed(
+                    backup.get().requiredBitsPerSecond(),
+                    speed -> Change.of(
+                            Piece.LINE,
+                            "Provide a " + backup.get().name() + " of " + LinkSizing.format(speed),
+                            field,
+                            speed));
         }
-        ReplicaTarget target = request.affected().stream().filter(Requirement::replicatesVms).map(requirement -> requirement.group().replicaTarget()).findFirst().orElse(ReplicaTarget.SECONDARY_SITE);
-        ReplicationLink link = ReplicationLink.to(target, context.design, context.limits).orElse(null);
-        if (link == null) { return List.of(); }
-        long required = Math.max(link.required(), result.matched(MigrationLoad.class).map(MigrationLoad::requiredBitsPerSecond).orElse(0L));
-        return target == ReplicaTarget.LOCAL_HOST ? request.firstOf(link.upgrade(required, context)) : leastSpeed(required, speed -> link.upgrade(speed, context).getFirst());
+        ReplicaTarget target = request.affected().stream()
+                .filter(Requirement::replicatesVms)
+                .map(requirement -> requirement.group().replicaTarget())
+                .findFirst()
+                .orElse(ReplicaTarget.SECONDARY_SITE);
+        ReplicationLink link =
+                ReplicationLink.to(target, context.design, context.limits).orElse(null);
+        if (link == null) {
+            return List.of();
+        }
+        long required = Math.max(
+                link.required(),
+                result.matched(MigrationLoad.class)
+                        .map(MigrationLoad::requiredBitsPerSecond)
+                        .orElse(0L));
+        return target == ReplicaTarget.LOCAL_HOST
+                ? request.firstOf(link.upgrade(required, context))
+                : leastSpeed(required, speed -> link.upgrade(speed, context).getFirst());
     }
 
     private List<Change> leastSpeed(long required, LongFunction<Change> change) {
         long step = 100_000;
-        while (step <= required / 100) { step *= 10; }
-        return request.least((Math.max(1, required) - 1) / step * step, step, Long.MAX_VALUE / 1_000, change).stream().toList();
+        while (step <= required / 100) {
+            step *= 10;
+        }
+        return request.least((Math.max(1, required) - 1) / step * step, step, Long.MAX_VALUE / 1_000, change).stream()
+                .toList();
     }
 
     /// Returns the replication frequencies that the design can use, the longest first.
@@ -82,17 +112,36 @@ private static final List<Duration> BACKUP_INTERVALS = Stream.of(24, 12, 8, 4, 2
     }
 
     Change fewerRecoveryPoints() {
-        int most = context.limit(context.values.get(WINDOWS) == WindowsVersion.WS2012 ? ProductLimit.REPLICA_RECOVERY_POINTS_2012 : ProductLimit.REPLICA_RECOVERY_POINTS);
-        return Change.of(Piece.SETTING, "Keep " + most + " recovery points, and use backup for older ones", RECOVERY_POINTS, most);
+        int most = context.limit(
+                context.values.get(WINDOWS) == WindowsVersion.WS2012
+                        ? ProductLimit.REPLICA_RECOVERY_POINTS_2012
+                        : ProductLimit.REPLICA_RECOVERY_POINTS);
+        return Change.of(
+                Piece.SETTING,
+                "Keep " + most + " recovery points, and use backup for older ones",
+                RECOVERY_POINTS,
+                most);
     }
 
     /// Returns one change for all workloads that rely on a second instance.
     Change secondInstance() {
-        Predicate<Requirement> scope = requirement -> requirement.uses(Technology.APPLICATION_AVAILABILITY) && !requirement.group().applicationReplicated();
-        List<VmGroup> groups = context.requirements.stream().filter(scope).map(Requirement::group).distinct().toList();
-        String names = Phrases.shortList(groups.stream().map(group -> group.name() + means(group.kind())).toList());
+        Predicate<Requirement> scope = requirement -> requirement.uses(Technology.APPLICATION_AVAILABILITY)
+                && !requirement.group().applicationReplicated();
+        List<VmGroup> groups = context.requirements.stream()
+                .filter(scope)
+                .map(Requirement::group)
+                .distinct()
+                .toList();
+        String names = Phrases.shortList(
+                groups.stream().map(group -> group.name() + means(group.kind())).toList());
         String where = context.any(scope.and(Requirement::usesSecondSite)) ? "at the second site" : "on another host";
-        return new Change(Piece.SETTING, "Run a second instance " + where + " for " + names, List.of(), "applicationReplication", Holdings.UNKNOWN, groups.stream().map(VmGroup::index).toList());
+        return new Change(
+                Piece.SETTING,
+                "Run a second instance " + where + " for " + names,
+                List.of(),
+                "applicationReplication",
+                Holdings.UNKNOWN,
+                groups.stream().map(VmGroup::index).toList());
     }
 
     private static String means(Workload.Kind kind) {
@@ -108,23 +157,41 @@ private static final List<Duration> BACKUP_INTERVALS = Stream.of(24, 12, 8, 4, 2
 
     Change restoreHosts() {
         GroupFigure.Total memory = context.design.memory(VmGroup::usesBackup);
-        String vms = memory.complete() ? Phrases.size(context.grown(memory.amount())) + " of VM memory" : "the restored VMs";
-        return Change.of(Piece.SETTING, "Arrange hosts at another location for " + vms + ", available within the restore time", RESTORE_HOSTS, true);
+        String vms =
+                memory.complete() ? Phrases.size(context.grown(memory.amount())) + " of VM memory" : "the restored VMs";
+        return Change.of(
+                Piece.SETTING,
+                "Arrange hosts at another location for " + vms + ", available within the restore time",
+                RESTORE_HOSTS,
+                true);
     }
 
     Change backupSchedule() {
-        return backUpEvery(shortestTarget(Demand::rpo).flatMap(rpo -> backupInterval(rpo, context)).orElse(BACKUP_INTERVALS.getFirst()));
+        return backUpEvery(shortestTarget(Demand::rpo)
+                .flatMap(rpo -> backupInterval(rpo, context))
+                .orElse(BACKUP_INTERVALS.getFirst()));
     }
 
     List<Change> testRestore() {
         return context.values.find(RESTORE_TIME).stream()
-                .map(usual -> shortestTarget(Demand::rto).map(rto -> Duration.ofHours(rto.minus(context.values.get(DECISION)).toHours())).filter(left -> left.compareTo(usual) > 0).orElse(usual))
-                .map(available -> Change.of(Piece.SETTING, "Run a test restore to verify that the VMs can be restored within " + Phrases.hours(available)
-                        + (context.values.isYes(SECOND_SITE) ? "" : ", including the time to obtain hardware"), RESTORE_TIME, available)).toList();
+                .map(usual -> shortestTarget(Demand::rto)
+                        .map(rto -> Duration.ofHours(
+                                rto.minus(context.values.get(DECISION)).toHours()))
+                        .filter(left -> left.compareTo(usual) > 0)
+                        .orElse(usual))
+                .map(available -> Change.of(
+                        Piece.SETTING,
+                        "Run a test restore to verify that the VMs can be restored within " + Phrases.hours(available)
+                                + (context.values.isYes(SECOND_SITE) ? "" : ", including the time to obtain hardware"),
+                        RESTORE_TIME,
+                        available))
+                .toList();
     }
 
     private Optional<Duration> shortestTarget(Function<Demand, Answer<Duration>> target) {
-        return request.affected().stream().flatMap(requirement -> target.apply(requirement.demand()).optional().stream()).min(Comparator.naturalOrder());
+        return request.affected().stream()
+                .flatMap(requirement -> target.apply(requirement.demand()).optional().stream())
+                .min(Comparator.naturalOrder());
     }
 
     /// Returns the longest usual backup interval that meets an RPO.
@@ -142,5 +209,4 @@ private static final List<Duration> BACKUP_INTERVALS = Stream.of(24, 12, 8, 4, 2
                 BACKUP_INTERVAL,
                 interval);
     }
-
 }

@@ -1,41 +1,52 @@
 package io.faultline.assessment.remedy;
 
-import java.util.function.Predicate;
 import io.faultline.advisor.facts.CapacityCase;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.CheckContext;
 import io.faultline.advisor.facts.CpuCapacity;
-import java.util.function.Function;
-import java.util.List;
-import java.util.function.LongFunction;
 import io.faultline.advisor.facts.MemoryCapacity;
-import java.util.Optional;
-import io.faultline.assessment.check.RecoveryEstimator;
-import io.faultline.assessment.check.Requirement;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.facts.WindowsSupport;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.RecoveryEstimator;
+import io.faultline.assessment.check.Requirement;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+
 /// A result whose remedy is to be sized.
 ///
 /// @param affected the requirements that it counts for
 /// @param recheck  runs the rules on the same figures of the design after a change
-public record RemedyRequest(CheckContext context, RecoveryEstimator estimator, RuleResult result, List<Requirement> affected, Function<Change, List<RuleResult>> recheck) {
+public record RemedyRequest(
+        CheckContext context,
+        RecoveryEstimator estimator,
+        RuleResult result,
+        List<Requirement> affected,
+        Function<Change, List<RuleResult>> recheck) {
 
     private static final int MOST_DOUBLINGS = 16;
 
     /// Returns whether the rules no longer ask for this remedy after a change. So an edited or custom rule is
     /// satisfied without Java knowing its threshold.
     boolean isResolvedBy(Change change) {
-        return recheck.apply(change).stream().noneMatch(other -> other.remedy() == result.remedy()
-                && other.firing().topic() == result.firing().topic() && isAboutPrimarySite(other) == isAboutPrimarySite());
+        return recheck.apply(change).stream()
+                .noneMatch(other -> other.remedy() == result.remedy()
+                        && other.firing().topic() == result.firing().topic()
+                        && isAboutPrimarySite(other) == isAboutPrimarySite());
     }
 
-    boolean isAboutPrimarySite() { return isAboutPrimarySite(result); }
+    boolean isAboutPrimarySite() {
+        return isAboutPrimarySite(result);
+    }
 
     private static boolean isAboutPrimarySite(RuleResult result) {
-        return result.firing().facts().stream().noneMatch(fact ->
-                (fact instanceof MemoryCapacity memory && memory.situation() == CapacityCase.PRIMARY_SITE_DOWN)
-                || (fact instanceof CpuCapacity cpu && cpu.situation() == CapacityCase.PRIMARY_SITE_DOWN)
-                || (fact instanceof WindowsSupport support && support.secondSite()));
+        return result.firing().facts().stream()
+                .noneMatch(fact -> (fact instanceof MemoryCapacity memory
+                                && memory.situation() == CapacityCase.PRIMARY_SITE_DOWN)
+                        || (fact instanceof CpuCapacity cpu && cpu.situation() == CapacityCase.PRIMARY_SITE_DOWN)
+                        || (fact instanceof WindowsSupport support && support.secondSite()));
     }
 
     /// Returns the first alternative that resolves the result, if any.
@@ -44,9 +55,12 @@ public record RemedyRequest(CheckContext context, RecoveryEstimator estimator, R
     }
 
     /// Returns the change to the least of `from + n * step` (n > 0) that resolves it, by doubling and then bisecting.
-    Optional<Change> least(long from, long step, long most, LongFunction<Change> change) { return least(from, step, most, change, this::isResolvedBy); }
+    Optional<Change> least(long from, long step, long most, LongFunction<Change> change) {
+        return least(from, step, most, change, this::isResolvedBy);
+    }
 
-static Optional<Change> least(long from, long step, long most, LongFunction<Change> change, Predicate<Change> suffices) {
+    static Optional<Change> least(
+            long from, long step, long most, LongFunction<Change> change, Predicate<Change> suffices) {
         long mostSteps = (most - from) / step;
         long tooFew = 0;
         for (int tries = 0; tries < MOST_DOUBLINGS && tooFew < mostSteps; tries++) {
@@ -54,7 +68,11 @@ static Optional<Change> least(long from, long step, long most, LongFunction<Chan
             if (suffices.test(change.apply(from + enough * step))) {
                 while (enough - tooFew > 1) {
                     long middle = (enough + tooFew) / 2;
-                    if (suffices.test(change.apply(from + middle * step))) { enough = middle; } else { tooFew = middle; }
+                    if (suffices.test(change.apply(from + middle * step))) {
+                        enough = middle;
+                    } else {
+                        tooFew = middle;
+                    }
                 }
                 return Optional.of(change.apply(from + enough * step));
             }

@@ -1,45 +1,49 @@
 package io.faultline.assessment.remedy;
 
-import io.faultline.advisor.Told;
 import static io.faultline.advisor.ScenarioField.AUTHENTICATION;
-import io.faultline.advisor.ActualEnvironment;
 import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.CheckContext;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import java.util.List;
-import io.faultline.spaces.MediaType;
-import io.faultline.fabric.MigrationAuthentication;
-import io.faultline.fabric.MigrationPerformance;
 import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
 import static io.faultline.advisor.ScenarioField.PERFORMANCE_OPTION;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.ProductLimit;
 import static io.faultline.advisor.ScenarioField.REFS;
 import static io.faultline.advisor.ScenarioField.REPLICAS_SEEDED;
-import io.faultline.assessment.check.Remedies;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import static io.faultline.advisor.ScenarioField.STRETCHED;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.ActualEnvironment;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.VmRestriction;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
-import io.faultline.fabric.WindowsVersion;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.Phrases;
+import io.faultline.assessment.check.Remedies;
 import io.faultline.assessment.check.WitnessChanges;
+import io.faultline.fabric.MigrationAuthentication;
+import io.faultline.fabric.MigrationPerformance;
+import io.faultline.fabric.WindowsVersion;
+import io.faultline.spaces.MediaType;
+import java.util.List;
+
 /// Turns the remedy that a rule names into changes. A remedy that does not fit the design gives none.
 public final class RemedySizer {
-
 
     private final RemedyRequest request;
     private final CheckContext context;
 
-    public RemedySizer(RemedyRequest request) { this.request = request; context = request.context(); }
+    public RemedySizer(RemedyRequest request) {
+        this.request = request;
+        context = request.context();
+    }
 
     /// Returns alternative changes, the preferred one first.
     public List<Change> changes() {
@@ -59,17 +63,33 @@ public final class RemedySizer {
             case JOIN_SITES -> List.of(join());
             case SPLIT_SITES -> List.of(split());
             case CREATE_CLUSTER -> setting("Create a failover cluster from the hosts", ONE_CLUSTER, true);
-            case REMOVE_RESTRICTION -> request.result().matched(VmRestriction.class).map(RemedySizer::removing).stream().toList();
+            case REMOVE_RESTRICTION ->
+                request.result().matched(VmRestriction.class).map(RemedySizer::removing).stream()
+                        .toList();
             case JOIN_DOMAIN -> List.of(Remedies.joinDomain());
             case LICENSE_DATACENTER -> List.of(Remedies.datacenterEdition());
-            case UPGRADE_WINDOWS -> List.of(request.isAboutPrimarySite() ? Remedies.upgrade(WindowsVersion.WS2025) : upgradeSecondSite(WindowsVersion.WS2025));
-            case MATCH_VERSIONS -> context.values.find(SECOND_SITE_WINDOWS).map(second -> second.isAtLeast(context.values.get(WINDOWS)) ? Remedies.upgrade(second) : upgradeSecondSite(context.values.get(WINDOWS))).stream().toList();
+            case UPGRADE_WINDOWS ->
+                List.of(
+                        request.isAboutPrimarySite()
+                                ? Remedies.upgrade(WindowsVersion.WS2025)
+                                : upgradeSecondSite(WindowsVersion.WS2025));
+            case MATCH_VERSIONS ->
+                context
+                        .values
+                        .find(SECOND_SITE_WINDOWS)
+                        .map(second -> second.isAtLeast(context.values.get(WINDOWS))
+                                ? Remedies.upgrade(second)
+                                : upgradeSecondSite(context.values.get(WINDOWS)))
+                        .stream()
+                        .toList();
             case ADD_SHARED_STORAGE -> List.of(Remedies.sharedStorage(context.topology));
-            case REPLICATE_VOLUMES -> setting("Replicate the volumes to the second site with Storage Replica", COPIED_DISKS, true);
+            case REPLICATE_VOLUMES ->
+                setting("Replicate the volumes to the second site with Storage Replica", COPIED_DISKS, true);
             case MOVE_TO_POOL -> setting("Move the VMs from the shared storage to the pool", SHARED_STORAGE, false);
             case ADD_DRIVES -> storage.moreCapacity();
             case ADD_CACHE_DRIVES -> storage.moreCache();
-            case USE_FLASH -> List.of(Change.of(Piece.DRIVES, "Replace the hard disks with SSDs", CAPACITY_MEDIA, MediaType.SSD));
+            case USE_FLASH ->
+                List.of(Change.of(Piece.DRIVES, "Replace the hard disks with SSDs", CAPACITY_MEDIA, MediaType.SSD));
             case CHANGE_RESILIENCY -> storage.otherResiliency();
             case DIVIDE_VOLUMES -> List.of(storage.divideVolumes());
             case ADD_SECOND_SITE_STORAGE -> storage.moreAtSecondSite();
@@ -77,15 +97,27 @@ public final class RemedySizer {
             case BALANCE_VOTES -> List.of(balanceVotes());
             case ENABLE_COMPATIBILITY_MODE -> List.of(Remedies.compatibilityMode());
             case USE_ONE_VENDOR -> Remedies.oneVendor(context);
-            case USE_KERBEROS -> setting("Configure Kerberos constrained delegation for live migration", AUTHENTICATION, MigrationAuthentication.KERBEROS);
-            case USE_SMB -> context.values.get(WINDOWS).hasMigrationPerformance()
-                    ? setting("Set the live migration performance option to SMB", PERFORMANCE_OPTION, MigrationPerformance.SMB) : List.of(Remedies.upgrade(WindowsVersion.WS2025));
+            case USE_KERBEROS ->
+                setting(
+                        "Configure Kerberos constrained delegation for live migration",
+                        AUTHENTICATION,
+                        MigrationAuthentication.KERBEROS);
+            case USE_SMB ->
+                context.values.get(WINDOWS).hasMigrationPerformance()
+                        ? setting(
+                                "Set the live migration performance option to SMB",
+                                PERFORMANCE_OPTION,
+                                MigrationPerformance.SMB)
+                        : List.of(Remedies.upgrade(WindowsVersion.WS2025));
             case USE_NTFS -> setting("Use NTFS for the Cluster Shared Volumes", REFS, false);
             case UPGRADE_HOST_NETWORK -> request.firstOf(Remedies.hostNetwork(context.values.get(STORAGE_NETWORK) + 1));
             case UPGRADE_LINK -> protection.fasterLink();
             case SEED_REPLICAS -> setting("Seed the initial replication from external media", REPLICAS_SEEDED, true);
-            case USE_DEFAULT_FREQUENCY -> List.of(Remedies.frequency(context.limit(ProductLimit.REPLICA_DEFAULT_FREQUENCY)));
-            case USE_SHORTEST_FREQUENCY -> List.of(Remedies.frequency(ProtectionRemedies.frequencies(context).getLast()));
+            case USE_DEFAULT_FREQUENCY ->
+                List.of(Remedies.frequency(context.limit(ProductLimit.REPLICA_DEFAULT_FREQUENCY)));
+            case USE_SHORTEST_FREQUENCY ->
+                List.of(Remedies.frequency(
+                        ProtectionRemedies.frequencies(context).getLast()));
             case LIMIT_RECOVERY_POINTS -> List.of(protection.fewerRecoveryPoints());
             case REPLICATE_APPLICATION -> List.of(protection.secondInstance());
             case ARRANGE_RESTORE_HOSTS -> List.of(protection.restoreHosts());
@@ -102,34 +134,55 @@ public final class RemedySizer {
 
     /// Equal all-flash rooms without a SAN become a campus cluster by configuration alone.
     private Change join() {
-        boolean campus = context.design.technologies().contains(Technology.CAMPUS_CLUSTER) && context.values.given().localDrives() == Told.YES && context.values.given().sharedStorage() != Told.YES && context.values.get(CAPACITY_MEDIA) != MediaType.HDD && context.topology.primaryHosts() == context.topology.secondaryHosts();
-        return Change.of(campus ? Piece.SETTING : Piece.SECOND_SITE, "Join the hosts of both sites into one cluster", STRETCHED, true).and(ONE_CLUSTER, true);
+        boolean campus = context.design.technologies().contains(Technology.CAMPUS_CLUSTER)
+                && context.values.given().localDrives() == Told.YES
+                && context.values.given().sharedStorage() != Told.YES
+                && context.values.get(CAPACITY_MEDIA) != MediaType.HDD
+                && context.topology.primaryHosts() == context.topology.secondaryHosts();
+        return Change.of(
+                        campus ? Piece.SETTING : Piece.SECOND_SITE,
+                        "Join the hosts of both sites into one cluster",
+                        STRETCHED,
+                        true)
+                .and(ONE_CLUSTER, true);
     }
 
     /// The memory per host of a stretch cluster is that of both sites, and stays known after the split.
     private Change split() {
         Change split =
                 Change.of(Piece.OTHER, "Split the stretch cluster and run each site separately", STRETCHED, false);
-        return context.values.given().has(HOST_MEMORY) && context.topology.secondaryHosts() > 0 && !context.design.scenario().actual().hasHostsAt(false)
+        return context.values.given().has(HOST_MEMORY)
+                        && context.topology.secondaryHosts() > 0
+                        && !context.design.scenario().actual().hasHostsAt(false)
                 ? split.and(SECOND_SITE_HOST_MEMORY, context.values.get(SECOND_SITE_HOST_MEMORY))
                 : split;
     }
 
     private static Change upgradeSecondSite(WindowsVersion version) {
-        return Change.of(Piece.WINDOWS, "Upgrade the second site to Windows Server " + version, SECOND_SITE_WINDOWS, version);
+        return Change.of(
+                Piece.WINDOWS, "Upgrade the second site to Windows Server " + version, SECOND_SITE_WINDOWS, version);
     }
 
     private Change balanceVotes() {
         int extra = context.topology.primaryHosts() - context.topology.secondaryHosts();
-        return Change.of(Piece.WITNESS, "Set NodeWeight to 0 on " + Phrases.count(Math.abs(extra), "node") + " at the " + (extra > 0 ? "primary site" : "second site"), BALANCED_VOTES, true);
+        return Change.of(
+                Piece.WITNESS,
+                "Set NodeWeight to 0 on " + Phrases.count(Math.abs(extra), "node") + " at the "
+                        + (extra > 0 ? "primary site" : "second site"),
+                BALANCED_VOTES,
+                true);
     }
 
     private static Change removing(VmRestriction vms) {
         var restriction = ActualEnvironment.FailoverRestriction.valueOf(vms.restriction());
-        return Change.removing(restriction, switch (restriction) {
-            case NOT_CLUSTERED -> "Move " + vms.names() + " to cluster storage and make " + (vms.count() == 1 ? "it a clustered role" : "them clustered roles");
-            case NO_AUTO_START -> "Set the priority of " + vms.names() + " to Low or higher";
-            case POSSIBLE_OWNERS -> "Make every node a possible owner of " + vms.names();
-        });
+        return Change.removing(
+                restriction,
+                switch (restriction) {
+                    case NOT_CLUSTERED ->
+                        "Move " + vms.names() + " to cluster storage and make "
+                                + (vms.count() == 1 ? "it a clustered role" : "them clustered roles");
+                    case NO_AUTO_START -> "Set the priority of " + vms.names() + " to Low or higher";
+                    case POSSIBLE_OWNERS -> "Make every node a possible owner of " + vms.names();
+                });
     }
 }

@@ -1,80 +1,130 @@
 package io.faultline.assessment.remedy;
 
 import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
-import java.util.Comparator;
-import java.math.BigDecimal;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.CheckContext;
 import static io.faultline.advisor.ScenarioField.DECISION;
-import java.time.Duration;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
-import java.util.List;
-import java.math.MathContext;
-import java.util.Optional;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.ProductLimit;
 import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RecoveryEstimate;
+import io.faultline.assessment.check.RecoveryEstimate.Part;
+import io.faultline.assessment.check.RecoveryEstimate.Phase;
 import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.assessment.check.Remedies;
 import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.check.Requirement;
-import java.math.RoundingMode;
-import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import io.faultline.advisor.Technology;
-import io.faultline.advisor.Times;
 import io.faultline.fabric.WindowsVersion;
-import io.faultline.assessment.check.RecoveryEstimate.Part;
-import io.faultline.assessment.check.RecoveryEstimate.Phase;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
 /// Finds the setting or the link that closes the gap to an RPO or RTO.
 final class TargetRemedies {
 
-private final RecoveryEstimator estimator;
-private final List<Duration> frequencies;
+    private final RecoveryEstimator estimator;
+    private final List<Duration> frequencies;
 
     private final RemedyRequest request;
     private final CheckContext context;
 
-    TargetRemedies(RemedyRequest request) { this.request = request; context = request.context(); estimator = request.estimator(); frequencies = ProtectionRemedies.frequencies(context); }
+    TargetRemedies(RemedyRequest request) {
+        this.request = request;
+        context = request.context();
+        estimator = request.estimator();
+        frequencies = ProtectionRemedies.frequencies(context);
+    }
 
     List<Change> lessDataLoss() {
-        return request.affected().stream().limit(1).flatMap(requirement -> requirement.demand().rpo().optional().stream().flatMap(target -> forRpo(requirement, target).stream())).toList();
+        return request.affected().stream()
+                .limit(1)
+                .flatMap(requirement -> requirement.demand().rpo().optional().stream()
+                        .flatMap(target -> forRpo(requirement, target).stream()))
+                .toList();
     }
 
     private List<Change> forRpo(Requirement requirement, Duration target) {
         if (requirement.uses(Technology.BACKUP)) {
-            return ProtectionRemedies.backupInterval(target, context).map(ProtectionRemedies::backUpEvery).stream().toList();
+            return ProtectionRemedies.backupInterval(target, context).map(ProtectionRemedies::backUpEvery).stream()
+                    .toList();
         }
-        if (!requirement.replicatesVms()) { return List.of(); }
+        if (!requirement.replicatesVms()) {
+            return List.of();
+        }
         Duration frequency = context.values.get(REPLICATION_FREQUENCY);
-        List<Duration> shorter = frequencies.stream().filter(other -> other.compareTo(frequency) < 0).toList();
+        List<Duration> shorter = frequencies.stream()
+                .filter(other -> other.compareTo(frequency) < 0)
+                .toList();
         if (!shorter.isEmpty()) {
-            return List.of(Remedies.frequency(shorter.stream().filter(other -> estimator.dataLoss(requirement, other).compareTo(target) <= 0).findFirst().orElse(shorter.getLast())));
+            return List.of(Remedies.frequency(shorter.stream()
+                    .filter(other -> estimator.dataLoss(requirement, other).compareTo(target) <= 0)
+                    .findFirst()
+                    .orElse(shorter.getLast())));
         }
-        if (frequency.compareTo(context.limit(ProductLimit.REPLICA_SHORTEST_FREQUENCY)) > 0) { return List.of(Remedies.upgrade(WindowsVersion.WS2025)); }
-        return fasterLink(requirement, target.minus(frequency)); }
+        if (frequency.compareTo(context.limit(ProductLimit.REPLICA_SHORTEST_FREQUENCY)) > 0) {
+            return List.of(Remedies.upgrade(WindowsVersion.WS2025));
+        }
+        return fasterLink(requirement, target.minus(frequency));
+    }
 
-/// Returns the link on which the writes of one cycle arrive within the given time.
-private List<Change> fasterLink(Requirement requirement, Duration transfer) { Duration frequency = context.values.get(REPLICATION_FREQUENCY); ReplicationLink link = estimator.link(requirement);
-        long speed = BigDecimal.valueOf(link.writes().amount() * Byte.SIZE).multiply(BigDecimal.valueOf(frequency.toSeconds()))
+    /// Returns the link on which the writes of one cycle arrive within the given time.
+    private List<Change> fasterLink(Requirement requirement, Duration transfer) {
+        Duration frequency = context.values.get(REPLICATION_FREQUENCY);
+        ReplicationLink link = estimator.link(requirement);
+        long speed = BigDecimal.valueOf(link.writes().amount() * Byte.SIZE)
+                .multiply(BigDecimal.valueOf(frequency.toSeconds()))
                 .divide(BigDecimal.valueOf(Math.max(1, transfer.toSeconds())), new MathContext(2, RoundingMode.CEILING))
-                .min(BigDecimal.valueOf(Long.MAX_VALUE / 1_000)).longValue();
-        return (speed > link.bitsPerSecond() ? link.upgrade(speed, context) : Remedies.hostNetwork(Math.max(speed, context.values.get(STORAGE_NETWORK)))).stream().limit(1).toList();
+                .min(BigDecimal.valueOf(Long.MAX_VALUE / 1_000))
+                .longValue();
+        return (speed > link.bitsPerSecond()
+                        ? link.upgrade(speed, context)
+                        : Remedies.hostNetwork(Math.max(speed, context.values.get(STORAGE_NETWORK))))
+                .stream().limit(1).toList();
     }
 
     List<Change> lessDowntime() {
-        return request.affected().stream().limit(1).flatMap(requirement -> requirement.demand().rto().optional().flatMap(target -> forRto(requirement, target)).stream()).toList();
+        return request.affected().stream()
+                .limit(1)
+                .flatMap(requirement ->
+                        requirement.demand().rto().optional().flatMap(target -> forRto(requirement, target)).stream())
+                .toList();
     }
 
     private Optional<Change> forRto(Requirement requirement, Duration target) {
         RecoveryEstimate estimate = estimator.estimate(requirement);
-        Duration floor = estimate.phases().stream().map(part -> shortest(requirement, part)).reduce(Duration.ZERO, Duration::plus);
+        Duration floor = estimate.phases().stream()
+                .map(part -> shortest(requirement, part))
+                .reduce(Duration.ZERO, Duration::plus);
         if (floor.compareTo(target) > 0) {
- return estimate.phases().stream().flatMap(part -> purchase(requirement, part, floor.minus(target)).stream()).findFirst(); }
+            return estimate.phases().stream()
+                    .flatMap(part -> purchase(requirement, part, floor.minus(target)).stream())
+                    .findFirst();
+        }
         // A rule may demand a margin. The planner then repeats the smallest step.
-        Duration excess = Duration.ofMillis(Math.max(1, estimate.rto().minus(target).toMillis()));
-        return estimate.phases().stream().filter(part -> shortest(requirement, part).compareTo(part.length()) < 0).min(Comparator.comparing(part -> part.phase() == Phase.VM_BOOT && !context.values.given().has(CONCURRENT_VM_STARTS))).map(part -> part.phase() == Phase.VM_START_QUEUE ? moreStarts(requirement, part.length().minus(excess)) : shorten(part, part.phase() == Phase.VM_BOOT ? excess.dividedBy(estimator.startBatches(requirement)) : excess, shortest(requirement, part)));
+        Duration excess =
+                Duration.ofMillis(Math.max(1, estimate.rto().minus(target).toMillis()));
+        return estimate.phases().stream()
+                .filter(part -> shortest(requirement, part).compareTo(part.length()) < 0)
+                .min(Comparator.comparing(part ->
+                        part.phase() == Phase.VM_BOOT && !context.values.given().has(CONCURRENT_VM_STARTS)))
+                .map(part -> part.phase() == Phase.VM_START_QUEUE
+                        ? moreStarts(requirement, part.length().minus(excess))
+                        : shorten(
+                                part,
+                                part.phase() == Phase.VM_BOOT
+                                        ? excess.dividedBy(estimator.startBatches(requirement))
+                                        : excess,
+                                shortest(requirement, part)));
     }
 
     /// Settings can be shortened, and so can times that the scenario leaves open. A given boot or decision time cannot.
@@ -82,11 +132,19 @@ private List<Change> fasterLink(Requirement requirement, Duration transfer) { Du
         Duration possible = switch (part.phase()) {
             case RESILIENCY_WAIT -> Duration.ZERO;
             case FAILOVER_DECISION ->
-                context.values.given().has(DECISION) ? part.length() : context.limit(ProductLimit.FASTEST_FAILOVER_DECISION);
+                context.values.given().has(DECISION)
+                        ? part.length()
+                        : context.limit(ProductLimit.FASTEST_FAILOVER_DECISION);
             case VM_BOOT ->
                 context.values.given().has(GUEST_BOOT) ? part.length() : context.limit(ProductLimit.FASTEST_GUEST_BOOT);
-            case VM_START_QUEUE ->!context.values.given().has(CONCURRENT_VM_STARTS) ? Duration.ZERO :  context.values.given().has(GUEST_BOOT) ? part.length() : context.limit(ProductLimit.FASTEST_GUEST_BOOT).multipliedBy(estimator.startBatches(requirement) - 1L);
-case FINAL_REPLICATION ->
+            case VM_START_QUEUE ->
+                !context.values.given().has(CONCURRENT_VM_STARTS)
+                        ? Duration.ZERO
+                        : context.values.given().has(GUEST_BOOT)
+                                ? part.length()
+                                : context.limit(ProductLimit.FASTEST_GUEST_BOOT)
+                                        .multipliedBy(estimator.startBatches(requirement) - 1L);
+            case FINAL_REPLICATION ->
                 estimator.dataLoss(requirement, frequencies.getLast()).minus(frequencies.getLast());
             case HEARTBEAT_TIMEOUT, GUEST_SHUTDOWN, AZURE_PROVISIONING, BACKUP_RESTORE, APPLICATION_FAILOVER ->
                 part.length();
@@ -95,27 +153,48 @@ case FINAL_REPLICATION ->
     }
 
     /// Returns what to buy so that one phase saves the time that no setting can.
-private Optional<Change> purchase(Requirement requirement, Part part, Duration excess) {
- Duration length = shortest(requirement, part);
- Duration permitted = length.minus(excess);
- if (part.phase() == Phase.VM_START_QUEUE && !permitted.isNegative()) {
-   return moreHosts(requirement, 1 + permitted.dividedBy(length.dividedBy(estimator.startBatches(requirement) - 1L))); }
- if (part.phase() == Phase.FINAL_REPLICATION && permitted.isPositive() && estimator.link(requirement).writes().complete()) {
-   return length.equals(part.length()) ? fasterLink(requirement, permitted).stream().findFirst() : Optional.of(Remedies.frequency(frequencies.getLast())); }
- return Optional.empty(); }
+    private Optional<Change> purchase(Requirement requirement, Part part, Duration excess) {
+        Duration length = shortest(requirement, part);
+        Duration permitted = length.minus(excess);
+        if (part.phase() == Phase.VM_START_QUEUE && !permitted.isNegative()) {
+            return moreHosts(
+                    requirement, 1 + permitted.dividedBy(length.dividedBy(estimator.startBatches(requirement) - 1L)));
+        }
+        if (part.phase() == Phase.FINAL_REPLICATION
+                && permitted.isPositive()
+                && estimator.link(requirement).writes().complete()) {
+            return length.equals(part.length())
+                    ? fasterLink(requirement, permitted).stream().findFirst()
+                    : Optional.of(Remedies.frequency(frequencies.getLast()));
+        }
+        return Optional.empty();
+    }
 
-/// Returns the fewest hosts that start the VMs in the given number of batches.
-private Optional<Change> moreHosts(Requirement requirement, long batches) {
- boolean primary = !requirement.usesSecondSite() || (context.topology.stretched() && context.topology.primaryHosts() < context.topology.secondaryHosts());
- return RemedyRequest.least(primary ? context.topology.primaryHosts() : context.topology.secondaryHosts(), 1, context.limit(ProductLimit.CLUSTER_NODES),
-   total -> Remedies.hosts(context, primary, (int) total), change -> new RecoveryEstimator(context.after(change)).startBatches(requirement) <= batches); }
+    /// Returns the fewest hosts that start the VMs in the given number of batches.
+    private Optional<Change> moreHosts(Requirement requirement, long batches) {
+        boolean primary = !requirement.usesSecondSite()
+                || (context.topology.stretched()
+                        && context.topology.primaryHosts() < context.topology.secondaryHosts());
+        return RemedyRequest.least(
+                primary ? context.topology.primaryHosts() : context.topology.secondaryHosts(),
+                1,
+                context.limit(ProductLimit.CLUSTER_NODES),
+                total -> Remedies.hosts(context, primary, (int) total),
+                change -> new RecoveryEstimator(context.after(change)).startBatches(requirement) <= batches);
+    }
 
-private Change moreStarts(Requirement requirement, Duration permittedWait) {
- int batches = 1 + (int) Math.max(0, permittedWait.dividedBy(context.values.get(GUEST_BOOT)));
- int starts = Math.min(context.limit(ProductLimit.HOST_VMS), Math.ceilDiv(estimator.vmsPerHost(requirement), batches));
- return Change.of(Piece.SETTING, "Verify in a test failover that each host boots " + starts + " VMs at the same time", CONCURRENT_VM_STARTS, starts); }
+    private Change moreStarts(Requirement requirement, Duration permittedWait) {
+        int batches = 1 + (int) Math.max(0, permittedWait.dividedBy(context.values.get(GUEST_BOOT)));
+        int starts = Math.min(
+                context.limit(ProductLimit.HOST_VMS), Math.ceilDiv(estimator.vmsPerHost(requirement), batches));
+        return Change.of(
+                Piece.SETTING,
+                "Verify in a test failover that each host boots " + starts + " VMs at the same time",
+                CONCURRENT_VM_STARTS,
+                starts);
+    }
 
-private Change shorten(Part part, Duration excess, Duration shortest) {
+    private Change shorten(Part part, Duration excess, Duration shortest) {
         long step = part.phase() == Phase.FAILOVER_DECISION ? 60 : part.phase() == Phase.VM_BOOT ? 5 : 10;
         long seconds = Math.floorDiv(part.length().minus(excess).toSeconds(), step) * step;
         Duration value = seconds < shortest.toSeconds() ? shortest : Duration.ofSeconds(seconds);
@@ -137,5 +216,4 @@ private Change shorten(Part part, Duration excess, Duration shortest) {
                 ? Change.of(Piece.SETTING, "Verify that every VM boots within " + Times.words(value), GUEST_BOOT, value)
                 : Remedies.frequency(frequencies.getLast());
     }
-
 }

@@ -1,7 +1,5 @@
 package io.faultline.environment.analysis;
 
-import io.faultline.advisor.ActualEnvironment;
-import io.faultline.design.HostMemoryReserve;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
@@ -14,6 +12,7 @@ import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 import static io.faultline.advisor.ScenarioField.WRITES;
 import static io.faultline.environment.analysis.FailureSummary.count;
 
+import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
@@ -24,6 +23,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Workload;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.design.GroupOutline;
+import io.faultline.design.HostMemoryReserve;
 import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentHost;
 import io.faultline.environment.EnvironmentVm;
@@ -133,7 +133,10 @@ public final class SizingFigures {
         if (!missing.isEmpty()) {
             return unknown(topic, missing, "");
         }
-        long reserve = HostMemoryReserve.bytes(have, environment.scenario().actual().clusterStorage() == ActualEnvironment.ClusterStorage.POOL, limits);
+        long reserve = HostMemoryReserve.bytes(
+                have,
+                environment.scenario().actual().clusterStorage() == ActualEnvironment.ClusterStorage.POOL,
+                limits);
         LongSummaryStatistics hosts = environment.hosts().stream()
                 .mapToLong(host -> Math.max(0, host.memoryBytes() - reserve))
                 .summaryStatistics();

@@ -1,13 +1,13 @@
 package io.faultline.report.text;
 
-import io.faultline.advisor.Line;
-import io.faultline.advisor.Prerequisite;
-import io.faultline.advisor.Told;
 import io.faultline.advisor.Design;
 import io.faultline.advisor.Finding;
+import io.faultline.advisor.Line;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
+import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Silenced;
+import io.faultline.advisor.Told;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Threshold;
 import java.util.List;
@@ -84,8 +84,19 @@ public final class AdviceText {
         return hasOnePool(design) ? design.advice().findings(Finding.About.CAPACITY) : List.of();
     }
 
-/// Returns the changes that a technology still needs, unless it is blocked anyway.
-public static List<Line> outstanding(Option option) {
- return option.prerequisites().stream().filter(one -> one.met() == Told.NO && option.fit() == Option.Fit.LACKING).map(Prerequisite::line)
-  .map(line -> new Line(line.technology(), line.need(), Line.Kind.LACKS, "Required: " + line.text() + ".", line.rule(), line.inputs(), line.source())).toList(); }
+    /// Returns the changes that a technology still needs, unless it is blocked anyway.
+    public static List<Line> outstanding(Option option) {
+        return option.prerequisites().stream()
+                .filter(one -> one.met() == Told.NO && option.fit() == Option.Fit.LACKING)
+                .map(Prerequisite::line)
+                .map(line -> new Line(
+                        line.technology(),
+                        line.need(),
+                        Line.Kind.LACKS,
+                        "Required: " + line.text() + ".",
+                        line.rule(),
+                        line.inputs(),
+                        line.source()))
+                .toList();
+    }
 }

@@ -26,7 +26,9 @@ public record DesignValueRow(String label, String value, Origin origin, String o
         List<DesignValueRow> rows = new ArrayList<>();
         for (Origin origin : ORIGINS) {
             for (ScenarioField<?> field : ScenarioField.all()) {
-                if (!resolved.isRelevant(field)) { omissions.remove(field.key()); } else if (design.values().origin(field).equals(Optional.of(origin))) {
+                if (!resolved.isRelevant(field)) {
+                    omissions.remove(field.key());
+                } else if (design.values().origin(field).equals(Optional.of(origin))) {
                     SimulationCoverage.Omission omission = omissions.remove(field.key());
                     String value = resolved.display(field).orElse("");
                     String reason = omission == null ? "" : omission.reason();

@@ -1,16 +1,17 @@
 package io.faultline.report.text;
 
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
-import java.util.stream.Collectors;
-import io.faultline.assessment.check.DesignFinding;
 import io.faultline.advisor.Finding;
-import java.util.List;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.Check;
+import io.faultline.assessment.check.DesignFinding;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /// The wording of what a verdict rests on and what it leaves out, shared by the pages and the decision record.
 public final class EvidenceText {
 
@@ -19,21 +20,41 @@ public final class EvidenceText {
     /// Returns the assessment date and the policy; empty if there is neither.
     public static String basis(Scenario scenario) {
         OrganizationPolicy policy = scenario.policy();
-        String terms = policy.describe().isEmpty() ? "" : "Policy: " + String.join(", ", policy.describe()) + (policy.name().isEmpty() ? "." : " (" + policy.name() + ").");
-        return (scenario.assessmentDate().map(date -> "Assessment date: " + date + ". ").orElse("") + terms).strip();
+        String terms = policy.describe().isEmpty()
+                ? ""
+                : "Policy: " + String.join(", ", policy.describe())
+                        + (policy.name().isEmpty() ? "." : " (" + policy.name() + ").");
+        return (scenario.assessmentDate()
+                                .map(date -> "Assessment date: " + date + ". ")
+                                .orElse("")
+                        + terms)
+                .strip();
     }
 
     /// Returns one sentence for each exception, with its expiry date and its reason.
     public static List<String> exceptions(Scenario scenario) {
-        return scenario.exemptions().stream().map(exemption -> exemption.rule()
-                + (scenario.off().contains(exemption.rule()) ? " is disabled" + exemption.expires().map(date -> " until " + date).orElse("")
-                        : " applies again; its exception expired on " + exemption.expires().orElseThrow())
-                + (exemption.reason().isEmpty() ? ". No reason is recorded." : ". Reason: " + exemption.reason())).toList();
+        return scenario.exemptions().stream()
+                .map(exemption -> exemption.rule()
+                        + (scenario.off().contains(exemption.rule())
+                                ? " is disabled"
+                                        + exemption
+                                                .expires()
+                                                .map(date -> " until " + date)
+                                                .orElse("")
+                                : " applies again; its exception expired on "
+                                        + exemption.expires().orElseThrow())
+                        + (exemption.reason().isEmpty()
+                                ? ". No reason is recorded."
+                                : ". Reason: " + exemption.reason()))
+                .toList();
     }
 
     /// Returns `CPU load; Drain time`: what stands before the colon of each subject that was not checked.
     public static String subjects(List<Check> notChecked) {
-        return notChecked.stream().map(check -> check.text().split(": ", 2)[0]).distinct().collect(Collectors.joining("; "));
+        return notChecked.stream()
+                .map(check -> check.text().split(": ", 2)[0])
+                .distinct()
+                .collect(Collectors.joining("; "));
     }
 
     public static String cite(Sentence sentence) {
@@ -52,13 +73,22 @@ public final class EvidenceText {
 
     /// Returns the findings that the sections on processors, votes, pool capacity and contradictions do not show.
     public static List<DesignFinding> otherFindings(AssessedDesign design) {
-        List<Finding> shown = Stream.of(design.advice().findings(Finding.About.PROCESSORS), design.advice().findings(Finding.About.CONTRADICTION),
-                AdviceText.quorumFindings(design), AdviceText.poolFindings(design)).flatMap(List::stream).toList();
-        return design.findings().stream().filter(found -> !shown.contains(found.finding())).toList();
+        List<Finding> shown = Stream.of(
+                        design.advice().findings(Finding.About.PROCESSORS),
+                        design.advice().findings(Finding.About.CONTRADICTION),
+                        AdviceText.quorumFindings(design),
+                        AdviceText.poolFindings(design))
+                .flatMap(List::stream)
+                .toList();
+        return design.findings().stream()
+                .filter(found -> !shown.contains(found.finding()))
+                .toList();
     }
 
     public static String finding(DesignFinding found) {
-        return found.applies() ? AdviceText.weight(found.finding().weight()) + ": " + found.finding().text()
+        return found.applies()
+                ? AdviceText.weight(found.finding().weight()) + ": "
+                        + found.finding().text()
                 : "Does not apply: " + found.finding().text() + " " + found.notApplicable();
     }
 }

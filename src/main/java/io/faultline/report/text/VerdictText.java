@@ -1,11 +1,11 @@
 package io.faultline.report.text;
 
-import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.Cost;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.DesignAim;
 import io.faultline.assessment.RequirementVerdict;

@@ -1,29 +1,33 @@
 package io.faultline.ui.workshop;
 
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.ui.advisor.answer.Caveats;
-import io.faultline.ui.advisor.answer.CitedList;
 import com.vaadin.flow.component.html.Div;
-import io.faultline.report.text.EvidenceText;
-import io.faultline.ui.advisor.answer.Explained;
 import com.vaadin.flow.component.html.H3;
-import java.util.List;
 import com.vaadin.flow.component.html.ListItem;
-import java.util.Optional;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.advisor.library.RuleLibrary;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.ui.advisor.answer.TraceButton;
 import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.advisor.library.RuleLibrary;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.VerdictText;
+import io.faultline.ui.advisor.answer.Caveats;
+import io.faultline.ui.advisor.answer.CitedList;
+import io.faultline.ui.advisor.answer.Explained;
+import io.faultline.ui.advisor.answer.TraceButton;
+import java.util.List;
+import java.util.Optional;
+
 /// Shows what the verdicts of a design rest on, what is still unknown about it, and why each change is required.
 final class DesignDetails extends Div {
 
     DesignDetails(AssessedDesign design, RuleLibrary library) {
         Explained explained = new Explained(library, Optional.empty());
-        Section section = Controls.section(VerdictText.aims(design) + ": details", new Paragraph(design.recommendation()), new Paragraph(EvidenceText.basis(design.design().scenario())));
+        Section section = Controls.section(
+                VerdictText.aims(design) + ": details",
+                new Paragraph(design.recommendation()),
+                new Paragraph(EvidenceText.basis(design.design().scenario())));
         UnorderedList verdicts = new UnorderedList();
         verdicts.addClassName("cited");
         CitedList unmet = new CitedList(explained);
@@ -33,7 +37,9 @@ final class DesignDetails extends Div {
             verdict.reasons().forEach(reason -> unmet.addStatement(title + reason.text(), List.of(reason)));
         }
         CitedList changes = new CitedList(explained);
-        design.changes().forEach(change -> changes.addStatement((change.text() + ". " + change.reason()).strip(), change.causes()));
+        design.changes()
+                .forEach(change ->
+                        changes.addStatement((change.text() + ". " + change.reason()).strip(), change.causes()));
         addList(section, "Verdicts", verdicts);
         addList(section, "Not met", unmet);
         addList(section, "Open questions", CitedList.of(design.questions(), explained));

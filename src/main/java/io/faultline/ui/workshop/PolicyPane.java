@@ -47,8 +47,9 @@ final class PolicyPane extends Div {
 
     private static Component summary(Scenario given) {
         List<String> lines = Stream.concat(
-                given.policy().describe().stream().map(Spoken::title),
-                given.exemptions().stream().map(ExemptionWords::of)).toList();
+                        given.policy().describe().stream().map(Spoken::title),
+                        given.exemptions().stream().map(ExemptionWords::of))
+                .toList();
         return lines.isEmpty() ? new Paragraph("None.") : Controls.list(lines);
     }
 

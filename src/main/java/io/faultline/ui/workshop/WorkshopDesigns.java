@@ -1,8 +1,8 @@
 package io.faultline.ui.workshop;
 
-import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.report.text.VerdictText;
@@ -21,10 +21,11 @@ record WorkshopDesigns(
         WorkshopInputs inputs,
         Optional<AnalysisQueue.Job> job,
         List<AnalysisSubject> subjects,
-        RuleLibrary library, String problem) {
+        RuleLibrary library,
+        String problem) {
 
     static WorkshopDesigns of(WorkshopInputs inputs, Advisor advisor, AnalysisQueue analyses) {
-        
+
         String problem = whyNone(inputs);
         if (problem.isEmpty()) {
             try {
@@ -45,9 +46,11 @@ record WorkshopDesigns(
         return new WorkshopDesigns(inputs, Optional.empty(), List.of(), advisor.library(), problem);
     }
 
-    ProductLimits limits() { return library.limits(); }
+    ProductLimits limits() {
+        return library.limits();
+    }
 
-private static String whyNone(WorkshopInputs inputs) {
+    private static String whyNone(WorkshopInputs inputs) {
         if (!inputs.problem().isEmpty()) {
             return inputs.problem();
         }

@@ -40,9 +40,11 @@ class OrganizationPolicyReaderTest {
         assertThat(scenario.off()).containsExactly("FC-014", "FC-040");
         assertThat(scenario.withAssessmentDate(LocalDate.of(2027, 7, 1)).off()).containsExactly("FC-014");
         assertThat(Scenario.of("saved", ScenarioText.of(scenario))).isEqualTo(scenario);
-        assertThat(schema("scenario").validate(ScenarioText.of(scenario), InputFormat.YAML)).isEmpty();
+        assertThat(schema("scenario").validate(ScenarioText.of(scenario), InputFormat.YAML))
+                .isEmpty();
         assertThat(schema("policy").validate(text, InputFormat.YAML)).isEmpty();
-        assertThat(schema("policy").validate(text.replace("N+2", "9"), InputFormat.YAML)).isNotEmpty();
+        assertThat(schema("policy").validate(text.replace("N+2", "9"), InputFormat.YAML))
+                .isNotEmpty();
     }
 
     @Test

@@ -22,9 +22,16 @@ class ScenarioQuantitiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"decision, 15 minutes, 15m", "decision, 4 hours, 4h", "decision, 1 day, 1d", "decision, 0, 0s",
-        "capacityMedia, NVMe, ssd", "averageWrites, 500 GB / day, 500GB/day", "restoreRate, 1 TB/hour, 1TB/h",
-        "growthPercent, 20%, 20"})
+    @CsvSource({
+        "decision, 15 minutes, 15m",
+        "decision, 4 hours, 4h",
+        "decision, 1 day, 1d",
+        "decision, 0, 0s",
+        "capacityMedia, NVMe, ssd",
+        "averageWrites, 500 GB / day, 500GB/day",
+        "restoreRate, 1 TB/hour, 1TB/h",
+        "growthPercent, 20%, 20"
+    })
     void filesAcceptTheNotationOfTheForm(String key, String text, String written) {
         assertThat(having(key + ": " + text).have()).hasToString("{" + key + ": " + written + "}");
     }
@@ -53,9 +60,14 @@ class ScenarioQuantitiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"yes, 3.84TB, 3840000000000, 3.84 TB", "yes, 960GB, 960000000000, 960 GB",
-        "yes, 4TiB, 4398046511104, 4.4 TB", "yes, 4000787030017B, 4000787030017, 4 TB",
-        "no, 4TB, 4398046511104, 4 TB", "unknown, 4TB, 4398046511104, 4 TB"})
+    @CsvSource({
+        "yes, 3.84TB, 3840000000000, 3.84 TB",
+        "yes, 960GB, 960000000000, 960 GB",
+        "yes, 4TiB, 4398046511104, 4.4 TB",
+        "yes, 4000787030017B, 4000787030017, 4 TB",
+        "no, 4TB, 4398046511104, 4 TB",
+        "unknown, 4TB, 4398046511104, 4 TB"
+    })
     void onlyDriveSizesFollowTheDecimalKey(String decimal, String size, long bytes, String shown) {
         Scenario scenario = having("capacityDriveSize: " + size + ", cacheDriveSize: " + size
                 + ", vmStorage: 1TB, decimalDriveSizes: " + decimal);
@@ -72,7 +84,8 @@ class ScenarioQuantitiesTest {
     @Test
     void changingTheUnitKeepsTheWrittenSizes() {
         Holdings binary = having("capacityDriveSize: 3.84TB").have();
-        Holdings decimal = having("capacityDriveSize: 3.84TB, decimalDriveSizes: yes").have();
+        Holdings decimal =
+                having("capacityDriveSize: 3.84TB, decimalDriveSizes: yes").have();
 
         assertThat(binary.withDriveSizesReadAsDecimal(Told.YES)).isEqualTo(decimal);
         assertThat(decimal.withDriveSizesReadAsDecimal(Told.UNKNOWN)).isEqualTo(binary);

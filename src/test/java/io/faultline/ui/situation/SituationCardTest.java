@@ -89,7 +89,9 @@ class SituationCardTest {
     void aPolicyIsListedWithTheRequirements() {
         Scenario scenario = Scenario.of("x.yaml", "format: faultline/scenario/1\nneeds: {}\npolicy: { spareHosts: 2 }");
         assertThat(Fact.asked(scenario)).containsExactly(new Fact("Policy", "N+2", true));
-        assertThat(Fact.asked(situation("river").scenario())).extracting(Fact::name).doesNotContain("Policy");
+        assertThat(Fact.asked(situation("river").scenario()))
+                .extracting(Fact::name)
+                .doesNotContain("Policy");
     }
 
     private static Situation situation(String id) {

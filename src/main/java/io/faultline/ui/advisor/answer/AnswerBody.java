@@ -1,6 +1,5 @@
 package io.faultline.ui.advisor.answer;
 
-import java.util.stream.Stream;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The answer to one scenario: the summary, the designs side by side, and the details of the selected one.
 public final class AnswerBody extends Div {
@@ -73,7 +73,12 @@ public final class AnswerBody extends Div {
         editButton.addClassNames("btn", "small");
         save = new SaveMarkdown(selection.report(DecisionNotes.NONE));
         summary = new RecommendationSummary(
-                services.player(), new Explained(services.advisor().library(), Optional.of(rule -> setDisabledRules(Stream.concat(selection.scenario().off().stream(), Stream.of(rule)).toList()))),
+                services.player(),
+                new Explained(
+                        services.advisor().library(),
+                        Optional.of(rule ->
+                                setDisabledRules(Stream.concat(selection.scenario().off().stream(), Stream.of(rule))
+                                        .toList()))),
                 new SimulationStatus(job, this::refresh),
                 editButton,
                 new SaveScenarioLink(scenario),
@@ -117,10 +122,7 @@ public final class AnswerBody extends Div {
         sensitivity.setVisible(!selection.design().design().technologies().isEmpty());
         bar.show(selection);
         details.removeAll();
-        details.add(new AnswerPane(
-                selection.design(),
-                services,
-                this::setDisabledRules));
+        details.add(new AnswerPane(selection.design(), services, this::setDisabledRules));
     }
 
     /// Enables rules at once, and asks for the details of an exception before it disables one.
@@ -130,8 +132,12 @@ public final class AnswerBody extends Div {
                 .filter(id -> !assessed.off().contains(id))
                 .findFirst()
                 .ifPresentOrElse(
-                        id -> new ExemptionDialog(id, selection.withGivenDate(assessed),
-                                assessed.assessmentDate().orElseThrow(), services.ask()).open(),
+                        id -> new ExemptionDialog(
+                                        id,
+                                        selection.withGivenDate(assessed),
+                                        assessed.assessmentDate().orElseThrow(),
+                                        services.ask())
+                                .open(),
                         () -> services.ask().accept(selection.withGivenDate(assessed.withOff(ids))));
     }
 

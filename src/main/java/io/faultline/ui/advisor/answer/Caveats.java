@@ -1,12 +1,13 @@
 package io.faultline.ui.advisor.answer;
 
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.advisor.facts.CheckOutcome;
 import com.vaadin.flow.component.html.Div;
-import io.faultline.report.text.EvidenceText;
 import com.vaadin.flow.component.html.H3;
-import java.util.List;
 import com.vaadin.flow.component.html.Section;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.report.text.EvidenceText;
+import java.util.List;
+
 /// What qualifies the verdicts of a design: exceptions, warnings and the subjects that were not checked.
 public final class Caveats extends Div {
 
@@ -18,7 +19,8 @@ public final class Caveats extends Div {
         addPart("Warnings", CitedList.of(design.checks(CheckOutcome.WARNING), explained));
         addPart("Not checked", CitedList.of(design.checks(CheckOutcome.NOT_CHECKED), explained));
         CitedList findings = new CitedList(explained);
-        EvidenceText.otherFindings(design).forEach(found -> findings.addStatement(EvidenceText.finding(found), List.of(found.finding())));
+        EvidenceText.otherFindings(design)
+                .forEach(found -> findings.addStatement(EvidenceText.finding(found), List.of(found.finding())));
         addPart("Other findings", findings);
     }
 

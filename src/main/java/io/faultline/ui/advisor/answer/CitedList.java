@@ -1,11 +1,12 @@
 package io.faultline.ui.advisor.answer;
 
-import io.faultline.assessment.check.Check;
-import java.util.List;
 import com.vaadin.flow.component.html.ListItem;
-import io.faultline.advisor.Sentence;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.advisor.Sentence;
+import io.faultline.assessment.check.Check;
+import java.util.List;
+
 /// A list of statements, each with buttons that open the rules behind it.
 public final class CitedList extends UnorderedList {
 

@@ -54,7 +54,10 @@ final class ExemptionDialog extends Dialog {
                 return;
             }
             Scenario result = scenario.withExemptions(Stream.concat(
-                    scenario.exemptions().stream().filter(old -> !old.rule().equals(rule)), Stream.of(exemption)).toList());
+                            scenario.exemptions().stream()
+                                    .filter(old -> !old.rule().equals(rule)),
+                            Stream.of(exemption))
+                    .toList());
             ScenarioLink.sizeError(result).ifPresentOrElse(error::setText, () -> {
                 close();
                 changed.accept(result);

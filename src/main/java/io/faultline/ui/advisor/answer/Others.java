@@ -35,7 +35,8 @@ public final class Others extends Section {
                 .forEach(option -> add(article(
                         option,
                         AdviceText.role(option, design),
-                        design.spare().contains(option) || (!option.technology().isFounding() && option.fit() != Option.Fit.BLOCKED))));
+                        design.spare().contains(option)
+                                || (!option.technology().isFounding() && option.fit() != Option.Fit.BLOCKED))));
     }
 
     private Component article(Option option, String role, boolean isAnswer) {

@@ -1,7 +1,5 @@
 package io.faultline.ui.advisor.answer;
 
-import io.faultline.assessment.check.Change;
-import io.faultline.report.text.EvidenceText;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -13,6 +11,8 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.TopicVerdict;
+import io.faultline.assessment.check.Change;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.VerdictText;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.VerdictBadge;
@@ -29,13 +29,14 @@ final class RecommendationSummary extends Section {
     private static final int MOST_ROWS_WITHOUT_SCROLLING = 12;
 
     private final RunPlayer player;
-private final Explained explained;
+    private final Explained explained;
     private final Span label = Pieces.span("over", "");
     private final H1 sentence = new H1();
     private final Div body = new Div();
 
     RecommendationSummary(RunPlayer player, Explained explained, Component status, Component... actions) {
-        this.player = player; this.explained = explained;
+        this.player = player;
+        this.explained = explained;
         addClassName("summary");
         add(label, sentence, Pieces.div("toolbar", status, Pieces.div("actions", actions)), body);
     }
@@ -46,7 +47,8 @@ private final Explained explained;
                 + VerdictText.aims(design).toLowerCase(Locale.ROOT));
         label.setVisible(!design.design().technologies().isEmpty());
         sentence.setText(Pieces.unbroken(design.recommendation()));
-        body.removeAll(); body.add(Pieces.in(new Paragraph(EvidenceText.basis(selection.scenario())), "basis"));
+        body.removeAll();
+        body.add(Pieces.in(new Paragraph(EvidenceText.basis(selection.scenario())), "basis"));
         selection
                 .scenario()
                 .warnings()
@@ -57,13 +59,15 @@ private final Explained explained;
                         "topics",
                         topic("CPU compatibility", design.cpuCompatibility()),
                         topic("Quorum", design.quorum()),
-                        changes(design)), new Caveats(design, explained));
+                        changes(design)),
+                new Caveats(design, explained));
     }
 
     /// A long table scrolls by itself, so that what follows it stays within reach.
     private Div requirements(DesignSelection selection) {
         RequirementsTable table = new RequirementsTable(
-                selection.design().requirements(), explained,
+                selection.design().requirements(),
+                explained,
                 need -> selection.proof().ifPresent(proof -> new RunsDialog(need, proof, player).open()));
         Div rows = Pieces.div("requirement-rows", table);
         if (table.getBody().getRows().size() > MOST_ROWS_WITHOUT_SCROLLING) {
@@ -97,10 +101,11 @@ private final Explained explained;
         }
         OrderedList list = new OrderedList();
         for (Change change : design.changes()) {
- ListItem item = new ListItem(new Span(change.text() + "."));
- change.causes().forEach(cause -> item.add(new RuleChip(cause, explained)));
- item.add(Pieces.span("note", change.reason()));
- list.add(item); }
+            ListItem item = new ListItem(new Span(change.text() + "."));
+            change.causes().forEach(cause -> item.add(new RuleChip(cause, explained)));
+            item.add(Pieces.span("note", change.reason()));
+            list.add(item);
+        }
         section.add(list);
         return section;
     }

@@ -1,6 +1,5 @@
 package io.faultline.ui.advisor.answer;
 
-import io.faultline.report.text.EvidenceText;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
@@ -14,6 +13,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Need;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.SimulatedResult;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.VerdictText;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.VerdictBadge;
@@ -77,7 +77,8 @@ final class RequirementsTable extends NativeTable {
                 .toList();
     }
 
-    private static NativeTableRow row(List<RequirementVerdict> alike, Explained explained, Consumer<Need> showRuns, TermMarker terms) {
+    private static NativeTableRow row(
+            List<RequirementVerdict> alike, Explained explained, Consumer<Need> showRuns, TermMarker terms) {
         RequirementVerdict verdict = alike.getFirst();
         String title =
                 VerdictText.requirement(verdict) + (alike.size() > 1 ? " and " + (alike.size() - 1) + " more" : "");
@@ -94,13 +95,13 @@ final class RequirementsTable extends NativeTable {
         verdict.simulated().ifPresent(result -> simulated.add(note(result.note())));
         NativeTableCell result = cell(4, new VerdictBadge(verdict.state(), VerdictText.verdict(verdict)));
         result.add(new TraceButton(verdict, explained));
-List<String> details = VerdictText.details(verdict);
+        List<String> details = VerdictText.details(verdict);
         if (!details.isEmpty()) {
             result.add(new UnorderedList(details.stream().map(ListItem::new).toArray(ListItem[]::new)));
         }
         String unchecked = EvidenceText.subjects(verdict.notChecked());
-result.add(note(unchecked.isEmpty() ? "" : "Not checked: " + unchecked + "."));
-return new NativeTableRow(
+        result.add(note(unchecked.isEmpty() ? "" : "Not checked: " + unchecked + "."));
+        return new NativeTableRow(
                 header(
                         "row",
                         new Span(title),

@@ -1,22 +1,23 @@
 package io.faultline.ui.advisor.answer;
 
-import io.faultline.assessment.check.Check;
-import io.faultline.advisor.facts.CheckOutcome;
-import java.util.Comparator;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
-import java.util.List;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.assessment.RequirementVerdict;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
-import io.faultline.ui.advisor.element.VerdictBadge;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.text.VerdictText;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.VerdictBadge;
+import java.util.Comparator;
+import java.util.List;
+
 /// Opens the checks behind a verdict, the worst first: each with its rule, the values compared and its source.
 public final class TraceButton extends NativeButton {
 
@@ -28,14 +29,23 @@ public final class TraceButton extends NativeButton {
     }
 
     public TraceButton(RequirementVerdict verdict, Explained explained) {
-        this(VerdictText.requirement(verdict), verdict.conditions().stream().flatMap(change -> change.causes().stream()).toList(), verdict.trace(), explained);
+        this(
+                VerdictText.requirement(verdict),
+                verdict.conditions().stream()
+                        .flatMap(change -> change.causes().stream())
+                        .toList(),
+                verdict.trace(),
+                explained);
     }
 
     private TraceButton(String subject, List<Check> before, List<Check> trace, Explained explained) {
         super("Show trace", _ -> {
             Div content = Pieces.div("trace");
             if (!before.isEmpty()) {
-                content.add(new H3("Before the required changes"), list(before, explained), new H3("After the required changes"));
+                content.add(
+                        new H3("Before the required changes"),
+                        list(before, explained),
+                        new H3("After the required changes"));
             }
             content.add(list(trace, explained));
             Explained.show("Trace: " + subject, content);
@@ -46,7 +56,11 @@ public final class TraceButton extends NativeButton {
     }
 
     private static UnorderedList list(List<Check> checks, Explained explained) {
-        return new UnorderedList(checks.stream().distinct().sorted(Comparator.comparing(Check::result).reversed()).map(check -> item(check, explained)).toArray(ListItem[]::new));
+        return new UnorderedList(checks.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Check::result).reversed())
+                .map(check -> item(check, explained))
+                .toArray(ListItem[]::new));
     }
 
     private static ListItem item(Check check, Explained explained) {

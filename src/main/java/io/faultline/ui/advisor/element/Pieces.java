@@ -43,7 +43,10 @@ public final class Pieces {
     }
 
     /// A link to the page a sentence stands on, in a tab of its own; its words are the address without its beginning.
-    public static Component source(String link) { if (!link.startsWith("https://")) { return new Span(link); }
+    public static Component source(String link) {
+        if (!link.startsWith("https://")) {
+            return new Span(link);
+        }
         var path = URI.create(link);
         var anchor = new Anchor(link, path.getHost() + path.getPath(), AnchorTarget.BLANK);
         anchor.addClassName("source");

@@ -27,6 +27,9 @@ final class AllowedTypesInput<T> extends Div {
     }
 
     List<T> value() {
-        return boxes.entrySet().stream().filter(box -> box.getValue().getValue()).map(Map.Entry::getKey).toList();
+        return boxes.entrySet().stream()
+                .filter(box -> box.getValue().getValue())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

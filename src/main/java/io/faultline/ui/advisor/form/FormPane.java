@@ -99,12 +99,13 @@ public final class FormPane extends Div {
     Scenario told() {
         Map<Need, Demand> demands = new EnumMap<>(Need.class);
         inputs.needs().stream().map(NeedRow::told).forEach(demand -> demands.put(demand.need(), demand));
-        return inputs.policy().applyTo(new Scenario(
-                name.getValue().strip(),
-                demands,
-                inputs.environment().value(),
-                inputs.workloads().told(),
-                List.of()));
+        return inputs.policy()
+                .applyTo(new Scenario(
+                        name.getValue().strip(),
+                        demands,
+                        inputs.environment().value(),
+                        inputs.workloads().told(),
+                        List.of()));
     }
 
     private boolean validate() {

@@ -30,7 +30,10 @@ public final class OpenScenarioFile {
     public OpenScenarioFile(Listener listener) {
         this.listener = listener;
         button = new FileButton(
-                "Open scenario file", MOST_MEGABYTES, this::open, reason -> messages.refuse("The file", List.of(reason)));
+                "Open scenario file",
+                MOST_MEGABYTES,
+                this::open,
+                reason -> messages.refuse("The file", List.of(reason)));
     }
 
     public Component button() {
@@ -47,7 +50,8 @@ public final class OpenScenarioFile {
         try {
             scenario = Scenario.of(name, file.text());
         } catch (ProblemException invalid) {
-            messages.refuse(name, invalid.problems().stream().map(Problem::toString).toList());
+            messages.refuse(
+                    name, invalid.problems().stream().map(Problem::toString).toList());
             return;
         }
         Optional<String> tooLarge = ScenarioLink.sizeError(scenario);

@@ -40,14 +40,26 @@ public final class PolicyForm extends Div {
     private static final int MOST_MEGABYTES = 1;
 
     private final TextField name = new TextField("Policy name");
-    private final SuggestionField<Integer> spareHosts =
-            limitField("spareHosts", "Spare hosts", OrganizationPolicyReader::spareHosts, count -> "N+" + count, List.of(1, 2, 3));
-    private final SuggestionField<Integer> headroom = limitField("headroomPercent", "Headroom for memory, CPU and storage",
-            OrganizationPolicyReader::headroomPercent, percent -> percent + "%", List.of(10, 20, 30));
-    private final SuggestionField<Double> vcpusPerCore = limitField("vcpusPerCore", "Maximum vCPUs per core",
-            OrganizationPolicyReader::vcpusPerCore, ratio -> QuantityText.ratio(ratio) + ":1", List.of(2.0, 4.0, 8.0));
-    private final Pick<WindowsVersion> oldestWindows = new Pick<>("oldestWindows", "Oldest allowed Windows Server",
-            Answer.unknown(), List.of(WindowsVersion.values()), WindowsVersion::toString);
+    private final SuggestionField<Integer> spareHosts = limitField(
+            "spareHosts", "Spare hosts", OrganizationPolicyReader::spareHosts, count -> "N+" + count, List.of(1, 2, 3));
+    private final SuggestionField<Integer> headroom = limitField(
+            "headroomPercent",
+            "Headroom for memory, CPU and storage",
+            OrganizationPolicyReader::headroomPercent,
+            percent -> percent + "%",
+            List.of(10, 20, 30));
+    private final SuggestionField<Double> vcpusPerCore = limitField(
+            "vcpusPerCore",
+            "Maximum vCPUs per core",
+            OrganizationPolicyReader::vcpusPerCore,
+            ratio -> QuantityText.ratio(ratio) + ":1",
+            List.of(2.0, 4.0, 8.0));
+    private final Pick<WindowsVersion> oldestWindows = new Pick<>(
+            "oldestWindows",
+            "Oldest allowed Windows Server",
+            Answer.unknown(),
+            List.of(WindowsVersion.values()),
+            WindowsVersion::toString);
     private final DateField date = new DateField("Assessment date");
     private final Checkbox allowCloud = new Checkbox("Allow cloud services");
     private final Checkbox requireSupport = new Checkbox("Require a Windows Server version in support");
@@ -64,26 +76,52 @@ public final class PolicyForm extends Div {
         setId("policy");
         exemptions = new ArrayList<>(initial.exemptions());
         name.setValueChangeMode(ValueChangeMode.EAGER); // Ctrl+Enter submits without leaving the field
-        oldestWindows.setItemLabelGenerator(version -> version.optional().map(WindowsVersion::toString).orElse("Any"));
+        oldestWindows.setItemLabelGenerator(
+                version -> version.optional().map(WindowsVersion::toString).orElse("Any"));
         date.setId("assessmentDate");
         date.setPlaceholder("Today");
         date.show(initial.assessmentDate());
         show(initial.policy());
-        details = new NativeDetails("Limits, exceptions and date", Pieces.div("fields", name, spareHosts, headroom,
-                vcpusPerCore, oldestWindows, date, allowCloud, requireSupport, witnessTypes, resiliencyTypes, exemptionRows));
-        details.setOpen(!initial.policy().equals(OrganizationPolicy.NONE) || !exemptions.isEmpty()
+        details = new NativeDetails(
+                "Limits, exceptions and date",
+                Pieces.div(
+                        "fields",
+                        name,
+                        spareHosts,
+                        headroom,
+                        vcpusPerCore,
+                        oldestWindows,
+                        date,
+                        allowCloud,
+                        requireSupport,
+                        witnessTypes,
+                        resiliencyTypes,
+                        exemptionRows));
+        details.setOpen(!initial.policy().equals(OrganizationPolicy.NONE)
+                || !exemptions.isEmpty()
                 || initial.assessmentDate().isPresent());
-        var upload = new FileButton("Open policy file", MOST_MEGABYTES, this::open,
-                reason -> messages.refuse("The file", List.of(reason)));
-        add(Pieces.span("dim", "Optional. Set limits that every design must keep, such as N+2 or no cloud services."),
-                Pieces.div("workshop-row", upload), messages, Pieces.div("optional", details));
+        var upload = new FileButton(
+                "Open policy file", MOST_MEGABYTES, this::open, reason -> messages.refuse("The file", List.of(reason)));
+        add(
+                Pieces.span(
+                        "dim", "Optional. Set limits that every design must keep, such as N+2 or no cloud services."),
+                Pieces.div("workshop-row", upload),
+                messages,
+                Pieces.div("optional", details));
     }
 
     /// Returns the scenario with the entered values. Call it only after [FormValidation] has passed.
     public Scenario applyTo(Scenario scenario) {
-        var policy = new OrganizationPolicy(name.getValue().strip(), spareHosts.read(), headroom.read(),
-                vcpusPerCore.read(), allowCloud.getValue(), oldestWindows.getValue().optional(),
-                requireSupport.getValue(), witnessTypes.value(), resiliencyTypes.value());
+        var policy = new OrganizationPolicy(
+                name.getValue().strip(),
+                spareHosts.read(),
+                headroom.read(),
+                vcpusPerCore.read(),
+                allowCloud.getValue(),
+                oldestWindows.getValue().optional(),
+                requireSupport.getValue(),
+                witnessTypes.value(),
+                resiliencyTypes.value());
         return scenario.withPolicy(policy).withExemptions(exemptions).withAssessmentDate(date.read());
     }
 
@@ -91,13 +129,15 @@ public final class PolicyForm extends Div {
         SavedText text = SavedText.of(content);
         try {
             OrganizationPolicyReader.PolicyFile file = OrganizationPolicyReader.read(fileName, text.text());
-            file.exemptions().forEach(added -> exemptions.removeIf(old -> old.rule().equals(added.rule())));
+            file.exemptions()
+                    .forEach(added -> exemptions.removeIf(old -> old.rule().equals(added.rule())));
             file.exemptions().stream().distinct().forEach(exemptions::add);
             show(file.policy());
             details.setOpen(true);
             messages.confirm(fileName, text, List.of());
         } catch (ProblemException invalid) {
-            messages.refuse(fileName, invalid.problems().stream().map(Problem::toString).toList());
+            messages.refuse(
+                    fileName, invalid.problems().stream().map(Problem::toString).toList());
         }
     }
 
@@ -128,9 +168,17 @@ public final class PolicyForm extends Div {
         exemptionRows.add(row);
     }
 
-    private static <T> SuggestionField<T> limitField(String id, String label, Function<YamlNode, Optional<T>> reader,
-            Function<T, String> formatter, List<T> common) {
-        var field = new SuggestionField<T>(label, text -> parse(text, reader), formatter, common.stream().map(formatter).toList());
+    private static <T> SuggestionField<T> limitField(
+            String id,
+            String label,
+            Function<YamlNode, Optional<T>> reader,
+            Function<T, String> formatter,
+            List<T> common) {
+        var field = new SuggestionField<T>(
+                label,
+                text -> parse(text, reader),
+                formatter,
+                common.stream().map(formatter).toList());
         field.setId(id);
         field.setPlaceholder("e.g. " + formatter.apply(common.get(1)));
         return field;
@@ -142,9 +190,11 @@ public final class PolicyForm extends Div {
             return new Typed.Blank<>();
         }
         try {
-            return new Typed.Read<>(Yaml.read("the form", ScenarioText.quoted(text), reader).orElseThrow());
+            return new Typed.Read<>(
+                    Yaml.read("the form", ScenarioText.quoted(text), reader).orElseThrow());
         } catch (ProblemException invalid) {
-            return new Typed.Unclear<>(QuantityParser.quote(text) + " is not valid. " + invalid.problems().getFirst().maybe());
+            return new Typed.Unclear<>(QuantityParser.quote(text) + " is not valid. "
+                    + invalid.problems().getFirst().maybe());
         }
     }
 }

@@ -2,8 +2,8 @@ package io.faultline.ui.advisor.form;
 
 import com.vaadin.flow.component.Component;
 import io.faultline.advisor.Holdings;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.QuantityParser;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.typed.Typed;
 import io.faultline.ui.advisor.text.QuantityFormat;
 import io.faultline.ui.field.SuggestionField;

@@ -69,8 +69,8 @@ public sealed interface Asking {
     }
 
     static String query(DesignSelection selection, Seal seal) {
-        return address(selection.withGivenDate(selection.scenario()), false).getQueryString() + "&" + SEAL + "=" + seal.text() + "&" + AIM + "="
-                + selection.word();
+        return address(selection.withGivenDate(selection.scenario()), false).getQueryString() + "&" + SEAL + "="
+                + seal.text() + "&" + AIM + "=" + selection.word();
     }
 
     private static Optional<Seal> seal(QueryParameters query) {
@@ -88,7 +88,8 @@ public sealed interface Asking {
     }
 
     private static Scenario blank() {
-        return Scenario.of("the form", "format: faultline/scenario/1\nneeds: {}\n").withHoldings(Holdings.NEW);
+        return Scenario.of("the form", "format: faultline/scenario/1\nneeds: {}\n")
+                .withHoldings(Holdings.NEW);
     }
 
     private static ProblemException unknown(String key) {

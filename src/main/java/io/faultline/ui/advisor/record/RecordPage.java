@@ -121,7 +121,8 @@ public final class RecordPage extends Div {
             revisited.show(
                     decision,
                     selection.design(),
-                    Stream.concat(seal.changes(Seal.of(selection.advice())).stream(), expiredSinceRecorded()).toList(),
+                    Stream.concat(seal.changes(Seal.of(selection.advice())).stream(), expiredSinceRecorded())
+                            .toList(),
                     selection.proof().map(_ -> current()));
             show();
         } else {

@@ -39,7 +39,10 @@ final class ChangedFacts {
         Map<String, String> facts = new LinkedHashMap<>();
         addDemands(facts, "", scenario.demands());
         for (ScenarioField<?> field : ScenarioField.all()) {
-            scenario.have().display(field).filter(_ -> scenario.have().isRelevant(field)).ifPresent(value -> facts.put(field.label(), value));
+            scenario.have()
+                    .display(field)
+                    .filter(_ -> scenario.have().isRelevant(field))
+                    .ifPresent(value -> facts.put(field.label(), value));
         }
         scenario.workloads().forEach(workload -> addWorkload(facts, workload));
         facts.put("Disabled rules", scenario.off().isEmpty() ? "none" : String.join(", ", scenario.off()));

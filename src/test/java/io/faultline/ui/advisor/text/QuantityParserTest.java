@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Holdings;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.QuantityParser;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.typed.Typed;
 import java.time.Duration;
 import java.util.Random;
@@ -85,8 +85,7 @@ class QuantityParserTest {
 
     @Test
     void blankTextIsUnknown() {
-        assertThat(QuantityParser.parse(FieldType.DURATION, " \u00a0", ""))
-                .isInstanceOf(Typed.Blank.class);
+        assertThat(QuantityParser.parse(FieldType.DURATION, " \u00a0", "")).isInstanceOf(Typed.Blank.class);
     }
 
     @Test
