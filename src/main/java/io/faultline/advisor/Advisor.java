@@ -40,7 +40,7 @@ public final class Advisor {
     private Advisor(RuleLibrary library) {
         this.library = library;
         superseded = library.rules().stream()
-                .filter(RuleFile::isSuperseded)
+                .filter(rule -> rule.supersededBy().isPresent())
                 .map(RuleFile::id)
                 .collect(Collectors.toCollection(TreeSet::new));
         hasDesignRules = library.rules().stream().anyMatch(Advisor::isDesignRule);

@@ -1,5 +1,6 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.library.RuleFile;
 import static io.faultline.advisor.ScenarioField.BUY;
 
 import io.faultline.advisor.Advice;
@@ -78,8 +79,7 @@ final class AssessedOptions {
                         .map(rule -> new Silenced(
                                 rule.rule(),
                                 rule.title(),
-                                (rule.wouldSpeak() && !advisor.isSuperseded(rule.rule()))
-                                        || evaluation.hasResultOf(rule.rule())))
+                                rule.wouldSpeak() || evaluation.hasResultOf(rule.rule()), advisor.library().find(rule.rule()).flatMap(RuleFile::supersededBy).orElse("")))
                         .toList(),
                 advice.revision());
     }

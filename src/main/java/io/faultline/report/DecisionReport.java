@@ -235,10 +235,10 @@ public final class DecisionReport {
                 .map(row -> row.label() + " (" + row.value() + "): " + row.omittedBecause())
                 .toList());
         out.subsection("Disabled rules");
-        out.bullets(EvidenceText.exceptions(scenario));
+        
         out.bullets(advice.silenced().stream()
                 .map(rule -> rule.rule() + ": " + AdviceText.disabled(rule))
-                .toList());
+                .toList()); out.subsection("Exceptions"); out.bullets(EvidenceText.exceptions(scenario));
     }
 
     private void weakestPoints(WeakPoints weakPoints) {

@@ -90,7 +90,7 @@ final class SummaryPage {
         String text = full.length() <= BULLET || all.size() == 1
                 ? full
                 : scenario.exemptions().stream().map(RuleExemption::rule).collect(Collectors.joining(", "))
-                        + "; see Disabled rules.";
+                        + "; see Assumptions.";
         return all.isEmpty() ? "" : shorten("Exceptions (" + all.size() + "): " + text, REASON);
     }
 

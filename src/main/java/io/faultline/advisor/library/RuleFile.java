@@ -1,5 +1,6 @@
 package io.faultline.advisor.library;
 
+import java.util.Optional;
 import io.faultline.advisor.RuleCard;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -14,7 +15,8 @@ import java.util.regex.Pattern;
 /// @param suite the YAML, read when it is asked for: a review needs none
 public record RuleFile(String path, String rule, RuleCard card, String suite) {
 
-    private static final Pattern NAME = Pattern.compile("[a-z0-9]+/[a-z0-9]+(-[a-z0-9]+)*");
+    private static final Pattern SUPERSEDED = Pattern.compile("@supersededBy\\(\"([^\"]+)\"\\)");
+private static final Pattern NAME = Pattern.compile("[a-z0-9]+/[a-z0-9]+(-[a-z0-9]+)*");
 
     /// @param root   in front of the name in messages
     /// @param name   `topic/what-it-says`
@@ -54,8 +56,6 @@ public record RuleFile(String path, String rule, RuleCard card, String suite) {
         return rule.contains("io.faultline.advisor.facts.");
     }
 
-    /// Returns whether design rules decide this rule's subject, so that assessments ignore it.
-    public boolean isSuperseded() {
-        return rule.contains("@supersededBy(");
-    }
+/// Returns the design rule that decides this rule's subject, so that assessments ignore this one.
+public Optional<String> supersededBy() { return SUPERSEDED.matcher(rule).results().map(match -> match.group(1)).findFirst(); }
 }
