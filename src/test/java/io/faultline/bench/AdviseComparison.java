@@ -41,13 +41,17 @@ final class AdviseComparison {
         String baselineClassPath = FabricBench.classPathOf(baseline, HOW_TO_GET_A_BASELINE);
         int turns = Math.max(1, options.number("--times", FreshJvm.TIMES));
         int rounds = Math.max(1, options.number("--rounds", ROUNDS));
+        // Both builds read the baseline's scenarios, because it may not know the keys of later ones.
+        Path scenario = baseline.resolve(AdviseBench.SCENARIO);
         Medians assessment = inTurns(
                 turns,
-                () -> assess(System.getProperty("java.class.path"), rounds),
-                () -> assess(baselineClassPath, rounds));
-        advise(baseline); // The first start builds what is missing.
-        advise(current);
-        report(assessment, inTurns(turns * PROCESSES_PER_TURN, () -> advise(current), () -> advise(baseline)));
+                () -> assess(System.getProperty("java.class.path"), scenario, rounds),
+                () -> assess(baselineClassPath, scenario, rounds));
+        TimedRun currentProcess = () -> StartBench.timeCommand(current, "advise", baseline) * 1e3;
+        TimedRun baselineProcess = () -> StartBench.timeCommand(baseline, "advise", baseline) * 1e3;
+        baselineProcess.millis(); // The first start builds what is missing.
+        currentProcess.millis();
+        report(assessment, inTurns(turns * PROCESSES_PER_TURN, currentProcess, baselineProcess));
     }
 
     static void report(Medians assessment, Medians process) {
@@ -70,12 +74,8 @@ final class AdviseComparison {
         return new Medians(StartBench.median(currentMillis), StartBench.median(baselineMillis));
     }
 
-    private static double assess(String classPath, int rounds) throws IOException, InterruptedException {
-        List<String> lines = FreshJvm.output(List.of(), classPath, AssessmentRun.class, AdviseBench.SCENARIO, rounds);
+    private static double assess(String classPath, Path scenario, int rounds) throws IOException, InterruptedException {
+        List<String> lines = FreshJvm.output(List.of(), classPath, AssessmentRun.class, scenario, rounds);
         return Double.parseDouble(lines.getLast());
-    }
-
-    private static double advise(Path checkout) throws IOException, InterruptedException {
-        return StartBench.timeCommand(checkout, "advise") * 1e3;
     }
 }

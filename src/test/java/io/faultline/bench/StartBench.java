@@ -35,12 +35,12 @@ final class StartBench {
         int times = options.number("--times", 5);
         double[][][] seconds = new double[checkouts.size()][STEPS.size()][times];
         for (Path checkout : checkouts) {
-            timeCommand(checkout, "advise"); // builds what is missing
-            timeCommand(checkout, "simulate");
+            timeCommand(checkout, "advise", checkouts.getLast()); // builds what is missing
+            timeCommand(checkout, "simulate", checkouts.getLast());
         }
         for (int round = 0; round < times; round++) {
             for (int side = 0; side < checkouts.size(); side++) {
-                double[] steps = measure(checkouts.get(side));
+                double[] steps = measure(checkouts.get(side), checkouts.getLast());
                 for (int step = 0; step < steps.length; step++) {
                     seconds[side][step][round] = steps[step];
                 }
@@ -70,7 +70,7 @@ final class StartBench {
         }
     }
 
-    private static double[] measure(Path checkout) throws Exception {
+    private static double[] measure(Path checkout, Path oldest) throws Exception {
         Path data = Files.createTempDirectory("faultline-start");
         double[] seconds = new double[STEPS.size()];
         try {
@@ -93,8 +93,8 @@ final class StartBench {
         } finally {
             FileSystemUtils.deleteRecursively(data);
         }
-        seconds[4] = timeCommand(checkout, "advise");
-        seconds[5] = timeCommand(checkout, "simulate");
+        seconds[4] = timeCommand(checkout, "advise", oldest);
+        seconds[5] = timeCommand(checkout, "simulate", oldest);
         return seconds;
     }
 
@@ -104,9 +104,11 @@ final class StartBench {
         return server;
     }
 
-    static double timeCommand(Path checkout, String command) throws IOException, InterruptedException {
+    /// @param oldest the checkout whose example file is used, because it may not read that of a later build
+    static double timeCommand(Path checkout, String command, Path oldest) throws IOException, InterruptedException {
+        Path example = oldest.resolve("src/test/resources/examples/" + command + ".yaml");
         long start = System.nanoTime();
-        int exitCode = launcher(checkout, command, "src/test/resources/examples/" + command + ".yaml")
+        int exitCode = launcher(checkout, command, example.toString())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start()
