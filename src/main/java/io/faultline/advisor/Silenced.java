@@ -6,4 +6,7 @@ package io.faultline.advisor;
 /// @param supersededBy the design rule that decides its subject in an assessment; empty if there is none
 public record Silenced(String rule, String title, boolean wouldSpeak, String supersededBy) {
 
-public Silenced(String rule, String title, boolean wouldSpeak) { this(rule, title, wouldSpeak, ""); } }
+    public Silenced(String rule, String title, boolean wouldSpeak) {
+        this(rule, title, wouldSpeak, "");
+    }
+}

@@ -1,6 +1,5 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.library.RuleFile;
 import static io.faultline.advisor.ScenarioField.BUY;
 
 import io.faultline.advisor.Advice;
@@ -17,6 +16,7 @@ import io.faultline.advisor.Silenced;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.library.RuleFile;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.DesignFinding;
@@ -79,7 +79,11 @@ final class AssessedOptions {
                         .map(rule -> new Silenced(
                                 rule.rule(),
                                 rule.title(),
-                                rule.wouldSpeak() || evaluation.hasResultOf(rule.rule()), advisor.library().find(rule.rule()).flatMap(RuleFile::supersededBy).orElse("")))
+                                rule.wouldSpeak() || evaluation.hasResultOf(rule.rule()),
+                                advisor.library()
+                                        .find(rule.rule())
+                                        .flatMap(RuleFile::supersededBy)
+                                        .orElse("")))
                         .toList(),
                 advice.revision());
     }

@@ -1,5 +1,6 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.Advice;
 import io.faultline.advisor.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
@@ -8,7 +9,9 @@ import java.util.stream.Stream;
 ///
 /// @param withoutPurchases the best design that needs only settings and the purchases which `buy` lists
 /// @param designs          one to three designs, the recommended one first
-public record Assessment(Scenario scenario, AssessedDesign withoutPurchases, List<AssessedDesign> designs) {
+/// @param screening        the ratings of the scenario rules, from which the candidates come and which links remember
+public record Assessment(
+        Scenario scenario, AssessedDesign withoutPurchases, List<AssessedDesign> designs, Advice screening) {
 
     public AssessedDesign recommended() {
         return designs.getFirst();
@@ -24,7 +27,7 @@ public record Assessment(Scenario scenario, AssessedDesign withoutPurchases, Lis
                         .flatMap(verdict -> verdict.simulated().stream())
                         .toList()))
                 .orElse(withoutPurchases);
-        return new Assessment(scenario, current, simulated);
+        return new Assessment(scenario, current, simulated, screening);
     }
 
     /// Returns the designs, followed by the one without purchases if it covers anything and is not among them.

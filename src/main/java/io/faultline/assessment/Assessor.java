@@ -59,7 +59,8 @@ public final class Assessor {
                 verdictBuilder(options, evaluator, advice, frugalPlans).build(withoutPurchases, List.of(), true),
                 winners.entrySet().stream()
                         .map(winner -> verdicts.build(winner.getKey(), List.copyOf(winner.getValue()), false))
-                        .toList());
+                        .toList(),
+                advice);
     }
 
     /// Assesses one architecture, with whatever changes it requires within the scenario's budget.

@@ -235,10 +235,12 @@ public final class DecisionReport {
                 .map(row -> row.label() + " (" + row.value() + "): " + row.omittedBecause())
                 .toList());
         out.subsection("Disabled rules");
-        
+
         out.bullets(advice.silenced().stream()
                 .map(rule -> rule.rule() + ": " + AdviceText.disabled(rule))
-                .toList()); out.subsection("Exceptions"); out.bullets(EvidenceText.exceptions(scenario));
+                .toList());
+        out.subsection("Exceptions");
+        out.bullets(EvidenceText.exceptions(scenario));
     }
 
     private void weakestPoints(WeakPoints weakPoints) {

@@ -151,28 +151,29 @@ class PolicyIT extends Journey {
     }
 
     @Test
-void aVerdictAndARequiredChangeOpenTheRuleThatDecided() {
- Scenario scenario = AnswerFixture.scenario("""
+    void aVerdictAndARequiredChangeOpenTheRuleThatDecided() {
+        Scenario scenario = AnswerFixture.scenario("""
                 needs: { unplannedHostFailure: { rto: 10m }, plannedHostMaintenance: yes }
                 have: { windows: 2016, hosts: 4, hostMemory: 512GB, vmMemory: 1200GB, sharedStorage: yes, processors: [Skylake] }
                 policy: { spareHosts: 2 }
                 assessmentDate: 2026-12-01
                 off: [{ rule: DCU-001, reason: Idle test VMs, expires: 2027-06-30 }]""");
- open("/advisor?s=" + ScenarioLink.of(scenario));
- page.getByText("Simulation finished.").waitFor(new Locator.WaitForOptions().setTimeout(90_000));
- assertThat(page.locator(".caveats")).containsText(Pattern.compile("Idle test VMs.*2027-01-12.*CPU load"));
- checkAppearance("policy-answer", page.locator(".caveats"));
+        open("/advisor?s=" + ScenarioLink.of(scenario));
+        page.getByText("Simulation finished.").waitFor(new Locator.WaitForOptions().setTimeout(90_000));
+        assertThat(page.locator(".caveats")).containsText(Pattern.compile("Idle test VMs.*2027-01-12.*CPU load"));
+        checkAppearance("policy-answer", page.locator(".caveats"));
 
- press("Show trace: Host failure");
- assertThat(page.locator(".trace li").first()).containsText(Pattern.compile("Failed.*DME-002.*Memory available: 1,008 GB.*learn.microsoft.com"));
- checkAppearance("policy-trace", page.locator(".trace li").first());
- press("Close");
- assertThat(page.locator(".trace")).hasCount(0);
- page.locator(".changes .chip").press("Enter");
- assertThat(page.locator(".rule-card")).containsText("The VMs must fit with the spare hosts down");
-}
+        press("Show trace: Host failure");
+        assertThat(page.locator(".trace li").first())
+                .containsText(Pattern.compile("Failed.*DME-002.*Memory available: 1,008 GB.*learn.microsoft.com"));
+        checkAppearance("policy-trace", page.locator(".trace li").first());
+        press("Close");
+        assertThat(page.locator(".trace")).hasCount(0);
+        page.locator(".changes .chip").press("Enter");
+        assertThat(page.locator(".rule-card")).containsText("The VMs must fit with the spare hosts down");
+    }
 
-private Scenario reloadAndSave() throws IOException {
+    private Scenario reloadAndSave() throws IOException {
         page.waitForURL(url -> url.contains("?s=") && !url.contains("&edit"));
         page.reload();
         page.waitForURL(url -> url.contains("&r=")); // the link to share

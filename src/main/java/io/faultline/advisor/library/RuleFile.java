@@ -1,9 +1,9 @@
 package io.faultline.advisor.library;
 
-import java.util.Optional;
 import io.faultline.advisor.RuleCard;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public record RuleFile(String path, String rule, RuleCard card, String suite) {
 
     private static final Pattern SUPERSEDED = Pattern.compile("@supersededBy\\(\"([^\"]+)\"\\)");
-private static final Pattern NAME = Pattern.compile("[a-z0-9]+/[a-z0-9]+(-[a-z0-9]+)*");
+    private static final Pattern NAME = Pattern.compile("[a-z0-9]+/[a-z0-9]+(-[a-z0-9]+)*");
 
     /// @param root   in front of the name in messages
     /// @param name   `topic/what-it-says`
@@ -56,6 +56,8 @@ private static final Pattern NAME = Pattern.compile("[a-z0-9]+/[a-z0-9]+(-[a-z0-
         return rule.contains("io.faultline.advisor.facts.");
     }
 
-/// Returns the design rule that decides this rule's subject, so that assessments ignore this one.
-public Optional<String> supersededBy() { return SUPERSEDED.matcher(rule).results().map(match -> match.group(1)).findFirst(); }
+    /// Returns the design rule that decides this rule's subject, so that assessments ignore this one.
+    public Optional<String> supersededBy() {
+        return SUPERSEDED.matcher(rule).results().map(match -> match.group(1)).findFirst();
+    }
 }

@@ -43,6 +43,9 @@ final class RuleMutants {
 
     static List<RuleFinding> survivors(RuleFile file, RuleBase library) {
         List<Mutant> mutants = of(file.rule());
+        if (mutants.isEmpty()) {
+            return List.of();
+        }
         Map<String, String> texts = new HashMap<>();
         for (int i = 0; i < mutants.size(); i++) {
             texts.put(id(file, i), named(mutants.get(i).text(), file.id(), i));

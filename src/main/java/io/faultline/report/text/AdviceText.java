@@ -63,7 +63,11 @@ public final class AdviceText {
             return "There is no rule with this ID.";
         }
         return rule.title()
-                + (rule.wouldSpeak() ? ". It applies to this scenario." : ". It does not apply to this scenario.") + (rule.supersededBy().isEmpty() ? "" : " The verdict is decided by " + rule.supersededBy() + ", which this exception does not disable.");
+                + (rule.wouldSpeak() ? ". It applies to this scenario." : ". It does not apply to this scenario.")
+                + (rule.supersededBy().isEmpty()
+                        ? ""
+                        : " The verdict is decided by " + rule.supersededBy()
+                                + ", which this exception does not disable.");
     }
 
     /// The rules count one vote per host, so their findings apply only to a cluster in which every node votes.

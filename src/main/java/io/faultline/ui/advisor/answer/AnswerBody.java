@@ -95,7 +95,10 @@ public final class AnswerBody extends Div {
             return;
         }
         asked.shared().ifPresent(seal -> add(new Since(seal, selection.advice())));
-        add(new Noticed(selection.advice(), new Explained(services.advisor().library(), Optional.empty()), edit));
+        add(new Noticed(
+                job.analysis().assessment().withoutPurchases().advice(),
+                new Explained(services.advisor().library(), Optional.empty()),
+                edit));
         add(summary, comparison, sensitivity, details, bar);
         showSelected();
     }

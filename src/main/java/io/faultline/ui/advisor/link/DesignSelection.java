@@ -70,7 +70,7 @@ public record DesignSelection(ScenarioAnalysis analysis, int index, Optional<Loc
 
     /// Returns what the rules say about the scenario as it is given.
     public Advice advice() {
-        return analysis.assessment().withoutPurchases().advice();
+        return analysis.assessment().screening();
     }
 
     /// Returns the selected design, with its simulation if that has finished.

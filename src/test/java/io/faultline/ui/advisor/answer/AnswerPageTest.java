@@ -42,7 +42,8 @@ class AnswerPageTest extends BrowserlessTest {
 
         assertThat(textOf(page, RequirementsTable.class))
                 .contains("Worst of 20 runs")
-                .contains("runsMetShow traceNot checked: vCPUs per core").doesNotContain("Pending", "(calculated)");
+                .contains("runsMetShow traceNot checked: vCPUs per core")
+                .doesNotContain("Pending", "(calculated)");
         assertThat(textOf(page, DesignCard.class)).doesNotContain("(calculated)");
         assertThat(markdown(page)).doesNotContain("Met (calculated)");
         assertThat(textOf(page, SimulationStatus.class)).contains("Simulation finished.");

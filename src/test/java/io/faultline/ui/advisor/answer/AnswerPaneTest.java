@@ -80,7 +80,9 @@ class AnswerPaneTest extends BrowserlessTest {
         var scenario = Founding.HOST_FAILURE.scenario().withOff(List.of("FC-014"));
         var pane = pane(review(scenario));
         assertThat(Screens.text(pane))
-                .contains("A two-node cluster requires a quorum witness. It applies to this scenario.", "decided by DQU-002");
+                .contains(
+                        "A two-node cluster requires a quorum witness. It applies to this scenario.",
+                        "decided by DQU-002");
         AnswerFixture.press(pane, "Enable");
         assertThat(asked).containsExactly(List.of());
     }
