@@ -16,7 +16,7 @@ final class ManualCopy {
             "learner",
             "instructor",
             "grading",
-            "advisor",
+            "advisor", "policies",
             "operations",
             "postgresql",
             "monitoring",
@@ -24,7 +24,7 @@ final class ManualCopy {
             "limits",
             "command-line");
     private static final List<String> GUIDES =
-            List.of("rules/README.md", "labs/README.md", "labs/blueprints/README.md");
+            List.of("rules/README.md", "rules/design-rules.md", "labs/README.md", "labs/blueprints/README.md");
     /// Listed by name, so that secrets which somebody keeps beside them are never packaged.
     private static final List<String> DEPLOYMENT_FILES = List.of("haproxy.cfg", "Dockerfile", "compose.yaml");
 
@@ -38,7 +38,8 @@ final class ManualCopy {
         for (Path schema : FileTrees.files(project.file("src/main/resources/schema"))) {
             add(schema, docs.resolve("schema").resolve(schema.getFileName()));
         }
-        for (String name : DEPLOYMENT_FILES) {
+        for (Path example : FileTrees.files(project.file("src/docs/examples"))) { add(example, docs.resolve(project.file("src/docs").relativize(example))); }
+for (String name : DEPLOYMENT_FILES) {
             add(
                     project.file("src/deploy/" + name),
                     docs.resolveSibling("deploy").resolve(name));

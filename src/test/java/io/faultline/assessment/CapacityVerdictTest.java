@@ -159,4 +159,9 @@ class CapacityVerdictTest {
         assertThat(json.at("/designs/0/claims/0/rpo/most"))
                 .isEqualTo(json.at("/designs/0/requirements/0/expected/rpo"));
     }
+
+@Test
+void aSiteOfAnAsynchronousStretchClusterGetsItsOwnSpareHost() {
+ assertThat(changes(assess("cluster", "stretched: yes, copiedDisks: yes, secondSiteHosts: 2"))).isEmpty();
+ assertThat(changes(assess("cluster", "stretched: yes, copiedDisks: yes, secondSiteHosts: 1"))).containsExactly("Add 1 host of 512 GB at the second site (2 in total)"); }
 }

@@ -9,8 +9,10 @@ public enum CapacityCase {
     PRIMARY_SITE_DOWN,
     /// All VMs of a stretch cluster run at the primary site.
     SECOND_SITE_DOWN,
-    /// A node of a stretch cluster is down, and its VMs stay at its site.
-    WITHIN_SITE,
+    /// A primary-site node of a stretch cluster is down, and its VMs stay at that site.
+WITHIN_PRIMARY_SITE,
+/// The same at the second site.
+WITHIN_SECOND_SITE,
     /// A host is drained, and no VM may move to the host of its replica.
     BESIDE_REPLICAS
 }

@@ -70,7 +70,7 @@ final class MemoryFigures {
                         .sum();
         return capacity(
                 new RemainingHosts(
-                        CapacityCase.WITHIN_SITE, "With one host of a site down", hosts, 1, _ -> true, _ -> true),
+                        primary ? CapacityCase.WITHIN_PRIMARY_SITE : CapacityCase.WITHIN_SECOND_SITE, "With one host of a site down", hosts, 1, _ -> true, _ -> true),
                 new GroupFigure.Total(complete || hosts.size() == 1 ? used : 0, complete));
     }
 
@@ -136,7 +136,7 @@ final class MemoryFigures {
             case BESIDE_REPLICAS ->
                 (long) context.design.vms().size()
                         - VmPlacement.maintenanceHosts(context.design).size();
-            case WITHIN_SITE -> 0;
+            case WITHIN_PRIMARY_SITE, WITHIN_SECOND_SITE -> 0;
         };
     }
 

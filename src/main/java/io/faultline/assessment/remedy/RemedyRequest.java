@@ -44,7 +44,7 @@ public record RemedyRequest(
     private static boolean isAboutPrimarySite(RuleResult result) {
         return result.firing().facts().stream()
                 .noneMatch(fact -> (fact instanceof MemoryCapacity memory
-                                && memory.situation() == CapacityCase.PRIMARY_SITE_DOWN)
+                                && (memory.situation() == CapacityCase.PRIMARY_SITE_DOWN || memory.situation() == CapacityCase.WITHIN_SECOND_SITE))
                         || (fact instanceof CpuCapacity cpu && cpu.situation() == CapacityCase.PRIMARY_SITE_DOWN)
                         || (fact instanceof WindowsSupport support && support.secondSite()));
     }
