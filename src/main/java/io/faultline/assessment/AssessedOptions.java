@@ -134,7 +134,8 @@ final class AssessedOptions {
         List<Prerequisite> prerequisites = new ArrayList<>(option.prerequisites().stream()
                 .filter(one -> !one.concerns(need) || kept.test(one.line()))
                 .toList());
-        result.obstacle()
+        result.obstacles().stream()
+                .findFirst()
                 .filter(check ->
                         blockedBy.stream().noneMatch(line -> line.rule().equals(check.rule())))
                 .ifPresent(check -> blockedBy.add(line(result, option, Line.Kind.STOPS, check.text(), check)));

@@ -1,14 +1,17 @@
 package io.faultline.assessment;
 
+import static io.faultline.advisor.ScenarioField.BACKUP_LINK;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
 import static io.faultline.advisor.ScenarioField.DECISION;
 import static io.faultline.advisor.ScenarioField.DOMAIN;
+import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
+import static io.faultline.advisor.ScenarioField.PEAK_CPU_CORES;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
@@ -16,6 +19,7 @@ import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import static io.faultline.advisor.ScenarioField.TO_AZURE;
 import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.VCPUS;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WRITES;
@@ -129,7 +133,7 @@ public final class ThresholdSearch {
                                 + BigDecimal.valueOf(hundredths, 2)
                                         .stripTrailingZeros()
                                         .toPlainString() + " MB/s")));
-        Stream.of(BETWEEN_SITES, TO_AZURE, STORAGE_NETWORK)
+        Stream.of(BETWEEN_SITES, TO_AZURE, STORAGE_NETWORK, BACKUP_LINK)
                 .forEach(field -> addAmount(field, MBIT, false, LinkSizing::format));
         // The VMs of an inventory grow with the total. No single figure stands for its largest VM or for its hosts.
         Stream.of(VM_MEMORY, LARGEST_VM, USABLE_CAPACITY)
@@ -149,6 +153,18 @@ public final class ThresholdSearch {
                             1,
                             hosts -> with(field, (int) hosts),
                             hosts -> "at least " + hosts)));
+        }
+        for (ScenarioField<Integer> field : List.of(VCPUS, PEAK_CPU_CORES, GROWTH_PERCENT)) {
+            design.values()
+                    .stated()
+                    .get(field)
+                    .ifPresent(now -> axes.add(new Axis(
+                            field.key(),
+                            field.label(),
+                            now,
+                            field.equals(GROWTH_PERCENT) ? 1_000 : 16L * now,
+                            count -> with(field, (int) count),
+                            count -> "at most " + field.type().formatter().apply((int) count))));
         }
         addTime(DECISION, design.values().find(DECISION), Duration.ofSeconds(1), Duration.ofDays(7));
         addTime(GUEST_BOOT, design.values().find(GUEST_BOOT), Duration.ofSeconds(1), Duration.ofDays(7));

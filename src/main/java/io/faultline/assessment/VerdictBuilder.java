@@ -156,8 +156,15 @@ final class VerdictBuilder {
 
     private RequirementVerdict uncovered(Architecture.WorkloadNeed key, VmGroup group, Demand demand) {
         List<Check> reasons = new ArrayList<>();
+        List<Check> trace = new ArrayList<>();
         for (RequirementResult tried : rejections.getOrDefault(key, Map.of()).values()) {
-            tried.obstacle().ifPresent(reasons::add);
+            List<Check> obstacles = tried.obstacles();
+            trace.addAll(obstacles);
+            // A purchase for one shortage may not cover the other.
+            obstacles.stream()
+                    .filter(check -> check.equals(obstacles.getFirst())
+                            || (isShortage(check) && isShortage(obstacles.getFirst())))
+                    .forEach(reasons::add);
         }
         if (reasons.isEmpty()) {
             reasons.add(Check.withoutRule(
@@ -173,8 +180,12 @@ final class VerdictBuilder {
                 List.of(),
                 List.of(),
                 reasons,
-                reasons,
+                trace.isEmpty() ? reasons : trace,
                 Optional.empty());
+    }
+
+    private static boolean isShortage(Check check) {
+        return check.topic() == DesignTopic.CPU_CAPACITY || check.topic() == DesignTopic.MEMORY;
     }
 
     /// Returns the advice about the technologies that the verdicts rest on. A need counts as carried only if no

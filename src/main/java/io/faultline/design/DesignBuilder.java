@@ -1,5 +1,6 @@
 package io.faultline.design;
 
+import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.CLUSTER_NETWORKS;
@@ -45,6 +46,7 @@ import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.ClusterSettings;
 import io.faultline.spaces.Resiliency;
+import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -140,6 +142,9 @@ final class DesignBuilder {
                         storage.diskBytes(vm),
                         writes[vm]))
                 .toList();
+        if (stated.has(AVERAGE_WRITES)) {
+            compareWriteRates();
+        }
         assumeCluster(topology, windows);
         assumeLinks(topology, groups, Arrays.stream(writes).sum());
         assumeTimes(groups);
@@ -153,6 +158,19 @@ final class DesignBuilder {
                 vms,
                 storage.layout(),
                 Collections.unmodifiableMap(conflicts));
+    }
+
+    private void compareWriteRates() {
+        Holdings all = scenario.together().have();
+        if (all.get(AVERAGE_WRITES).orElse(0L) > all.get(WRITES).orElse(Long.MAX_VALUE)
+                && (stated.has(WRITES)
+                        || outlines.size() == scenario.workloads().size())) {
+            conflicts.put(
+                    AVERAGE_WRITES,
+                    "The average write rate ("
+                            + Units.byteRate(all.get(AVERAGE_WRITES).orElseThrow()) + ") exceeds the peak ("
+                            + all.display(WRITES).orElse("") + ").");
+        }
     }
 
     private Map<Need, Technology> technologiesOf(GroupOutline outline) {

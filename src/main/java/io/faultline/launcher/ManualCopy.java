@@ -16,7 +16,8 @@ final class ManualCopy {
             "learner",
             "instructor",
             "grading",
-            "advisor", "policies",
+            "advisor",
+            "policies",
             "operations",
             "postgresql",
             "monitoring",
@@ -38,8 +39,10 @@ final class ManualCopy {
         for (Path schema : FileTrees.files(project.file("src/main/resources/schema"))) {
             add(schema, docs.resolve("schema").resolve(schema.getFileName()));
         }
-        for (Path example : FileTrees.files(project.file("src/docs/examples"))) { add(example, docs.resolve(project.file("src/docs").relativize(example))); }
-for (String name : DEPLOYMENT_FILES) {
+        for (Path example : FileTrees.files(project.file("src/docs/examples"))) {
+            add(example, docs.resolve(project.file("src/docs").relativize(example)));
+        }
+        for (String name : DEPLOYMENT_FILES) {
             add(
                     project.file("src/deploy/" + name),
                     docs.resolveSibling("deploy").resolve(name));

@@ -334,7 +334,10 @@ public final class DecisionReport {
                         design.changes().stream().flatMap(change -> change.causes().stream()))
                 .distinct()
                 .map(check -> new Bullet(
-                        cite(check), check.inputs().isEmpty() ? List.of() : List.of(String.join("; ", check.inputs()))))
+                        cite(check),
+                        check.inputs().isEmpty()
+                                ? List.of()
+                                : List.of(String.join("; ", check.inputs()), "Source: " + check.source())))
                 .toList());
         out.subsection("Further checks passed");
         List<Check> sizing = design.sizing();

@@ -73,7 +73,10 @@ final class SummaryPage {
                 design.changes().stream()
                         .sorted(Comparator.comparingInt(
                                 change -> -change.piece().cost()))
-                        .map(change -> change.text() + "." + EvidenceText.rules(change)),
+                        .map(change -> change.text() + "."
+                                + change.causes().stream()
+                                        .map(cause -> cause.topic().title() + ", " + cause.rule())
+                                        .collect(Collectors.joining("; ", " (", ")"))),
                 BULLETS));
         if (changes == 0 && !design.technologies().isEmpty()) {
             out.prose(design.questions().isEmpty() ? "None." : "None so far; the open questions may add some.");

@@ -9,6 +9,8 @@ import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.advisor.lint.RuleForm;
 import io.faultline.advisor.lint.RuleLint;
 import io.faultline.advisor.lint.RuleSpace;
+import io.faultline.assessment.Assessor;
+import io.faultline.assessment.check.VerdictState;
 import io.faultline.ledger.Facts;
 import io.faultline.source.ProblemException;
 import io.faultline.testing.ReleasedFolders;
@@ -71,6 +73,25 @@ class ReleasedLibrariesTest {
                 .anyMatch(finding -> finding.problem().message().contains("plannedSiteMove"));
         assertThat(RuleSpace.check(second, SCENARIOS)).allMatch(RuleFinding::warning);
         assertThat(RuleSpace.check(third, LINT_SCENARIOS)).allMatch(RuleFinding::warning);
+    }
+
+    @Test
+    void theShippedDesignRulesJudgeTheirDesigns() {
+        String have = "windows: 2022, hosts: 3, hostCores: 16, sharedStorage: yes, spareMemoryForOneHost: yes, vcpus: ";
+        for (Advisor advisor : List.of(first, second, third)) {
+            Assessor assessor = new Assessor(advisor);
+            assertThat(assessor.assess(scenario("unplannedHostFailure: yes", have + 128))
+                            .recommended()
+                            .state())
+                    .isEqualTo(VerdictState.MET);
+            assertThat(assessor.assess(scenario("unplannedHostFailure: yes", have + 129))
+                            .recommended()
+                            .changes())
+                    .singleElement()
+                    .satisfies(change ->
+                            assertThat(change.causes().getFirst().rule()).isEqualTo("DCU-001"));
+            assertThat(advisor.library().ids()).contains("DCU-001", "FC-014");
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import static io.faultline.assessment.SoundScenario.POOL;
 import static io.faultline.assessment.SoundScenario.objections;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
@@ -160,8 +161,53 @@ class CapacityVerdictTest {
                 .isEqualTo(json.at("/designs/0/requirements/0/expected/rpo"));
     }
 
-@Test
-void aSiteOfAnAsynchronousStretchClusterGetsItsOwnSpareHost() {
- assertThat(changes(assess("cluster", "stretched: yes, copiedDisks: yes, secondSiteHosts: 2"))).isEmpty();
- assertThat(changes(assess("cluster", "stretched: yes, copiedDisks: yes, secondSiteHosts: 1"))).containsExactly("Add 1 host of 512 GB at the second site (2 in total)"); }
+    @Test
+    void aSiteOfAnAsynchronousStretchClusterGetsItsOwnSpareHost() {
+        assertThat(changes(assess("cluster", "stretched: yes, copiedDisks: yes, secondSiteHosts: 2")))
+                .isEmpty();
+        assertThat(changes(assess("cluster", "stretched: yes, copiedDisks: yes, secondSiteHosts: 1")))
+                .containsExactly("Add 1 host of 512 GB at the second site (2 in total)");
+    }
+
+    @Test
+    void anAverageAboveThePeakIsAQuestion() {
+        assertThat(assess("replica", "averageWrites: 10MB/s").state()).isEqualTo(VerdictState.MET);
+        assertThat(assess("replica", "averageWrites: 11MB/s").state()).isEqualTo(VerdictState.UNKNOWN);
+    }
+
+    @Test
+    void notMetNamesEveryShortage() {
+        assertThat(assess("cluster", "vcpus: 385, vmMemory: 1600GB, buy: nothing")
+                        .requirements()
+                        .getFirst()
+                        .reasons())
+                .extracting(Check::rule)
+                .containsExactly("DCU-001", "DME-002");
+    }
+
+    @Test
+    void twoSlowLinksAreSizedIndependently() {
+        AssessedDesign design = ASSESSOR.assess(
+                SoundScenario.of(
+                        "siteDisaster: yes, plannedSiteMove: yes",
+                        "azure: yes, toAzure: 50Mbit/s, betweenSites: 50Mbit/s, replicasSeeded: yes"),
+                new Architecture(
+                        Map.of(
+                                Need.SITE_DISASTER,
+                                Technology.AZURE_SITE_RECOVERY,
+                                Need.PLANNED_SITE_MOVE,
+                                Technology.STORAGE_REPLICA),
+                        false));
+
+        assertThat(changes(design))
+                .containsExactlyInAnyOrder("Provide a link to Azure of 110 Mbit/s", "Provide a WAN link of 1 Gbit/s");
+    }
+
+    @Test
+    void theCpuFiguresAndGrowthHaveThresholds() {
+        assertThat(ASSESSOR.thresholds(assess("cluster", "vcpus: 200, peakCpuCores: 40, growthPercent: 0"))
+                        .finish())
+                .map(threshold -> threshold.key() + " " + threshold.limit())
+                .contains("vcpus at most 384", "peakCpuCores at most 86", "growthPercent at most 92%");
+    }
 }

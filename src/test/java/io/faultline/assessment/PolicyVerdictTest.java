@@ -29,7 +29,8 @@ class PolicyVerdictTest {
         spareHosts: 2                  | vmMemory: 1005GB       | vmMemory: 1009GB   | Add 1 host of 512 GB (5 in total)
         spareHosts: 2                  | vcpus: 256             | vcpus: 257         | Add 1 host of 512 GB (5 in total)
         spareHosts: 2                  | hosts: 3               | hosts: 2           | Add 1 host of 512 GB (3 in total)
-        spareHosts: 2                  | witness: no            | hosts: 3, witness: no | Configure a file share witness
+        spareHosts: 2                  | hosts: 5, witness: no  | witness: no        | Configure a file share witness
+        spareHosts: 2                  | POOL                   | POOL, witness: no  | Configure a file share witness
         spareHosts: 2                  | POOL                   | POOL, hosts: 3     | Add 1 host of 512 GB (4 in total)
         headroomPercent: 25            | vmMemory: 1134GB       | vmMemory: 1135GB   | Add 1 host of 512 GB (5 in total)
         headroomPercent: 25            | peakCpuCores: 72       | peakCpuCores: 73   | Add 1 host of 512 GB (5 in total)

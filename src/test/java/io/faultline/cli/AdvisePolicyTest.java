@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.util.FileSystemUtils;
 
 /// The options `--policy` and `--date`. The record ends with the scenario as it was assessed.
 class AdvisePolicyTest {
@@ -77,25 +76,29 @@ class AdvisePolicyTest {
 
     @Test
     void onlyThePolicyFileDisablesARuleThatEnforcesIt() throws IOException {
-        Path rules = folder.resolve("rules");
-        FileSystemUtils.copyRecursively(Path.of("rules"), rules);
-        Path rule = folder.resolve(RuleLibrary.shipped().rules().stream()
-                .filter(file -> file.id().equals("FC-040"))
-                .findFirst()
-                .orElseThrow()
-                .path());
-        Files.writeString(rule, Files.readString(rule) + "// DesignPolicy\n");
-        RuleLibrary library = RuleLibrary.in(rules);
-        String text = "format: faultline/scenario/1\nneeds: {}\noff: [FC-040, FC-014]";
+        String have = "have: {hosts: 3, hostCores: 16, vcpus: 65, sharedStorage: yes, spareMemoryForOneHost: yes}\n";
+        Ran refused =
+                advise(have + "off: [DCU-001, FC-040]", "vcpusPerCore: 2", "--fail-on=met-if", "--date=2027-01-15");
+        Ran permitted = advise(have, "vcpusPerCore: 2\noff: [DCU-001]", "--fail-on=met-if", "--date=2027-01-15");
 
-        for (boolean permitted : List.of(true, false)) {
-            var policy = OrganizationPolicyReader.read(
-                    "p.yaml", "format: faultline/policy/1\n" + (permitted ? "off: [FC-040]" : ""));
-            assertThat(new EnforcedPolicy("p.yaml", policy)
-                            .applyTo(Scenario.of("s.yaml", text), Yaml.read("s.yaml", text), library)
-                            .off())
-                    .isEqualTo(permitted ? List.of("FC-014", "FC-040") : List.of("FC-014"));
-        }
+        assertThat(refused.code()).isEqualTo(3);
+        assertThat(refused.err()).contains("s.yaml:4: The exception for DCU-001 is ignored");
+        assertThat(refused.out()).contains("off: [FC-040]");
+        assertThat(permitted.code()).isZero();
+    }
+
+    @Test
+    void aRuleThatCitesAnInternalDocumentIsPartOfThePolicy() {
+        String text = "format: faultline/scenario/1\nneeds: {}\noff: [ORG-001, FC-014]";
+        var policy =
+                new EnforcedPolicy("p.yaml", OrganizationPolicyReader.read("p.yaml", "format: faultline/policy/1\n"));
+
+        assertThat(policy.applyTo(
+                                Scenario.of("s.yaml", text),
+                                Yaml.read("s.yaml", text),
+                                RuleLibrary.in(Path.of("src/docs/examples/policy-rules")))
+                        .off())
+                .containsExactly("FC-014");
     }
 
     @ParameterizedTest

@@ -7,7 +7,7 @@ public record BackupTransfer(
         @Figure(value = "Backup interval", optional = true) long intervalSeconds,
         @Figure("Link") String name,
         @Figure(value = "Link speed", optional = true) long linkBitsPerSecond,
-        @Figure("Sized for") String basis,
+        @Figure(value = "Sized for", traced = false) String basis,
         @Figure(value = "Change rate", optional = true) long changeBytesPerSecond,
         @Figure("All writes specified") boolean complete,
 

@@ -10,9 +10,9 @@ public enum CapacityCase {
     /// All VMs of a stretch cluster run at the primary site.
     SECOND_SITE_DOWN,
     /// A primary-site node of a stretch cluster is down, and its VMs stay at that site.
-WITHIN_PRIMARY_SITE,
-/// The same at the second site.
-WITHIN_SECOND_SITE,
+    WITHIN_PRIMARY_SITE,
+    /// The same at the second site.
+    WITHIN_SECOND_SITE,
     /// A host is drained, and no VM may move to the host of its replica.
     BESIDE_REPLICAS
 }

@@ -5,7 +5,7 @@ package io.faultline.advisor.facts;
 /// Present with the spare hosts down, and at the site that remains.
 public record CpuCapacity(
         @Figure("Case") CapacityCase situation,
-        @Figure("Situation") String description,
+        @Figure(value = "Situation", traced = false) String description,
         @Figure(value = "Cores remaining", optional = true) long cores,
         @Figure(value = "vCPUs", optional = true) long vcpus,
         @Figure("vCPUs specified (otherwise one per VM)") boolean vcpusStated,

@@ -7,7 +7,7 @@ import io.faultline.advisor.Technology;
 /// Present for each requirement.
 public record DataLossEstimate(
         @Figure("Technology") Technology technology,
-        @Figure("Method") String method,
+        @Figure(value = "Method", traced = false) String method,
         @Figure("Expected data loss") long expectedSeconds,
         @Figure("RPO specified") boolean hasTarget,
         @Figure("RPO") long targetSeconds,

@@ -7,7 +7,7 @@ import io.faultline.advisor.Technology;
 /// Present for each requirement.
 public record DowntimeEstimate(
         @Figure("Technology") Technology technology,
-        @Figure("Phases") String phases,
+        @Figure(value = "Phases", traced = false) String phases,
         @Figure("Expected downtime") long expectedSeconds,
         @Figure("RTO specified") boolean hasTarget,
         @Figure("RTO") long targetSeconds,

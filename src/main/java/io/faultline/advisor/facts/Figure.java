@@ -14,4 +14,7 @@ import java.lang.annotation.Target;
 
     /// Whether zero or empty means that the scenario does not specify the value.
     boolean optional() default false;
+
+    /// False for wording that a message already contains.
+    boolean traced() default true;
 }

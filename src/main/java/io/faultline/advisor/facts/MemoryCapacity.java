@@ -7,10 +7,10 @@ import io.faultline.advisor.Told;
 /// Present for each case that applies.
 public record MemoryCapacity(
         @Figure("Case") CapacityCase situation,
-        @Figure("Situation") String description,
-        @Figure("Hosts") String hostSizes,
-        @Figure("VM memory") String vmSizes,
-        @Figure("Reserved per host, with S2D cache") long reserveBytes,
+        @Figure(value = "Situation", traced = false) String description,
+        @Figure(value = "Hosts", traced = false) String hostSizes,
+        @Figure(value = "VM memory", traced = false) String vmSizes,
+        @Figure("Reserved per host") long reserveBytes,
         @Figure("Memory available") long availableBytes,
         @Figure(value = "Memory required", optional = true) long requiredBytes,
         @Figure("Memory free") double freePercent,

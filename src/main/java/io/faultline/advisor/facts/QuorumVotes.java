@@ -14,8 +14,9 @@ public record QuorumVotes(
         @Figure("Votes required") int requiredVotes,
         @Figure("Votes after a node failure") int votesAfterNodeFailure,
         @Figure("Votes after the larger site fails") int votesAfterSiteFailure,
+        @Figure("Simultaneous node failures tolerated") int simultaneousFailures,
         @Figure("Successive node failures tolerated") int successiveFailures,
         @Figure("Protects against a site failure") boolean protectsSite,
-        @Figure("Voters") String members,
-        @Figure("Tolerance") String tolerance)
+        @Figure(value = "Voters", traced = false) String members,
+        @Figure(value = "Tolerance", traced = false) String tolerance)
         implements DesignFact {}

@@ -104,7 +104,8 @@ public final class RecoveryEstimator {
         long stated = values.stated().get(RESTORE_TIME).orElse(Duration.ZERO).toSeconds();
         return new Part(
                 Phase.BACKUP_RESTORE,
-                Duration.ofSeconds(Math.max(stated, Math.min(Integer.MAX_VALUE, Math.ceilDiv(backupBytes, rate)))),
+                Duration.ofSeconds(Math.max(
+                        stated, Math.min(Integer.MAX_VALUE, Math.round((double) backupBytes / (double) rate)))),
                 false);
     }
 

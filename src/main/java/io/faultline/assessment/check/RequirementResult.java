@@ -6,7 +6,6 @@ import io.faultline.advisor.facts.DesignTopic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,10 +69,10 @@ public final class RequirementResult {
         return Check.select(all().filter(check -> check.is(outcome)).map(RemediableCheck::check), outcome);
     }
 
-    /// Returns why the technology was rejected: a failed check, the one that is hardest to resolve.
-    public Optional<Check> obstacle() {
+    /// Returns why the technology was rejected: every failed check, the one that is hardest to resolve first.
+    public List<Check> obstacles() {
         return all().filter(check -> check.is(CheckOutcome.FAILED))
-                .max(Comparator.comparingInt(this::hardness))
+                .sorted(Comparator.comparingInt(this::hardness).reversed())
                 .map(failed -> {
                     String purchase = failed.remedies().stream()
                             .limit(1)
@@ -83,7 +82,8 @@ public final class RequirementResult {
                     return failed.check()
                             .withText(requirement.technology().displayName() + ": "
                                     + failed.check().text() + purchase);
-                });
+                })
+                .toList();
     }
 
     private int hardness(RemediableCheck failed) {

@@ -70,7 +70,12 @@ final class MemoryFigures {
                         .sum();
         return capacity(
                 new RemainingHosts(
-                        primary ? CapacityCase.WITHIN_PRIMARY_SITE : CapacityCase.WITHIN_SECOND_SITE, "With one host of a site down", hosts, 1, _ -> true, _ -> true),
+                        primary ? CapacityCase.WITHIN_PRIMARY_SITE : CapacityCase.WITHIN_SECOND_SITE,
+                        "With one host of a site down",
+                        hosts,
+                        1,
+                        _ -> true,
+                        _ -> true),
                 new GroupFigure.Total(complete || hosts.size() == 1 ? used : 0, complete));
     }
 

@@ -58,6 +58,7 @@ final class QuorumFigures {
                 votes.needed(),
                 votes.total() - 1,
                 Math.max(0, votes.total() - Math.max(atPrimary, votes.nodes() - atPrimary)),
+                votes.lostAtOnce(),
                 votes.lostInTurn(),
                 context.any(requirement -> requirement.spansSites() && requirement.need() == Need.SITE_DISASTER),
                 members,

@@ -2,6 +2,8 @@ package io.faultline.assessment.remedy;
 
 import io.faultline.advisor.facts.CapacityCase;
 import io.faultline.advisor.facts.CpuCapacity;
+import io.faultline.advisor.facts.InitialReplication;
+import io.faultline.advisor.facts.LinkLoad;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.facts.WindowsSupport;
@@ -34,7 +36,14 @@ public record RemedyRequest(
         return recheck.apply(change).stream()
                 .noneMatch(other -> other.remedy() == result.remedy()
                         && other.firing().topic() == result.firing().topic()
-                        && isAboutPrimarySite(other) == isAboutPrimarySite());
+                        && isAboutPrimarySite(other) == isAboutPrimarySite()
+                        && link(other).equals(link(result)));
+    }
+
+    private static Optional<String> link(RuleResult result) {
+        return result.matched(LinkLoad.class)
+                .map(LinkLoad::name)
+                .or(() -> result.matched(InitialReplication.class).map(InitialReplication::name));
     }
 
     boolean isAboutPrimarySite() {
@@ -44,7 +53,8 @@ public record RemedyRequest(
     private static boolean isAboutPrimarySite(RuleResult result) {
         return result.firing().facts().stream()
                 .noneMatch(fact -> (fact instanceof MemoryCapacity memory
-                                && (memory.situation() == CapacityCase.PRIMARY_SITE_DOWN || memory.situation() == CapacityCase.WITHIN_SECOND_SITE))
+                                && (memory.situation() == CapacityCase.PRIMARY_SITE_DOWN
+                                        || memory.situation() == CapacityCase.WITHIN_SECOND_SITE))
                         || (fact instanceof CpuCapacity cpu && cpu.situation() == CapacityCase.PRIMARY_SITE_DOWN)
                         || (fact instanceof WindowsSupport support && support.secondSite()));
     }

@@ -162,6 +162,7 @@ final class TargetRemedies {
         }
         if (part.phase() == Phase.FINAL_REPLICATION
                 && permitted.isPositive()
+                && estimator.link(requirement).stated()
                 && estimator.link(requirement).writes().complete()) {
             return length.equals(part.length())
                     ? fasterLink(requirement, permitted).stream().findFirst()

@@ -67,7 +67,7 @@ public final class EvidenceText {
     }
 
     /// Returns ` (DME-002, DCU-001)`.
-    public static String rules(Change change) {
+    private static String rules(Change change) {
         return change.causes().stream().map(Check::rule).collect(Collectors.joining(", ", " (", ")"));
     }
 

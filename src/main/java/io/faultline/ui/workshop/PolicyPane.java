@@ -2,7 +2,6 @@ package io.faultline.ui.workshop;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleExemption;
@@ -23,6 +22,7 @@ final class PolicyPane extends Div {
 
     private final WorkshopContext context;
     private @Nullable PolicyInputs shown;
+    private Runnable saveEdits = () -> {};
 
     private record PolicyInputs(OrganizationPolicy policy, List<RuleExemption> exemptions, Optional<LocalDate> date) {
 
@@ -56,14 +56,26 @@ final class PolicyPane extends Div {
     private Component form(Scenario given) {
         var form = new PolicyForm(given);
         var status = new ActionStatus();
-        NativeButton save = Controls.button("Save policy", "primary", () -> {
+        Runnable save = () -> {
             if (FormValidation.focusInvalid(form).isEmpty()) {
                 shown = PolicyInputs.of(form.applyTo(given));
                 status.attempt("Saved.", () -> context.editScenario(form::applyTo));
             } else {
                 status.fail("Correct the highlighted fields.");
             }
-        });
-        return new Div(form, Pieces.div("workshop-row", save, status));
+        };
+        form.onFileOpened(save);
+        saveEdits = () -> {
+            if (!FormValidation.focusInvalid(form).isEmpty()
+                    || !PolicyInputs.of(form.applyTo(given)).equals(shown)) {
+                save.run();
+            }
+        };
+        return new Div(form, Pieces.div("workshop-row", Controls.button("Save policy", "primary", save), status));
+    }
+
+    /// Saves the form if it differs from the stored policy.
+    void saveEdits() {
+        saveEdits.run();
     }
 }

@@ -84,6 +84,7 @@ final class RequirementsTab extends Div implements LivePart {
             rows.forEach(row -> demands.put(row.told().need(), row.told()));
             shown = demands;
             status.attempt("Saved.", () -> context.editScenario(scenario -> scenario.withDemands(demands)));
+            policy.saveEdits();
         });
         return Pieces.div(
                 "ask",

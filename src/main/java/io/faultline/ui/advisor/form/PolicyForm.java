@@ -72,6 +72,8 @@ public final class PolicyForm extends Div {
     private final FileMessages messages = new FileMessages();
     private final NativeDetails details;
 
+    private Runnable fileOpened = () -> {};
+
     public PolicyForm(Scenario initial) {
         setId("policy");
         exemptions = new ArrayList<>(initial.exemptions());
@@ -125,6 +127,11 @@ public final class PolicyForm extends Div {
         return scenario.withPolicy(policy).withExemptions(exemptions).withAssessmentDate(date.read());
     }
 
+    /// Sets what happens after a policy file has filled the fields.
+    public void onFileOpened(Runnable action) {
+        fileOpened = action;
+    }
+
     private void open(String fileName, byte[] content) {
         SavedText text = SavedText.of(content);
         try {
@@ -135,6 +142,7 @@ public final class PolicyForm extends Div {
             show(file.policy());
             details.setOpen(true);
             messages.confirm(fileName, text, List.of());
+            fileOpened.run();
         } catch (ProblemException invalid) {
             messages.refuse(
                     fileName, invalid.problems().stream().map(Problem::toString).toList());
