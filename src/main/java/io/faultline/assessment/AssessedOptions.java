@@ -89,6 +89,9 @@ final class AssessedOptions {
     }
 
     private Option rate(Option screened, DesignPlan selected, Scenario scenario) {
+        if (advisor.library().inheritsDesignRules()) {
+            return screened; // a complete library of an earlier release keeps its own ratings
+        }
         Option option = screened;
         for (Need need : screened.fits().keySet()) {
             Optional<TriedDesign> best = find(selected, selected.evaluation().results().stream(), screened, need)
@@ -135,10 +138,9 @@ final class AssessedOptions {
                 .filter(one -> !one.concerns(need) || kept.test(one.line()))
                 .toList());
         result.obstacles().stream()
-                .findFirst()
                 .filter(check ->
                         blockedBy.stream().noneMatch(line -> line.rule().equals(check.rule())))
-                .ifPresent(check -> blockedBy.add(line(result, option, Line.Kind.STOPS, check.text(), check)));
+                .forEach(check -> blockedBy.add(line(result, option, Line.Kind.STOPS, check.text(), check)));
         List<Change> pending = tried.changes().stream()
                 .filter(change -> !Change.applyAll(scenario, List.of(change)).equals(scenario))
                 .toList();

@@ -48,6 +48,17 @@ final class Goods {
                     replicationFrequency: 30s
                     backupInterval: 1h
                     restoreTime: 1h
+                    vcpus: 1
+                    peakCpuCores: 1
+                    growthPercent: 0
+                    averageWrites: 1B/s
+                    secondSiteHostCores: 64
+                    secondSiteStorage: 100TB
+                    backupLink: 10Gbit/s
+                    restoreRate: 1GB/s
+                    drainWindow: 8h
+                    initialReplicationWindow: 7d
+                    concurrentVmStarts: 100
                     newHosts: { maker: amd, generation: Milan }""", "buy: " + Piece.keys())
             .flatMap(String::lines)
             .map(line -> line.split(": ", 2))

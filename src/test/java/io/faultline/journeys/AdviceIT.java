@@ -207,7 +207,7 @@ class AdviceIT extends Journey {
                 .click();
         var ground = page.getByRole(AriaRole.DIALOG);
         assertThat(ground).containsText("Resolution");
-        assertThat(ground).containsText("The RPO is 0 s, but data loss is the replication frequency");
+        assertThat(ground).containsText("and the transfer takes additional time; the RPO is 0 s");
         button("Close").click();
 
         var saved =

@@ -175,7 +175,7 @@ class PolicyIT extends Journey {
 
         press("Show trace: Host failure");
         assertThat(page.locator(".trace li").first())
-                .containsText(Pattern.compile("Failed.*DME-002.*Memory available: 1,008 GB.*learn.microsoft.com"));
+                .containsText(Pattern.compile("Failed.*DME-002.*Memory available: 1008 GB.*learn.microsoft.com"));
         checkAppearance("policy-trace", page.locator(".trace li").first());
         press("Close");
         assertThat(page.locator(".trace")).hasCount(0);

@@ -24,6 +24,7 @@ public final class Explained {
 
     private final RuleLibrary library;
     private final Optional<Consumer<String>> off;
+    private Optional<Dialog> trace = Optional.empty();
 
     /// @param off switches the rule with an id off for this scenario, where that can be done
     public Explained(RuleLibrary library, Optional<Consumer<String>> off) {
@@ -57,6 +58,7 @@ public final class Explained {
         off.ifPresent(switching -> {
             var button = new Button("Disable this rule", _ -> {
                 dialog.close();
+                trace.ifPresent(Dialog::close);
                 switching.accept(sentence.rule());
             });
             button.addClassName("leave-out");
@@ -90,7 +92,12 @@ public final class Explained {
         return Pieces.div("block", new H3(heading), Pieces.prose(text));
     }
 
-    static Dialog show(String title, Component... content) {
+    /// Opens a trace, which closes if one of its rules is disabled.
+    void showTrace(String title, Component content) {
+        trace = Optional.of(show(title, content));
+    }
+
+    private static Dialog show(String title, Component... content) {
         var dialog = new Dialog(title);
         dialog.addClassName("explained");
         dialog.setWidth("620px");

@@ -48,7 +48,7 @@ public final class TraceButton extends NativeButton {
                         new H3("After the required changes"));
             }
             content.add(list(trace, explained));
-            Explained.show("Trace: " + subject, content);
+            explained.showTrace("Trace: " + subject, content);
         });
         addClassNames("linkish", "show-trace");
         setAriaLabel("Show trace: " + subject);
