@@ -34,34 +34,6 @@ public record ServerSettings(
         Monitoring monitoring,
         Optional<HttpsSettings> https) {
 
-    /// Creates the settings of a server without HTTPS.
-    public ServerSettings(
-            DataFolder data,
-            Optional<PostgresSettings> postgres,
-            Deployment deployment,
-            String host,
-            int port,
-            Optional<Path> labs,
-            Optional<Path> rules,
-            Optional<String> proxy,
-            Duration idleTimeout,
-            Optional<OidcSettings> oidc,
-            Monitoring monitoring) {
-        this(
-                data,
-                postgres,
-                deployment,
-                host,
-                port,
-                labs,
-                rules,
-                proxy,
-                idleTimeout,
-                oidc,
-                monitoring,
-                Optional.empty());
-    }
-
     /// Returns the address to open in a browser.
     String address() {
         String name = https.flatMap(HttpsSettings::hostName)

@@ -11,7 +11,6 @@ import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -236,7 +235,7 @@ class DeterminismTest {
                     "org.springframework.stereotype",
                     "jakarta"));
 
-    private static final JavaClasses SEALED = imported(CORE);
+    private static final JavaClasses SEALED = ProductionClasses.in(CORE);
 
     @Test
     void theCoreUsesNothingThatDiffersFromRunToRun() {
@@ -248,7 +247,7 @@ class DeterminismTest {
         assertThat(offencesIn(SEALED, LANGUAGE))
                 .filteredOn(line -> !line.startsWith("io.faultline.kernel.Fingerprint")) // %x is 0 to f everywhere
                 .isEmpty();
-        assertThat(offencesIn(imported(PLAIN), LANGUAGE))
+        assertThat(offencesIn(ProductionClasses.in(PLAIN), LANGUAGE))
                 // X509Certificate has no other type for its validity period, which becomes an Instant at once.
                 .filteredOn(line -> !line.startsWith("io.faultline.cli.ServerCertificate uses Date."))
                 .isEmpty();
@@ -288,12 +287,6 @@ class DeterminismTest {
                 .anyMatch(line -> line.contains("Collator"))
                 .anyMatch(line -> line.contains("System.lineSeparator"))
                 .noneMatch(line -> line.contains("toUpperCase"));
-    }
-
-    private static JavaClasses imported(String... rooms) {
-        return new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages(rooms);
     }
 
     private static List<String> offencesIn(JavaClasses classes, List<Ban> bans) {

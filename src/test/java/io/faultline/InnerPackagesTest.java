@@ -5,8 +5,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,9 +40,7 @@ class InnerPackagesTest {
                 .map(layer -> layer.equals(".") ? top : top + "." + layer)
                 .toList();
         Set<String> upward = new TreeSet<>();
-        for (JavaClass type : new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages(top)) {
+        for (JavaClass type : ProductionClasses.in(top)) {
             int layer = layers.indexOf(type.getPackageName());
             type.getDirectDependenciesFromSelf().stream()
                     .map(dependency -> dependency.getTargetClass().getBaseComponentType())
@@ -66,9 +62,7 @@ class InnerPackagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"io.faultline.ui.lab", "io.faultline.course"})
     void arrowsGoDown(String top) {
-        var classes = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages(top);
+        var classes = ProductionClasses.in(top);
         slices().matching(top + ".(*)..").should().beFreeOfCycles().check(classes);
         noClasses()
                 .that()

@@ -1,20 +1,25 @@
 package io.faultline;
 
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.modulith.core.ApplicationModules;
 
 /// Holds the picture of the house: a room uses only the rooms that its `package-info` names, there are no circles,
 /// and nobody reaches into a room's inner packages.
 class ModularityTests {
 
-    private static final ApplicationModules ROOMS = ApplicationModules.of(Application.class);
-
     @Test
     void everyRoomUsesOnlyWhatItsDoorNames() {
-        ROOMS.verify();
+        assertThat(ModuleBoundaries.violations(ProductionClasses.in("io.faultline")))
+                .isEmpty();
+        slices().matching("io.faultline.(*)..").should().beFreeOfCycles().check(ProductionClasses.in("io.faultline"));
+        if (Sweep.EXHAUSTIVE) {
+            ApplicationModules.of(Application.class).verify();
+        }
     }
 
     /// Below the door of the console, which names what all of them speak of.
@@ -23,6 +28,24 @@ class ModularityTests {
         slices().matching("io.faultline.console.(**)")
                 .should()
                 .beFreeOfCycles()
-                .check(new ClassFileImporter().importPackages("io.faultline.console"));
+                .check(ProductionClasses.in("io.faultline.console"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "quorum, fabric, true",
+        "quorum, fabric.event, true",
+        "quorum, pool, false",
+        "kernel, fabric, false",
+        "oidc, course.access, true",
+        "oidc, course, false",
+        "oidc, course.exams, false",
+        "ui.lab, workbench.model, true",
+        "ui.lab, workbench.store, false",
+        "workbench.live, workbench.store, true"
+    })
+    void aPackageIsAllowedOnlyIfItIsDeclaredAndExposed(String from, String to, boolean allowed) {
+        assertThat(ModuleBoundaries.allows("io.faultline." + from, "io.faultline." + to))
+                .isEqualTo(allowed);
     }
 }

@@ -48,7 +48,8 @@ final class DemoServer {
                 Optional.empty(),
                 IDLE_TIMEOUT,
                 Optional.empty(),
-                monitoring);
+                monitoring,
+                Optional.empty());
         monitoring.reportReady(Application.start(settings, application -> {
             application.setEnvironment(isolatedEnvironment());
             application.addInitializers(context -> {

@@ -136,11 +136,7 @@ final class Run implements Callable<Integer> {
             return DemoServer.run(port);
         }
         if (once) {
-            // Training must not reach the installation's data, which also names its learning platforms.
-            allowOnly(given, "--once", List.of("--host", "--port", "--data"));
-            if (!given.hasMatchedOption("--data")) {
-                throw problem("--once", "This option needs its own data folder.", "Add --data with an empty folder.");
-            }
+            // Training must not reach the database or the backups that a settings file or the environment names.
             return serve(SettingsFile.none(), Map.of());
         }
         SettingsFile file = SettingsFile.none();

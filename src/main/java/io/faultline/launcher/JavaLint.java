@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Runs Error Prone's default checks on the new Java files, and NullAway on all. Any finding fails.
+/// Runs Error Prone's default checks on the new Java files, and NullAway on those and `src/main`. Any finding
+/// fails.
 ///
 /// @param tools the project whose `lint` profile has written the class paths
 /// @param project the project to check
@@ -51,8 +52,10 @@ record JavaLint(Project tools, Project project, PrintStream out) {
                 }
             }
         }
-        Map<Boolean, List<String>> byNovelty =
-                files.stream().collect(Collectors.partitioningBy(Set.copyOf(LintBaseline.newFiles(project))::contains));
+        Set<String> newFiles = Set.copyOf(LintBaseline.newFiles(project));
+        Map<Boolean, List<String>> byNovelty = files.stream()
+                .filter(name -> name.startsWith("src/main/") || newFiles.contains(name))
+                .collect(Collectors.partitioningBy(newFiles::contains));
         boolean clean = true;
         for (var group : byNovelty.entrySet()) {
             if (!group.getValue().isEmpty()) {

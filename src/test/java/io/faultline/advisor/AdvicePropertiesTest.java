@@ -78,7 +78,7 @@ class AdvicePropertiesTest {
     /// that was forgotten, and one cluster over both sites, or new hosts, are another design and no better answer.
     @Test
     void toForgetAGoodAnswerNeverImprovesAnything() {
-        scenarios(MANY / 6).map(AdvicePropertiesTest::modest).forEach(drawn -> {
+        scenarios(Sweep.of(6, MANY / 6)).map(AdvicePropertiesTest::modest).forEach(drawn -> {
             Advice asDrawn = advisor.review(drawn);
             for (String question : Goods.questions()) {
                 if (List.of("usableCapacity", "stretched", "newHosts").contains(question)) {

@@ -73,7 +73,7 @@ class ReleasedLibrariesTest {
                 .allMatch(RuleFinding::warning)
                 .anyMatch(finding -> finding.problem().message().contains("plannedSiteMove"));
         assertThat(RuleSpace.check(second, SCENARIOS)).allMatch(RuleFinding::warning);
-        assertThat(RuleSpace.check(third, Sweep.of(SCENARIOS, LINT_SCENARIOS)))
+        assertThat(RuleSpace.check(third, Sweep.of(100, LINT_SCENARIOS)))
                 .filteredOn(finding -> Sweep.EXHAUSTIVE || !finding.code().equals("R050"))
                 .allMatch(RuleFinding::warning);
     }

@@ -141,8 +141,8 @@ class SettingsFileTest {
                 .startsWith("--port: 70000");
         assertThat(Ran.by("run", "--help").code()).isZero();
         assertThat(Ran.by("run", "--demo", "--host=localhost").err()).startsWith("--host: This option cannot");
-        assertThat(Ran.by("run", "--once", "--settings=" + file).err()).startsWith("--settings: This option cannot");
-        assertThat(Ran.by("run", "--once").err()).contains("its own data folder");
+        assertThat(Ran.by("run", "--once", "--idle-timeout=5m", "--port=70000").err())
+                .startsWith("--port: 70000");
     }
 
     private Object valueOf(String option, String... arguments) {

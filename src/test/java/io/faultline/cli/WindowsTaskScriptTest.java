@@ -2,17 +2,16 @@ package io.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.testing.PowerShell7;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.opentest4j.TestAbortedException;
 
 /// Runs `faultline-task.ps1` in PowerShell 7 with mocks of the Windows commands.
 @Tag("long")
@@ -22,30 +21,11 @@ class WindowsTaskScriptTest {
     @BeforeAll
     static void runAllScenariosInOneProcess(@TempDir Path folder) throws IOException, InterruptedException {
         output = folder;
-        var builder = new ProcessBuilder(
-                        "pwsh",
-                        "-NoProfile",
-                        "-NonInteractive",
-                        "-File",
-                        "src/test/resources/windows-task/Invoke-Scenarios.ps1",
-                        "src/dist/faultline-task.ps1",
-                        output.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(output.resolve("errors.txt").toFile());
-        builder.environment().put("POWERSHELL_TELEMETRY_OPTOUT", "1");
-        Process pwsh;
-        try {
-            pwsh = builder.start();
-        } catch (IOException missing) {
-            throw new TestAbortedException(
-                    "Cannot start pwsh. Install PowerShell 7 and add its folder to PATH.", missing);
-        }
-        try {
-            assertThat(pwsh.waitFor(2, TimeUnit.MINUTES)).as("pwsh ends").isTrue();
-        } finally {
-            pwsh.destroyForcibly();
-        }
-        assertThat(pwsh.exitValue()).as(read("errors")).isZero();
+        PowerShell7.run(
+                output.resolve("errors.txt"),
+                Path.of("src/test/resources/windows-task/Invoke-Scenarios.ps1"),
+                Path.of("src/dist/faultline-task.ps1"),
+                output);
     }
 
     @Test

@@ -44,7 +44,7 @@ import org.springframework.security.core.context.SecurityContextHolder;
 /// Every form of the desk saves what was meant, or nothing and says which field and why.
 @SpringBootTest(
         classes = Application.class,
-        properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-forms;DB_CLOSE_DELAY=-1"})
+        properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
 @ViewPackages(classes = {DeskLayout.class, MainLayout.class})
 @Tag("long")
 class DeskFormsTest extends SpringBrowserlessTest {

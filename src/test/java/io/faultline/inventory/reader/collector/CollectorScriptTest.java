@@ -2,13 +2,13 @@ package io.faultline.inventory.reader.collector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.testing.PowerShell7;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.opentest4j.TestAbortedException;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Runs the script in PowerShell against stand-in modules. `-Dfaultline.update=true` records its output again.
@@ -29,31 +28,12 @@ class CollectorScriptTest {
     @BeforeAll
     static void runAllScenariosInOneProcess() throws IOException, InterruptedException {
         Path log = output.resolve("pwsh.log");
-        ProcessBuilder builder = new ProcessBuilder(
-                        "pwsh",
-                        "-NoProfile",
-                        "-NonInteractive",
-                        "-File",
-                        CollectorFiles.FOLDER.resolve("Invoke-Scenarios.ps1").toString(),
-                        CollectorFiles.SCRIPT.toAbsolutePath().toString(),
-                        output.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        builder.environment().put("POWERSHELL_TELEMETRY_OPTOUT", "1");
-        Process pwsh;
-        try {
-            pwsh = builder.start();
-        } catch (IOException missing) {
-            throw new TestAbortedException(
-                    "Cannot start pwsh. Install PowerShell 7 and add its folder to PATH.", missing);
-        }
-        try {
-            assertThat(pwsh.waitFor(2, TimeUnit.MINUTES)).as("pwsh ends").isTrue();
-        } finally {
-            pwsh.destroyForcibly();
-        }
+        PowerShell7.run(
+                log,
+                CollectorFiles.FOLDER.resolve("Invoke-Scenarios.ps1"),
+                CollectorFiles.SCRIPT.toAbsolutePath(),
+                output);
         assertThat(log).isEmptyFile();
-        assertThat(pwsh.exitValue()).isZero();
     }
 
     @ParameterizedTest

@@ -1,0 +1,69 @@
+package io.faultline;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import java.lang.annotation.Annotation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.modulith.ApplicationModule;
+import org.springframework.modulith.NamedInterface;
+
+/// Checks Spring Modulith's declarations once for each pair of packages. Modulith's own verification searches all
+/// modules for every reference, which takes a minute, so it confirms this check only in an exhaustive run.
+final class ModuleBoundaries {
+    private static final String ROOT = "io.faultline.";
+
+    private ModuleBoundaries() {}
+
+    /// Returns the references that no `allowedDependencies` permits.
+    static List<String> violations(JavaClasses classes) {
+        Map<List<String>, Boolean> allowed = new HashMap<>();
+        return classes.stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(reference -> !allowed.computeIfAbsent(
+                        List.of(
+                                reference.getOriginClass().getPackageName(),
+                                reference
+                                        .getTargetClass()
+                                        .getBaseComponentType()
+                                        .getPackageName()),
+                        pair -> allows(pair.getFirst(), pair.getLast())))
+                .map(reference -> reference.getDescription())
+                .sorted()
+                .toList();
+    }
+
+    /// Returns whether one package may use another. The root package may use whatever a module exposes.
+    static boolean allows(String from, String to) {
+        if (!to.startsWith(ROOT) || (from.startsWith(ROOT) && moduleOf(from).equals(moduleOf(to)))) {
+            return true;
+        }
+        String module = moduleOf(to);
+        List<String> names = to.equals(ROOT + module)
+                ? List.of(module, module + "::*")
+                : annotationOf(to, NamedInterface.class)
+                        .map(named -> List.of(module + "::" + named.value()[0], module + "::*"))
+                        .orElse(List.of());
+        if (!from.startsWith(ROOT)) {
+            return !names.isEmpty();
+        }
+        return annotationOf(ROOT + moduleOf(from), ApplicationModule.class).stream()
+                .flatMap(declared -> Stream.of(declared.allowedDependencies()))
+                .anyMatch(name -> names.contains(name.replace(" ", "")));
+    }
+
+    private static String moduleOf(String packageName) {
+        return packageName.substring(ROOT.length()).replaceFirst("\\..*", "");
+    }
+
+    private static <A extends Annotation> Optional<A> annotationOf(String packageName, Class<A> type) {
+        try {
+            return Optional.ofNullable(
+                    Class.forName(packageName + ".package-info").getAnnotation(type));
+        } catch (ClassNotFoundException notAnnotated) {
+            return Optional.empty();
+        }
+    }
+}
