@@ -35,7 +35,7 @@ final class ModuleBoundaries {
                 .toList();
     }
 
-    /// Returns whether one package may use another. The root package may use whatever a module exposes.
+    /// Returns whether one package may use another. Without a declaration, it may use whatever is exposed.
     static boolean allows(String from, String to) {
         if (!to.startsWith(ROOT) || (from.startsWith(ROOT) && moduleOf(from).equals(moduleOf(to)))) {
             return true;
@@ -46,10 +46,11 @@ final class ModuleBoundaries {
                 : annotationOf(to, NamedInterface.class)
                         .map(named -> List.of(module + "::" + named.value()[0], module + "::*"))
                         .orElse(List.of());
-        if (!from.startsWith(ROOT)) {
+        Optional<ApplicationModule> declaration = from.startsWith(ROOT) ? annotationOf(ROOT + moduleOf(from), ApplicationModule.class) : Optional.empty();
+if (declaration.isEmpty()) {
             return !names.isEmpty();
         }
-        return annotationOf(ROOT + moduleOf(from), ApplicationModule.class).stream()
+        return declaration.stream()
                 .flatMap(declared -> Stream.of(declared.allowedDependencies()))
                 .anyMatch(name -> names.contains(name.replace(" ", "")));
     }
