@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -235,7 +236,7 @@ class DeterminismTest {
                     "org.springframework.stereotype",
                     "jakarta"));
 
-    private static final JavaClasses SEALED = ProductionClasses.in(CORE);
+    private static final JavaClasses SEALED = imported(CORE);
 
     @Test
     void theCoreUsesNothingThatDiffersFromRunToRun() {
@@ -247,7 +248,7 @@ class DeterminismTest {
         assertThat(offencesIn(SEALED, LANGUAGE))
                 .filteredOn(line -> !line.startsWith("io.faultline.kernel.Fingerprint")) // %x is 0 to f everywhere
                 .isEmpty();
-        assertThat(offencesIn(ProductionClasses.in(PLAIN), LANGUAGE))
+        assertThat(offencesIn(imported(PLAIN), LANGUAGE))
                 // X509Certificate has no other type for its validity period, which becomes an Instant at once.
                 .filteredOn(line -> !line.startsWith("io.faultline.cli.ServerCertificate uses Date."))
                 .isEmpty();
@@ -287,6 +288,12 @@ class DeterminismTest {
                 .anyMatch(line -> line.contains("Collator"))
                 .anyMatch(line -> line.contains("System.lineSeparator"))
                 .noneMatch(line -> line.contains("toUpperCase"));
+    }
+
+    private static JavaClasses imported(String... rooms) {
+        return new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages(rooms);
     }
 
     private static List<String> offencesIn(JavaClasses classes, List<Ban> bans) {

@@ -5,6 +5,8 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +42,9 @@ class InnerPackagesTest {
                 .map(layer -> layer.equals(".") ? top : top + "." + layer)
                 .toList();
         Set<String> upward = new TreeSet<>();
-        for (JavaClass type : ProductionClasses.in(top)) {
+        for (JavaClass type : new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages(top)) {
             int layer = layers.indexOf(type.getPackageName());
             type.getDirectDependenciesFromSelf().stream()
                     .map(dependency -> dependency.getTargetClass().getBaseComponentType())
@@ -62,7 +66,9 @@ class InnerPackagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"io.faultline.ui.lab", "io.faultline.course"})
     void arrowsGoDown(String top) {
-        var classes = ProductionClasses.in(top);
+        var classes = new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages(top);
         slices().matching(top + ".(*)..").should().beFreeOfCycles().check(classes);
         noClasses()
                 .that()

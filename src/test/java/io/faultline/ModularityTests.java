@@ -3,6 +3,8 @@ package io.faultline;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,9 +16,11 @@ class ModularityTests {
 
     @Test
     void everyRoomUsesOnlyWhatItsDoorNames() {
-        assertThat(ModuleBoundaries.violations(ProductionClasses.in("io.faultline")))
-                .isEmpty();
-        slices().matching("io.faultline.(*)..").should().beFreeOfCycles().check(ProductionClasses.in("io.faultline"));
+        var classes = new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages("io.faultline");
+        assertThat(ModuleBoundaries.violations(classes)).isEmpty();
+        slices().matching("io.faultline.(*)..").should().beFreeOfCycles().check(classes);
         if (Sweep.EXHAUSTIVE) {
             ApplicationModules.of(Application.class).verify();
         }
@@ -28,7 +32,7 @@ class ModularityTests {
         slices().matching("io.faultline.console.(**)")
                 .should()
                 .beFreeOfCycles()
-                .check(ProductionClasses.in("io.faultline.console"));
+                .check(new ClassFileImporter().importPackages("io.faultline.console"));
     }
 
     @ParameterizedTest

@@ -46,8 +46,9 @@ final class ModuleBoundaries {
                 : annotationOf(to, NamedInterface.class)
                         .map(named -> List.of(module + "::" + named.value()[0], module + "::*"))
                         .orElse(List.of());
-        Optional<ApplicationModule> declaration = from.startsWith(ROOT) ? annotationOf(ROOT + moduleOf(from), ApplicationModule.class) : Optional.empty();
-if (declaration.isEmpty()) {
+        Optional<ApplicationModule> declaration =
+                from.startsWith(ROOT) ? annotationOf(ROOT + moduleOf(from), ApplicationModule.class) : Optional.empty();
+        if (declaration.isEmpty()) {
             return !names.isEmpty();
         }
         return declaration.stream()

@@ -16,6 +16,7 @@ final class ManualCopy {
     /// Files of the source tree that the manual links to.
     private static final List<String> REFERENCES = List.of(
             "src/main/resources/io/faultline/inventory/Get-FaultlineInventory.ps1",
+            "src/main/resources/facts.csv",
             "src/test/resources/collector/allowed.txt",
             "src/test/resources/collector/recorded/san-cluster.json",
             "src/test/resources/precopy/README.md",
@@ -59,7 +60,8 @@ final class ManualCopy {
                 Files.writeString(
                         file.getValue(),
                         LOCAL_LINK
-                                .matcher(Files.readString(file.getKey()))
+                                .matcher(Files.readString(file.getKey())
+                                        .replace(" src/docs/examples/", " docs/examples/"))
                                 .replaceAll(link ->
                                         Matcher.quoteReplacement(adjust(link, file.getKey(), file.getValue()))));
             } else {

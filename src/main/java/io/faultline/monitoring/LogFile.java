@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.slf4j.event.Level;
+import org.springframework.security.access.AccessDeniedException;
 
 /// Copies standard output and standard error to a rotating UTF-8 file that only its owner can read.
 ///
@@ -84,6 +85,9 @@ public final class LogFile {
             Path folder = Objects.requireNonNull(file.getParent());
             if (!Files.isDirectory(folder)) {
                 restrict(Files.createDirectories(folder));
+            }
+            if (!Files.isWritable(folder)) {
+                throw new AccessDeniedException(folder.toString());
             }
             // On POSIX, a temporary file is private from its creation.
             restrict(Files.move(Files.createTempFile(folder, "log", null), file));

@@ -76,6 +76,7 @@ class DemoIT extends Journey {
         Page workshop = page.context().newPage();
         workshop.navigate(link("Workshop"));
         assertThat(workshop.locator("main")).containsText("SAMPLE-HV01");
+        workshop.locator("a[href$='/designs']").first().click();
         assertThat(workshop.locator("main")).containsText("Site failure: Databases");
         assertThat(workshop.locator("main")).containsText("Add 1 host of 256 GB");
         checkPage(workshop, "workshop");

@@ -33,6 +33,9 @@ class DocumentationLinksTest {
         Files.copy(Path.of("src/dist/README.md"), folder.resolve("README.md"));
 
         assertThat(brokenLinks(FileTrees.files(folder))).isEmpty();
+        assertThat(folder.resolve("docs/rules/design-rules.md"))
+                .content()
+                .contains("--rules docs/examples/policy-rules");
         assertThat(folder.resolve("docs/labs/README.md")).content().contains("](../limits.md#microsoft-limits)");
         assertThat(FileTrees.files(Path.of("src/docs")))
                 .allSatisfy(page -> assertThat(folder.resolve(Path.of("src").relativize(page)))

@@ -84,7 +84,6 @@ final class GradeMatrixGrid extends Grid<GradeMatrix.Row> {
                 .setHeader(title)
                 .setComparator(Comparator.comparing(row -> sortValue(row.cells().get(index))))
                 .setWidth("136px")
-                .setFlexGrow(0)
                 .setTextAlign(ColumnTextAlign.END);
         if (!column.assignment().isReleased()) {
             added.setPartNameGenerator(_ -> "unreleased");
