@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: access-denied-0x8009030e
-revision: 5
+revision: 6
 title: Fix live migration authentication (0x8009030E)
 about: "Troubleshoot a failed live migration between standalone hosts. Compare CredSSP with Kerberos constrained delegation, and run a shared-nothing live migration."
 language: en
@@ -177,6 +177,9 @@ checks:
     step: back
     points: 10
     happened: { event: LiveMigrationCompleted, where: "vm == job.web && to == job.from" }
+    lasts:
+      condition: "hosts[job.to].authentication == 'Kerberos' && hosts[job.to].anyProtocol && hosts[job.to].delegatesTo.exists(s, s.startsWith('Microsoft Virtual System Migration Service/' + job.from))"
+      fail: "{{job.to}} is not configured for Kerberos with delegation to {{job.from}}."
     pass: "{{seen.vm}} was back on {{seen.to}} at {{seen.at}}."
     fail: "{{job.to}} uses {{hosts[job.to].authentication}}. Services that it can delegate to: {{hosts[job.to].delegatesTo}}. Use any authentication protocol: {{hosts[job.to].anyProtocol}}."
     why: "Configure delegation in both directions so that you can move VMs off either host."
@@ -196,7 +199,10 @@ checks:
   - id: with-disks
     step: disks
     points: 10
-    happened: { event: LiveMigrationCompleted, where: "vm == job.app && to != from" }
+    happened: { event: LiveMigrationCompleted, where: "vm == job.app && to == job.to" }
+    lasts:
+      condition: "vms[job.app].owner == job.to"
+      fail: "{{job.app}} is on {{vms[job.app].owner}}, not on {{job.to}}."
     pass: "{{seen.vm}} and its disks moved to {{seen.to}} in {{seen.totalMillis / 1000}} s."
     fail: "{{job.app}} is on {{vms[job.app].owner}}, and its disks are on {{vms[job.app].volume}}. Services that {{job.from}} can delegate to: {{hosts[job.from].delegatesTo}}."
     why: "Migrating the VM requires delegation to Microsoft Virtual System Migration Service. Migrating its storage also requires cifs."
@@ -291,4 +297,7 @@ hints:
   help:
     - { after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Name {{role.to}}` resumes the node." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+equallyValid:
+  - { step: back, choice: Set-ADComputer -Add, why: "This migration moves no storage, so it needs no cifs delegation." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

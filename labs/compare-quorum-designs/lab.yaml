@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: compare-quorum-designs
-revision: 1
+revision: 2
 title: Compare quorum designs
 about: "Run the same site failure on a stretch cluster with and without a quorum witness. Predict each outcome, retry the step, and compare the downtime."
 language: en
@@ -22,8 +22,7 @@ steps:
   - { id: failure, text: text/20-failure.md, needs: [votes] }
   - { id: compare, text: text/30-compare.md, needs: [failure] }
 
-# A retry discards the events of the first try and keeps its answers. So only questions grade the failure without a witness, and
-# their correct answers do not depend on the current state.
+# A retry keeps the answers and lost-quorum, so the correct answers do not depend on the current state.
 checks:
   - id: turin-votes
     step: votes
@@ -55,6 +54,18 @@ checks:
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.lost]
 
+  - id: lost-quorum
+    step: failure
+    points: 10
+    happened: { event: QuorumLost }
+    while: "cluster.witness.kind == 'None' && hosts.all(name, hosts[name].power == (name in ['HV01', 'HV02'] ? 'NoPower' : 'Running'))"
+    keepOnRetry: true
+    pass: "Without a witness, the cluster lost quorum when Lyon failed."
+    fail: "The cluster has not lost quorum in a failure of Lyon without a witness. The witness type is {{cluster.witness.kind}}."
+    why: "A comparison needs the same failure on both designs."
+    read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
+    ledger: [quorum.lost]
+
   - id: detection
     step: failure
     points: 8
@@ -74,7 +85,7 @@ checks:
       kind: number
       unit: s
       ask: "Lyon loses power, and the cluster has a witness. SQL01 needs {{bootSeconds}} seconds to boot. For how long is it offline?"
-      lockBefore: { event: NodeIsolated }
+      lockBefore: { event: HostPowerLost }
     truth: "260.0 + double(bootSeconds)"
     score: { full: 30, zero: 240 }
     pass: "About {{value}} seconds: 20 to detect the failure, 240 for the resiliency period, and the boot time."
@@ -87,6 +98,9 @@ checks:
     step: failure
     points: 15
     now: "cluster.witness.kind != 'None' && cluster.witness.online"
+    lasts:
+      condition: "cluster.witness.kind != 'None'"
+      fail: "The witness is now: {{cluster.witness.kind}} {{cluster.witness.name}}"
     pass: "{{cluster.witness.name}} is the witness."
     fail: "The witness type is {{cluster.witness.kind}}, and the cluster has {{cluster.votes.total}} votes."
     why: "With a witness, all four nodes keep their votes, and the total is still odd."
@@ -95,8 +109,9 @@ checks:
 
   - id: survived
     step: failure
-    points: 25
+    points: 15
     now: "cluster.up && !cluster.forced && cluster.witness.kind != 'None' && ['HV01', 'HV02'].all(name, hosts[name].power == 'NoPower') && vms.all(name, vms[name].heartbeat && vms[name].owner in ['HV03', 'HV04'])"
+    lasts: false
     pass: "Lyon has no power, and all VMs are online in Turin."
     fail: "The witness type is {{cluster.witness.kind}}. Power in Lyon: HV01 is {{hosts['HV01'].power}}, and HV02 is {{hosts['HV02'].power}}."
     why: "Either site and the witness together have 3 of 5 votes."
@@ -153,4 +168,4 @@ hints:
   failure:
     - { after: { minutes: 5 }, cost: 2, text: "You can add a witness only while the cluster is running. Retry the step, or restore power with `Repair-Fault -PowerLoss HV01, HV02` and wait until all VMs are online." }
 
-scoring: { rules: 3, pass: 60 }
+scoring: { rules: 4, pass: 60 }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-many-may-die
-revision: 5
+revision: 6
 title: "Storage Spaces Direct fault tolerance and pool quorum"
 about: "Predict which drive and server failures two-way and three-way mirror volumes tolerate in Storage Spaces Direct. Then test the fault domains and pool quorum."
 language: en
@@ -102,6 +102,7 @@ checks:
     step: server
     points: 3
     now: "nodes[plan.first].state == 'Down'"
+    lasts: false
     pass: "{{plan.first}} is Down. The pool has {{pool.votes.held}} of {{pool.votes.total}} votes."
     fail: "{{plan.first}} is {{nodes[plan.first].state}}."
     why: "The drives of a failed server still count toward the pool's total votes."
@@ -127,6 +128,7 @@ checks:
     step: mixed
     points: 4
     now: "!('HV04' in cluster.members) && happened('DriveConditionChanged') && !virtualDisks['Test'].online"
+    lasts: false
     pass: "Data is {{virtualDisks['Data'].status}}, and Test is {{virtualDisks['Test'].status}}."
     fail: "Active nodes: {{cluster.members}}. Data is {{virtualDisks['Data'].status}}, and Test is {{virtualDisks['Test'].status}}."
     why: "While one server is down, a drive in another server can hold the only available copy of some data."
@@ -136,6 +138,7 @@ checks:
     step: mend
     points: 4
     now: "pool.votes.held == pool.votes.total && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    lasts: false
     pass: "All drives are working, and both volumes are OK."
     fail: "The pool has {{pool.votes.held}} of {{pool.votes.total}} votes. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
     why: "A completed repair restores full fault tolerance. A failed drive that stays in the pool still counts toward the total votes."
@@ -161,6 +164,7 @@ checks:
     step: two
     points: 4
     now: "!('HV04' in cluster.members) && nodes[plan.second].state == 'Down' && !virtualDisks['Test'].online"
+    lasts: false
     pass: "The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}. Data is {{virtualDisks['Data'].status}}."
     fail: "Active nodes: {{cluster.members}}. Test is {{virtualDisks['Test'].status}}."
     why: "The drives of two of the four servers, plus the vote of the pool resource owner, are just enough for pool quorum."
@@ -186,6 +190,7 @@ checks:
     step: three
     points: 3
     now: "['HV04', plan.first, plan.second].all(name, nodes[name].state == 'Down') && !virtualDisks['Data'].online"
+    lasts: false
     pass: "Data is {{virtualDisks['Data'].status}}."
     fail: "Nodes that are Down: {{nodes.filter(name, nodes[name].state == 'Down')}}. Data is {{virtualDisks['Data'].status}}."
     why: "No data is lost. The volume comes back online when the servers do."
@@ -195,6 +200,7 @@ checks:
     step: fewer
     points: 4
     now: "nodes.all(name, nodes[name].state == 'Up') && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    lasts: false
     pass: "All nodes are Up, and all volumes are in sync."
     fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
     why: "Storage Spaces Direct automatically resynchronizes the writes that the servers missed."
@@ -203,7 +209,10 @@ checks:
   - id: left
     step: fewer
     points: 7
-    now: "pool.servers.size() == 3 && nodes.size() == 3 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    now: "!('HV04' in nodes) && pool.servers.size() == 3 && nodes.size() == 3 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    lasts:
+      condition: "!('HV04' in nodes) && !('HV04' in pool.servers)"
+      fail: "HV04 is part of the cluster again."
     pass: "The pool contains drives from {{pool.servers}}, and all volumes are healthy."
     fail: "The pool contains drives from {{pool.servers}}. Running storage jobs: {{pool.jobs}}."
     why: "Without -CleanUpDisks, the drives of HV04 would stay in the pool as missing drives and still count toward its total votes."
@@ -252,6 +261,7 @@ checks:
     step: last
     points: 4
     now: "nodes[plan.first].state == 'Down' && nodes[plan.second].state == 'Down' && !pool.online"
+    lasts: false
     pass: "Only {{plan.safe}} is Up. The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}."
     fail: "{{plan.first}} is {{nodes[plan.first].state}}, and {{plan.second}} is {{nodes[plan.second].state}}."
     why: "VMs stored on the pool are paused until their storage is available again."
@@ -277,9 +287,9 @@ checks:
   - id: alive
     step: copy
     points: 3
-    now: "pool.online && virtualDisks['Data'].online"
+    now: "hosts[plan.first].running && pool.online && virtualDisks['Data'].online"
     pass: "The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}. Data is {{virtualDisks['Data'].status}}."
-    fail: "The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}."
+    fail: "The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}. {{plan.first}} is {{nodes[plan.first].state}}."
     why: "The copy on {{plan.safe}} was intact the whole time. The volume was offline only because the pool had lost quorum."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
 
@@ -308,4 +318,4 @@ hints:
   copy:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Repair-Fault -PowerLoss {{plan.first}}`, then wait 4 minutes for the server to start." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-old-is-the-copy
-revision: 3
+revision: 4
 title: Size the WAN link for Hyper-V Replica
 about: "Calculate the bandwidth that Hyper-V Replica needs for three VMs at normal and peak load, and choose a replication frequency that meets an RPO."
 language: en
@@ -71,6 +71,7 @@ checks:
     step: calm
     points: 16
     now: "siteLines['Lyon']['Turin'].speed <= double(plan.line) && since('SiteLineChanged') > 300.0 && since('ReplicationCycleMissed') > 300.0 && ['SQL01', 'FILE01', 'WEB01'].all(vm, vm in replications && replications[vm].interval == 30 && replications[vm].state == 'Replicating')"
+    lasts: false
     pass: "The WAN link runs at {{siteLines['Lyon']['Turin'].speed}} Mbit/s, and no replication cycle was missed for 5 minutes."
     fail: "The WAN link runs at {{siteLines['Lyon']['Turin'].speed}} Mbit/s. VMs with missed replication cycles: {{replications.filter(vm, replications[vm].missed > 0)}}. Run at {{plan.line}} Mbit/s for 5 minutes without a missed cycle."
     why: "The bandwidth is sufficient when each replication cycle completes before the next one is due."
@@ -122,6 +123,7 @@ checks:
     step: late
     points: 8
     now: "happened('ReplicationCycleMissed', 'SQL01') && 'SQL01' in replications && replications['SQL01'].health == 'Warning' && replications['SQL01'].changeRate >= double(gib(plan.peak) / 1024)"
+    lasts: false
     pass: "The replication health of SQL01 is Warning. Missed cycles: {{replications['SQL01'].missed}}. Completed cycles: {{replications['SQL01'].cycles}}."
     fail: "SQL01 writes {{replications['SQL01'].changeRate / double(gib(1) / 1024)}} MB/s. Missed cycles: {{replications['SQL01'].missed}}. Completed cycles: {{replications['SQL01'].cycles}}. Its replication health is {{replications['SQL01'].health}}."
     why: "Until you add bandwidth, the replication lag grows with every cycle."
@@ -144,6 +146,9 @@ checks:
     step: peak
     points: 16
     now: "siteLines['Lyon']['Turin'].speed <= double(plan.wide) && since('SiteLineChanged') > 300.0 && since('ReplicationCycleMissed') > 300.0 && ['SQL01', 'FILE01', 'WEB01'].all(vm, vm in replications && replications[vm].interval == 30 && replications[vm].health == 'Normal') && replications['SQL01'].changeRate >= double(gib(plan.peak) / 1024)"
+    lasts:
+      condition: "siteLines['Lyon']['Turin'].speed <= double(plan.wide) && ['SQL01', 'FILE01', 'WEB01'].all(vm, vm in replications && replications[vm].state == 'Replicating')"
+      fail: "The WAN link has {{siteLines['Lyon']['Turin'].speed}} Mbit/s, and {{replications.filter(vm, replications[vm].state == 'Replicating').size()}} of 3 VMs are replicating."
     pass: "The WAN link runs at {{siteLines['Lyon']['Turin'].speed}} Mbit/s. No cycle was missed for 5 minutes, and replication health is Normal for all VMs."
     fail: "The WAN link runs at {{siteLines['Lyon']['Turin'].speed}} Mbit/s. VMs whose replication health is not Normal: {{replications.filter(vm, replications[vm].health != 'Normal')}}. Run at {{plan.wide}} Mbit/s for 5 minutes without a missed cycle."
     why: "The WAN link needs headroom, because any backlog must be sent in addition to new changes."
@@ -189,4 +194,4 @@ hints:
   interval:
     - { after: { minutes: 3 }, cost: 2, text: "Two cycles of 5 min take 10 min. Two cycles of 15 min take 30 min." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

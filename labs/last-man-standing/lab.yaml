@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: last-man-standing
-revision: 4
+revision: 5
 title: "Dynamic quorum and multiple node failures"
 about: "See how dynamic quorum keeps a cluster running down to its last node, and why simultaneous failures require a witness."
 language: en
@@ -61,6 +61,7 @@ checks:
     step: first
     points: 5
     now: "nodes[fall.first].state == 'Down' && cluster.up"
+    lasts: false
     pass: "{{fall.first}} is Down. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
     fail: "{{fall.first}} is {{nodes[fall.first].state}}. Its power state is {{hosts[fall.first].power}}."
     why: "Dynamic quorum adjusts the votes after each failure, so quorum is based on a smaller total when the next node fails."
@@ -71,6 +72,7 @@ checks:
     step: second
     points: 5
     now: "nodes[fall.first].state == 'Down' && nodes[fall.second].state == 'Down' && cluster.up"
+    lasts: false
     pass: "Two of four nodes are Down. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
     fail: "{{fall.first}} is {{nodes[fall.first].state}}, and {{fall.second}} is {{nodes[fall.second].state}}."
     why: "Without dynamic quorum, two of four votes are not a majority, and the cluster would stop here."
@@ -98,6 +100,7 @@ checks:
     step: last
     points: 7
     now: "cluster.up && cluster.members.size() == 1 && happened('NodeDown')"
+    lasts: false
     pass: "The cluster runs on one node: {{cluster.members}}."
     fail: "The cluster runs on {{cluster.members}}. {{fall.one}} is {{nodes[fall.one].state}}, and {{fall.other}} is {{nodes[fall.other].state}}."
     why: "If nodes fail one at a time, dynamic quorum can keep the cluster running on its last node. This is known as last man standing."
@@ -118,6 +121,7 @@ checks:
     step: full
     points: 5
     now: "cluster.up && nodes.all(name, nodes[name].state == 'Up')"
+    lasts: false
     pass: "All four nodes are Up. Total quorum votes: {{cluster.votes.total}}."
     fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}."
     why: "A node regains its vote when it rejoins the cluster."
@@ -157,6 +161,7 @@ checks:
     step: two
     points: 6
     now: "happened('HostPowerLost', pair.a) && happened('HostPowerLost', pair.b) && since('HostPowerLost', pair.a) - since('HostPowerLost', pair.b) < 5.0 && since('HostPowerLost', pair.b) - since('HostPowerLost', pair.a) < 5.0 && (happened('QuorumLost') || (happened('NodeDown', pair.a) && happened('NodeDown', pair.b)))"
+    lasts: false
     pass: "Both nodes failed simultaneously. Cluster running: {{cluster.up}}."
     fail: "{{pair.a}} and {{pair.b}} have not failed simultaneously yet. The power state of {{pair.a}} is {{hosts[pair.a].power}}, and the power state of {{pair.b}} is {{hosts[pair.b].power}}."
     why: "Hosts that share a power circuit are in the same fault domain and fail together."
@@ -167,6 +172,9 @@ checks:
     step: five-votes
     points: 7
     now: "cluster.witness.kind != 'None' && cluster.witness.online && cluster.votes.total == 5 && nodes.all(name, nodes[name].state == 'Up')"
+    lasts:
+      condition: "cluster.witness.kind != 'None'"
+      fail: "The witness is now: {{cluster.witness.kind}} {{cluster.witness.name}}"
     pass: "All four nodes and {{cluster.witness.name}} each have a vote."
     fail: "The witness type is {{cluster.witness.kind}}. Total quorum votes: {{cluster.votes.total}}. Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}."
     why: "With an even number of nodes, the witness has a vote, so every node keeps its vote."
@@ -189,6 +197,7 @@ checks:
     step: two-again
     points: 7
     now: "nodes[pair.a].state == 'Down' && nodes[pair.b].state == 'Down' && cluster.up && since('HostPowerLost', pair.a) - since('HostPowerLost', pair.b) < 5.0 && since('HostPowerLost', pair.b) - since('HostPowerLost', pair.a) < 5.0"
+    lasts: false
     pass: "Both nodes failed simultaneously. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
     fail: "{{pair.a}} is {{nodes[pair.a].state}}, and {{pair.b}} is {{nodes[pair.b].state}}. Cluster running: {{cluster.up}}."
     why: "The witness vote gives the two remaining nodes a majority."
@@ -274,4 +283,4 @@ hints:
   order:
     - { after: { minutes: 5 }, cost: 2, text: "Use `Repair-Fault` for the three hosts. When the cluster is up, use `(Get-Cluster).DynamicQuorum = 1`." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: leave-the-old-host
-revision: 4
+revision: 5
 title: Shared-nothing live migration into a cluster
 about: "Use shared-nothing live migration to move running VMs and their storage from a standalone host to a failover cluster, and make them highly available."
 language: en
@@ -51,6 +51,7 @@ checks:
     step: look
     points: 6
     now: "hosts['OLD1'].signedIn || hosts['OLD1'].authentication == 'Kerberos' && hosts['OLD1'].delegatesTo.size() > 0"
+    lasts: false
     pass: "OLD1 can authenticate to the destination node. Signed in to OLD1: {{hosts['OLD1'].signedIn}}."
     fail: "OLD1 uses {{hosts['OLD1'].authentication}}. Signed in to OLD1: {{hosts['OLD1'].signedIn}}. Services that it can delegate to: {{hosts['OLD1'].delegatesTo}}."
     why: "OLD1 is a standalone host, so you must configure authentication before you can migrate its VMs."
@@ -89,6 +90,9 @@ checks:
     step: first
     points: 10
     happened: { event: LiveMigrationCompleted, where: "vm == job.vm && from == 'OLD1' && to == near.to" }
+    lasts:
+      condition: "vms[job.vm].volume == 'CSV1'"
+      fail: "The disks of {{job.vm}} are on {{vms[job.vm].volume}}, not on CSV1."
     pass: "{{seen.vm}} moved to {{seen.to}} in {{seen.totalMillis / 1000}} s. The blackout took {{seen.blackoutMillis}} ms."
     fail: "{{job.vm}} is on {{vms[job.vm].owner}}, and its disks are on {{vms[job.vm].volume}}."
     why: "Shared-nothing live migration does not require shared storage."
@@ -130,6 +134,9 @@ checks:
     step: role
     points: 7
     happened: { event: RoleAdded, where: "vm == job.vm" }
+    lasts:
+      condition: "vms[job.vm].clustered"
+      fail: "{{job.vm}} is not a clustered role."
     pass: "{{seen.vm}} became a clustered role of {{seen.cluster}} at {{seen.at}}."
     fail: "{{job.vm}} has not been added as a clustered role in this step. IsClustered: {{vms[job.vm].clustered}}. Its disks are on {{vms[job.vm].volume}}."
     why: "The cluster can restart the VM on another node only when it is a clustered role."
@@ -169,6 +176,8 @@ checks:
     step: broken
     points: 7
     now: "happened('LiveMigrationFailed') && vms['FILE01'].owner != 'OLD1' && vms['FILE01'].running"
+    lasts:
+      condition: "vms['FILE01'].owner != 'OLD1'"
     pass: "FILE01 runs on {{vms['FILE01'].owner}}."
     fail: "FILE01 is on {{vms['FILE01'].owner}}. Signed in to OLD1: {{hosts['OLD1'].signedIn}}."
     why: "Hyper-V cannot resume a failed copy, so the second migration starts from the beginning."
@@ -197,6 +206,8 @@ checks:
     step: rest
     points: 10
     now: "['WEB01', 'APP01'].all(name, vms[name].owner != 'OLD1' && vms[name].running && vms[name].volume == 'CSV1')"
+    lasts:
+      condition: "['WEB01', 'APP01'].all(name, vms[name].owner != 'OLD1' && vms[name].volume == 'CSV1')"
     pass: "WEB01 runs on {{vms['WEB01'].owner}}, and APP01 runs on {{vms['APP01'].owner}}."
     fail: "WEB01 is on {{vms['WEB01'].owner}}, and APP01 is on {{vms['APP01'].owner}}. Their disks are on {{vms['WEB01'].volume}} and {{vms['APP01'].volume}}."
     why: "Every resource that the VM uses must be available on the destination, including ISO files and virtual switches."
@@ -207,6 +218,9 @@ checks:
     step: rest
     points: 5
     happened: { event: ColdMigrationCompleted, where: "vm == 'ARC01'" }
+    lasts:
+      condition: "vms['ARC01'].volume == 'CSV1' && !vms['ARC01'].running"
+      fail: "ARC01 is {{vms['ARC01'].state}}, and its disks are on {{vms['ARC01'].volume}}."
     pass: "ARC01 was moved offline to {{seen.to}} in {{seen.totalMillis / 1000}} s."
     fail: "ARC01 is {{vms['ARC01'].state}} on {{vms['ARC01'].owner}}."
     why: "Move-VM can also move a VM that is off. Only its storage is copied."
@@ -227,6 +241,9 @@ checks:
     step: leave
     points: 3
     happened: { event: HostShutDown, where: "host == 'OLD1' && vms.size() == 0" }
+    lasts:
+      condition: "!hosts['OLD1'].running"
+      fail: "OLD1 is running again."
     pass: "OLD1 was shut down at {{seen.at}} with no VMs on it."
     fail: "The power state of OLD1 is {{hosts['OLD1'].power}}. VMs on it: {{hosts['OLD1'].vms}}."
     why: "A host without VMs can be shut down without an outage."
@@ -292,4 +309,10 @@ hints:
   report:
     - { after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Name {{near.to}}` resumes the node." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+equallyValid:
+  - { step: broken, choice: Move-VM HOST, why: "Either cluster node can host these VMs." }
+  - { step: rest, choice: Move-VM HOST, why: "Either cluster node can host these VMs." }
+  - { step: leave, choice: Move-VM HOST, why: "Either cluster node can host these VMs." }
+  - { step: broken, choice: Invoke-Fault -NetworkPort, why: "The migration fails in the same way at either end." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: move-the-disks-while-it-runs
-revision: 5
+revision: 6
 title: "Move VM disks with storage migration"
 about: "Use storage migration to move the virtual hard disks of running VMs between Cluster Shared Volumes. Estimate the duration, the space required and the impact on other VMs."
 language: en
@@ -85,6 +85,9 @@ checks:
     step: copy
     points: 6
     happened: { event: StorageMigrationCompleted, where: "vm == job.vm && volume == 'CSV2'" }
+    lasts:
+      condition: "vms[job.vm].volume == 'CSV2'"
+      fail: "The disks of {{job.vm}} are on {{vms[job.vm].volume}}, not on CSV2."
     pass: "The disks of {{seen.vm}} moved to {{seen.volume}} in {{seen.totalMillis / 1000}} s."
     fail: "The disks of {{job.vm}} are on {{vms[job.vm].volume}}."
     why: "The VM uses the source disks until the copy is complete."
@@ -126,6 +129,9 @@ checks:
     step: busy
     points: 5
     happened: { event: StorageMigrationCompleted, where: "vm == 'OLAP01' && volume == 'CSV2'" }
+    lasts:
+      condition: "vms['OLAP01'].volume == 'CSV2'"
+      fail: "The disks of OLAP01 are on {{vms['OLAP01'].volume}}, not on CSV2."
     pass: "The disks of OLAP01 moved to {{seen.volume}} in {{seen.totalMillis / 1000}} s."
     fail: "The disks of OLAP01 are on {{vms['OLAP01'].volume}}."
     why: "The copy takes as long as it does for an idle VM. The guest slows down, because each write must complete on both disks."
@@ -152,6 +158,9 @@ checks:
     step: two
     points: 7
     now: "happened('StorageMigrationCompleted', job.a) && happened('StorageMigrationCompleted', job.b) && vms[job.a].volume == 'CSV2' && vms[job.b].volume == 'CSV2' && since('StorageMigrationStarted', job.a) > since('StorageMigrationCompleted', job.b) && since('StorageMigrationStarted', job.b) > since('StorageMigrationCompleted', job.a)"
+    lasts:
+      condition: "vms[job.a].volume == 'CSV2' && vms[job.b].volume == 'CSV2'"
+      fail: "The disks are on {{vms[job.a].volume}} and {{vms[job.b].volume}}, not both on CSV2."
     pass: "The disks of both VMs are on CSV2. Both migrations ran at the same time."
     fail: "{{job.a}} is stored on {{vms[job.a].volume}}, and {{job.b}} on {{vms[job.b].volume}}. Both migrations must run at the same time. To try again, move the disks back to CSV1."
     why: "By default, a host allows two simultaneous storage migrations."
@@ -219,6 +228,8 @@ checks:
     step: wire
     points: 4
     now: "happened('StoragePathLost', near.node) && vms['EDGE01'].movingTo == '' && csvs['CSV3'].access[near.node] == 'Direct'"
+    lasts:
+      condition: "csvs['CSV3'].access[near.node] == 'Direct'"
     pass: "The CSV3 state on {{near.node}} is {{csvs['CSV3'].access[near.node]}} again."
     fail: "The CSV3 state on {{near.node}} is {{csvs['CSV3'].access[near.node]}}. Wait for any storage migration of EDGE01 to complete."
     why: "Until the storage path is restored, all I/O from EDGE01 is redirected over the network."
@@ -294,6 +305,9 @@ checks:
     step: space
     points: 6
     now: "vms['BIG01'].volume == 'CSV3' && vms['BIG01'].heartbeat"
+    lasts:
+      condition: "vms['BIG01'].volume == 'CSV3'"
+      fail: "The disks of BIG01 are on {{vms['BIG01'].volume}}, not on CSV3."
     pass: "BIG01 is online and stored on CSV3."
     fail: "The disks of BIG01 are on {{vms['BIG01'].volume}}. Wait for any running storage migration to complete. VMs stored on CSV3: {{vms.filter(name, vms[name].volume == 'CSV3')}}."
     why: "The space that LOG01 uses is freed only when its storage migration is complete."
@@ -363,4 +377,11 @@ hints:
   noon:
     - { after: { minutes: 5 }, cost: 2, text: "Run `Move-VMStorage` for APP01 and for APP02, and wait until both are complete." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+equallyValid:
+  - { step: neighbour, choice: Move-VMStorage -VMName, why: "The storage migration only provides load, and a second try needs another one." }
+  - { step: neighbour, choice: undo Move-VMStorage, why: "The storage migration only provides load, and a second try needs another one." }
+  - { step: neighbour, choice: Move-ClusterVirtualMachineRole -Node, why: "The downtime is the same on any node, and a second try needs another one." }
+  - { step: wire, choice: undo Move-VMStorage, why: "A later step frees space on CSV3 in any way." }
+  - { step: space, choice: Move-VMStorage -DestinationStoragePath, why: "LOG01 can move to any other volume." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: no-san
-revision: 3
+revision: 4
 title: "Deploy Storage Spaces Direct"
 about: "Pool the local drives of four servers with Storage Spaces Direct, create a three-way mirror volume, and run a highly available VM without a SAN."
 language: en
@@ -35,6 +35,9 @@ checks:
     step: create
     points: 8
     now: "cluster.up && hosts.all(name, name in nodes && nodes[name].state == 'Up')"
+    lasts:
+      condition: "hosts.all(name, name in nodes)"
+      fail: "The cluster has {{nodes.size()}} of the four servers as nodes."
     pass: "{{cluster.name}} is running with nodes {{cluster.members}}."
     fail: "Servers that are cluster nodes: {{hosts.filter(name, name in nodes)}}."
     why: "Storage Spaces Direct combines the local drives of the cluster nodes into one storage pool."
@@ -44,7 +47,10 @@ checks:
   - id: witness
     step: create
     points: 6
-    now: "cluster.witness.kind != 'None' && cluster.witness.online"
+    now: "cluster.witness.kind in ['FileShare', 'Cloud'] && cluster.witness.online"
+    lasts:
+      condition: "cluster.witness.kind in ['FileShare', 'Cloud']"
+      fail: "The witness is now: {{cluster.witness.kind}} {{cluster.witness.name}}"
     pass: "{{cluster.witness.name}} is the witness."
     fail: "The witness type is {{cluster.witness.kind}}."
     why: "With a witness, four nodes keep quorum when two of them fail at once."
@@ -55,6 +61,8 @@ checks:
     step: enable
     points: 12
     now: "pool.online && pool.servers.size() == 4"
+    lasts:
+      condition: "pool.servers.size() == 4"
     pass: "The storage pool {{pool.name}} contains drives from {{pool.servers}}."
     fail: "Servers with drives in the storage pool: {{pool.servers}}."
     why: "Every node accesses all drives in the pool over the network, so no SAN is required."
@@ -97,6 +105,8 @@ checks:
     step: volume
     points: 14
     now: "pool.free >= pool.reserve && virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && virtualDisks[name].size >= gib(1024 * tb) && name in csvs && csvs[name].csv && csvs[name].online)"
+    lasts:
+      condition: "pool.free >= pool.reserve && virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && virtualDisks[name].size >= gib(1024 * tb) && name in csvs && csvs[name].csv)"
     pass: "Online volumes: {{virtualDisks.filter(name, true)}}. The pool has {{pool.free / gib(1024)}} TB free."
     fail: "Volumes in the pool: {{virtualDisks.filter(name, true)}}. The pool has {{pool.free / gib(1024)}} TB free. You need a three-way mirror volume of at least {{tb}} TB, and {{pool.reserve / gib(1024)}} TB must remain free."
     why: "A three-way mirror keeps the data available when two servers fail."
@@ -105,9 +115,9 @@ checks:
   - id: moved
     step: role
     points: 6
-    now: "vms['APP01'].volume in virtualDisks"
+    now: "vms['APP01'].volume in virtualDisks && virtualDisks[vms['APP01'].volume].resiliency == 'three-way mirror' && virtualDisks[vms['APP01'].volume].size >= gib(1024 * tb)"
     pass: "The virtual hard disk of APP01 is stored on {{vms['APP01'].volume}}."
-    fail: "The virtual hard disk of APP01 is stored on {{vms['APP01'].volume}}, which is not in the storage pool."
+    fail: "The virtual hard disk of APP01 is stored on {{vms['APP01'].volume}}, which is not in the storage pool. It must be on the three-way mirror volume of at least {{tb}} TB."
     why: "Other nodes cannot access a virtual hard disk on the local storage of {{home}}."
     read: https://learn.microsoft.com/powershell/module/hyper-v/move-vmstorage
 
@@ -115,6 +125,9 @@ checks:
     step: role
     points: 6
     now: "vms['APP01'].clustered && vms['APP01'].role == 'Online'"
+    lasts:
+      condition: "vms['APP01'].clustered"
+      fail: "APP01 is not a clustered role."
     pass: "APP01 is a clustered role in {{cluster.name}}."
     fail: "APP01 runs on {{vms['APP01'].owner}}, but it is not a clustered role."
     why: "Only VMs that are configured as clustered roles can fail over."
@@ -142,6 +155,7 @@ checks:
     step: prove
     points: 8
     now: "happened('RoleFailedOver', 'APP01') && vms['APP01'].heartbeat"
+    lasts: false
     pass: "APP01 is online on {{vms['APP01'].owner}}."
     fail: "APP01 has not failed over. It is on {{vms['APP01'].owner}} and is {{vms['APP01'].state}}."
     why: "Another node starts the VM using the remaining copies of its data."
@@ -176,4 +190,7 @@ hints:
   prove:
     - { after: { minutes: 6 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the server name. After the failover, run `Repair-Fault -PowerLoss` to restore power." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+equallyValid:
+  - { step: volume, choice: New-Volume -Size, why: "The task sets a minimum size." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

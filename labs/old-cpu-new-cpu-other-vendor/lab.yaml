@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: old-cpu-new-cpu-other-vendor
-revision: 5
+revision: 6
 title: Live migration and processor compatibility mode
 about: "Move VMs between hosts with different processor generations and manufacturers. Learn when processor compatibility mode is required and what its limits are."
 language: en
@@ -155,6 +155,8 @@ checks:
     step: mode
     points: 8
     now: "vms['SQL01'].compatibility == 'CommonClusterFeatureSet' && vms['SQL01'].heartbeat"
+    lasts:
+      condition: "vms['SQL01'].compatibility == 'CommonClusterFeatureSet'"
     pass: "SQL01 runs with {{vms['SQL01'].compatibility}}."
     fail: "SQL01 is {{vms['SQL01'].state}}, and its compatibility mode is {{vms['SQL01'].compatibility}}."
     why: "SQL01 now uses only the processor features that are common to all nodes with the same processor manufacturer."
@@ -166,7 +168,7 @@ checks:
     points: 8
     before:
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV01'" }
-      - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && from == 'HV01'" }
+      - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && from == 'HV01' && to == 'HV03'" }
     pass: "SQL01 live migrated to the older processor and back."
     fail: "SQL01 is on {{vms['SQL01'].owner}}, and its compatibility mode is {{vms['SQL01'].compatibility}}."
     why: "With the common feature set, a VM can live migrate between all nodes with the same processor manufacturer."
@@ -195,6 +197,7 @@ checks:
     step: version
     points: 6
     now: "happened('VmVersionUpdated', 'OLD01') && size(vms['OLD01'].features) == size(vms['SQL01'].features) && vms['OLD01'].heartbeat"
+    lasts: false
     pass: "OLD01 uses the same processor features as SQL01."
     fail: "OLD01 is {{vms['OLD01'].state}} and has {{size(vms['OLD01'].features)}} processor features. SQL01 has {{size(vms['SQL01'].features)}}."
     why: "You can upgrade the configuration version only while the VM is off, and you cannot undo it."
@@ -223,6 +226,7 @@ checks:
     step: maker
     points: 5
     now: "vms[who.file].owner == 'HV04' && vms[who.file].heartbeat"
+    lasts: false
     pass: "{{who.file}} is online on {{vms[who.file].owner}}."
     fail: "{{who.file}} is {{vms[who.file].state}} on {{vms[who.file].owner}}."
     why: "Shut down the VM, move it and start it. The guest then detects the features of the new processor."
@@ -292,6 +296,9 @@ checks:
     before:
       - { event: NodeAdded, where: "node == 'HV05'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV05'" }
+    lasts:
+      condition: "'HV05' in nodes"
+      fail: "HV05 is not a node of the cluster."
     pass: "SQL01 runs on {{vms['SQL01'].owner}}, which has the oldest processor."
     fail: "SQL01 is on {{vms['SQL01'].owner}}. After HV05 has joined, shut down and start SQL01, and then live migrate it."
     why: "The new common feature set applies only to VMs that start after the node has joined."
@@ -375,4 +382,4 @@ hints:
   drain:
     - { after: { minutes: 4 }, cost: 2, text: "Shut down the VMs that cannot live migrate. Drain the node, and then start them again." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

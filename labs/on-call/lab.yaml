@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: on-call
-revision: 3
+revision: 4
 title: Troubleshoot a failover cluster from event logs
 about: "You are on call. Diagnose a failed node drain or a slow VM in a failover cluster by using only PowerShell and the event logs. There are ten possible causes."
 language: en
@@ -184,4 +184,4 @@ hints:
     - { after: { minutes: 4 }, cost: 3, text: "`Get-WinEvent -ComputerName HV02 -FilterHashtable @{ LogName = 'System', 'Microsoft-Windows-*'; Level = 1, 2, 3 }` shows the errors and warnings on HV02. If there are none, check the state of the storage." }
     - { after: { minutes: 8 }, cost: 4, text: "`certutil -error` explains the error code in an event. `Get-ClusterSharedVolumeState` shows how each node accesses a volume." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

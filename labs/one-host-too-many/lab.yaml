@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: one-host-too-many
-revision: 5
+revision: 6
 title: "Plan N+1 memory capacity for failover"
 about: "Calculate whether a cluster has enough memory to fail over every VM (N+1). Then use VM priorities to recover from a host failure when it does not."
 language: en
@@ -207,4 +207,7 @@ hints:
     - { after: { minutes: 3 }, cost: 2, text: "`Move-ClusterVirtualMachineRole` also moves a VM that is off. `Start-VM` starts it." }
     - { after: { minutes: 6 }, cost: 2, text: "`Get-VM -ComputerName (Get-ClusterNode).Name | Where-Object State -eq Off` lists the VMs that are still off." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+equallyValid:
+  - { step: order, choice: Move-ClusterVirtualMachineRole -MigrationType, why: "Only SQL01 must move without an interruption." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

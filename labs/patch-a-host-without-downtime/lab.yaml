@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-a-host-without-downtime
-revision: 5
+revision: 6
 title: "Patch a host using live migration and drain"
 about: "Drain a cluster node with live migration, patch it and fail its roles back. Then compare the downtime with an unplanned failover."
 language: en
@@ -118,6 +118,7 @@ checks:
     step: home
     points: 5
     now: "nodes[plan.patched].state == 'Up' && hosts[plan.patched].updates > 0"
+    lasts: { until: outage }
     pass: "{{plan.patched}} is {{nodes[plan.patched].state}} again."
     fail: "{{plan.patched}} is {{nodes[plan.patched].state}} (updates installed: {{hosts[plan.patched].updates}})."
     why: "A node stays paused after a restart until you run Resume-ClusterNode."
@@ -128,6 +129,7 @@ checks:
     step: home
     points: 8
     now: "hosts[plan.patched].updates > 0 && ['DC01', 'APP02'].all(name, vms[name].owner == plan.patched && vms[name].heartbeat)"
+    lasts: { until: outage }
     pass: "DC01 and APP02 are back on {{plan.patched}}."
     fail: "DC01 is on {{vms['DC01'].owner}}, and APP02 is on {{vms['APP02'].owner}}. Updates installed on {{plan.patched}}: {{hosts[plan.patched].updates}}."
     why: "While {{plan.patched}} runs no VMs, the other hosts have less free memory for a failover."
@@ -193,6 +195,7 @@ checks:
     step: outage
     points: 5
     now: "nodes[plan.patched].state == 'Down' && vms['SQL01'].owner != plan.patched && vms['SQL01'].heartbeat"
+    lasts: false
     pass: "SQL01 is back online on {{vms['SQL01'].owner}}."
     fail: "SQL01 is on {{vms['SQL01'].owner}} and is {{vms['SQL01'].state}}. Its role is {{vms['SQL01'].role}}, and {{plan.patched}} is {{nodes[plan.patched].state}}."
     why: "After a host failure, the VM restarts on another node. Its memory state is lost."
@@ -211,6 +214,9 @@ checks:
     step: back
     points: 4
     happened: { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == plan.patched" }
+    lasts:
+      condition: "vms['SQL01'].owner == plan.patched"
+      fail: "SQL01 is on {{vms['SQL01'].owner}}, not on {{plan.patched}}."
     pass: "SQL01 is back on {{seen.to}}. The blackout lasted {{seen.blackoutMillis}} ms."
     fail: "SQL01 is on {{vms['SQL01'].owner}}."
     why: "Automatic failback is disabled by default, so a VM stays on the node that it failed over to."
@@ -243,4 +249,4 @@ hints:
   back:
     - { after: { minutes: 4 }, cost: 2, text: "{{plan.patched}} takes 4 minutes to start and rejoin the cluster. Set the speed to ×60, then run `Get-ClusterNode`." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

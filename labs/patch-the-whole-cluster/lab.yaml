@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-the-whole-cluster
-revision: 4
+revision: 5
 title: "Patch a cluster with Cluster-Aware Updating"
 about: "Update all nodes with Cluster-Aware Updating (CAU). See how VM priority affects a drain, and how an updating run handles a failed update."
 language: en
@@ -126,6 +126,7 @@ checks:
     step: run
     points: 6
     now: "hosts.all(name, hosts[name].updates > 0) && vms['SQL01'].owner == plan.three && vms['FILE01'].owner == plan.four && vms['MON01'].owner == plan.two && vms['DC02'].owner == plan.one"
+    lasts: false
     pass: "SQL01 is on {{vms['SQL01'].owner}} again, FILE01 is on {{vms['FILE01'].owner}}, and MON01 is on {{vms['MON01'].owner}}."
     fail: "SQL01 is on {{vms['SQL01'].owner}}, FILE01 on {{vms['FILE01'].owner}}, MON01 on {{vms['MON01'].owner}}, and DC02 on {{vms['DC02'].owner}}. Nodes without the update: {{hosts.filter(name, hosts[name].updates == 0)}}."
     why: "FailbackMode defaults to Immediate, so the roles fail back when their node is resumed."
@@ -156,6 +157,7 @@ checks:
     step: low
     points: 5
     now: "nodes[plan.two].state == 'Up' && vms['MON01'].owner == plan.two && vms['MON01'].priority >= 2000"
+    lasts: false
     pass: "{{plan.two}} is {{nodes[plan.two].state}}, and MON01 runs on it."
     fail: "{{plan.two}} is {{nodes[plan.two].state}}, and MON01 is on {{vms['MON01'].owner}}."
     why: "Roles cannot move to a paused node, so the other nodes host its VMs until you resume it."
@@ -189,7 +191,7 @@ checks:
   - id: given-up
     step: strict
     points: 6
-    happened: { event: UpdateRunEnded, where: "plan.two in failed" }
+    happened: { event: UpdateRunEnded, where: "state == 'Failed' && plan.two in failed" }
     pass: "The run ended at {{seen.at}}. Updating failed on {{seen.failed}}."
     fail: "The updating run status is {{updating.state}}. Updated nodes: {{updating.updated}}. Failed nodes: {{updating.failed}}."
     why: "If the update fails on a node, the run still resumes that node and fails its roles back."
@@ -199,7 +201,7 @@ checks:
   - id: how-far-now
     step: lenient
     points: 4
-    answer: { kind: number, unit: nodes, ask: "{{plan.two}} is not repaired, and MaxFailedNodes is 1. On how many nodes does this run install the update?", lockBefore: { event: UpdateRunStarted } }
+    answer: { kind: number, unit: nodes, ask: "{{plan.two}} is not repaired, and MaxFailedNodes is 1. On how many nodes does this run install the update?", lockBefore: { event: UpdateRunStarted, where: "maxFailedNodes != 0" } }
     truth: "double(updating.updated.size())"
     tolerance: 0.5
     pass: "{{value}}: {{updating.updated}}."
@@ -234,6 +236,9 @@ checks:
     step: order
     points: 8
     happened: { event: UpdateRunEnded, where: "state == 'Succeeded' && plan.two in updated" }
+    lasts:
+      condition: "nodes.all(name, nodes[name].state == 'Up')"
+      fail: "These nodes are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}."
     pass: "The run that ended at {{seen.at}} updated {{plan.two}} as well."
     fail: "Updates installed on {{plan.two}}: {{hosts[plan.two].updates}}. The status of the last updating run is {{updating.state}}. Failed nodes: {{updating.failed}}."
     why: "Until {{plan.two}} is updated, it remains exposed to the bug or vulnerability that the update fixes."
@@ -265,4 +270,10 @@ hints:
   order:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Repair-Fault -UpdateFails {{plan.two}}`, then start another run." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+equallyValid:
+  - { choice: Invoke-CauRun -MaxRetriesPerNode, why: "No task prescribes the number of retries." }
+  - { step: run, choice: Invoke-CauRun -MaxFailedNodes, why: "No update fails in this run." }
+  - { step: order, choice: Invoke-CauRun -MaxFailedNodes, why: "No update fails in this run." }
+  - { step: lenient, choice: Invoke-CauRun -MaxFailedNodes, why: "Any limit above zero tolerates the one failed node." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

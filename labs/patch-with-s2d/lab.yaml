@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-with-s2d
-revision: 5
+revision: 6
 title: "Patch a Storage Spaces Direct cluster"
 about: "Patch Storage Spaces Direct nodes with storage maintenance mode and Cluster-Aware Updating. See what happens to a volume if you do not wait for resynchronization."
 language: en
@@ -95,6 +95,7 @@ checks:
     step: return
     points: 8
     now: "hosts[plan.one].updates > 0 && nodes[plan.one].state == 'Up' && !(plan.one in pool.maintenance)"
+    lasts: { until: rest }
     pass: "{{plan.one}} is Up, and the pool uses its drives again."
     fail: "{{plan.one}} is {{nodes[plan.one].state}}. Servers in storage maintenance mode: {{pool.maintenance}}."
     why: "In Windows Server 2019, Resume-ClusterNode does not end storage maintenance mode. You must run Disable-StorageMaintenanceMode."
@@ -104,6 +105,7 @@ checks:
     step: return
     points: 10
     now: "hosts[plan.one].updates > 0 && pool.maintenance.size() == 0 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    lasts: false
     pass: "All volumes are in sync."
     fail: "Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}. Running storage jobs: {{pool.jobs}}."
     why: "{{plan.one}} missed 10 minutes of writes. Its data is stale until resynchronization completes."
@@ -157,6 +159,7 @@ checks:
     step: heal
     points: 8
     now: "nodes.all(name, nodes[name].state == 'Up') && virtualDisks.all(name, virtualDisks[name].status == 'OK') && vms['APP01'].heartbeat"
+    lasts: false
     pass: "All volumes are OK, and APP01 is online."
     fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}. APP01 is {{vms['APP01'].state}}."
     why: "When the servers are back online, the volumes are repaired automatically within minutes."
@@ -166,6 +169,9 @@ checks:
     step: rest
     points: 12
     now: "updating.state == 'Succeeded' && hosts.all(name, hosts[name].updates > 0)"
+    lasts:
+      condition: "nodes.all(name, nodes[name].state == 'Up') && pool.maintenance.size() == 0"
+      fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. In storage maintenance mode: {{pool.maintenance}}."
     pass: "The run updated {{updating.updated}}."
     fail: "The updating run status is {{updating.state}}. Servers without the update: {{hosts.filter(name, hosts[name].updates == 0)}}."
     why: "Cluster-Aware Updating waits for storage jobs to complete before it moves on to the next node."
@@ -198,4 +204,8 @@ hints:
   rest:
     - { after: { minutes: 6 }, cost: 2, text: "`Invoke-CauRun -ClusterName CLU1 -Force` updates all nodes, one at a time." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+equallyValid:
+  - { step: return, choice: Resume-ClusterNode -Failback, why: "The task does not ask for failback." }
+  - { step: haste, choice: Install-HostUpdate HOST, why: "Any two overlapping restarts show the outage, and a second try may need another node." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: pull-the-plug
-revision: 6
+revision: 7
 title: "Unplanned failover and the resiliency period"
 about: "Measure VM downtime after a host loses power, then tune the cluster's resiliency period to meet an RTO of 2 minutes."
 language: en
@@ -84,6 +84,7 @@ checks:
     step: plug
     points: 4
     now: "happened('NodeDown', victim.host) && vms[victim.vm].owner != victim.host && vms[victim.vm].heartbeat"
+    lasts: false
     pass: "{{victim.vm}} is back online on {{vms[victim.vm].owner}}."
     fail: "{{victim.vm}} is on {{vms[victim.vm].owner}} and is {{vms[victim.vm].state}}. Its role is {{vms[victim.vm].role}}, and {{victim.host}} is {{nodes[victim.host].state}}."
     why: "Downtime ends when the guest responds, not when the role fails over. The difference is the VM startup time."
@@ -148,6 +149,7 @@ checks:
     step: change
     points: 3
     now: "nodes[victim.host].state == 'Up'"
+    lasts: false
     pass: "{{victim.host}} is Up again."
     fail: "{{victim.host}} is {{nodes[victim.host].state}}. Its power state is {{hosts[victim.host].power}}."
     why: "The second measurement is comparable only if it starts from the same state as the first."
@@ -199,6 +201,7 @@ checks:
     step: again
     points: 4
     now: "happened('HostPowerLost', victim.host) && vms[victim.vm].owner != victim.host && vms[victim.vm].heartbeat"
+    lasts: false
     pass: "{{victim.vm}} is back online on {{vms[victim.vm].owner}}."
     fail: "{{victim.vm}} is on {{vms[victim.vm].owner}} and is {{vms[victim.vm].state}}. Its role is {{vms[victim.vm].role}}, and {{victim.host}} is {{nodes[victim.host].state}}."
     why: "Downtime ends when the guest responds on the new node."
@@ -305,4 +308,8 @@ hints:
   price:
     - { after: { minutes: 4 }, cost: 2, text: "Compare the duration of the network failure with the time until the cluster declares the node Down." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+equallyValid:
+  - { step: price, choice: Move-ClusterVirtualMachineRole -MigrationType, why: "The last task does not prescribe live migration." }
+  - { step: change, choice: Get-Cluster .ResiliencyDefaultPeriod, why: "Any period that meets the RTO is correct." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: redirected
-revision: 4
+revision: 5
 title: "CSV redirected access and storage failures"
 about: "See how a Cluster Shared Volume (CSV) redirects I/O when a node loses its storage path, and what happens to VMs when the whole volume fails."
 language: en
@@ -92,6 +92,7 @@ checks:
     step: path
     points: 5
     now: "csvs['CSV1'].access[cut.node] == 'BlockRedirected'"
+    lasts: false
     pass: "The CSV1 state on {{cut.node}} is {{csvs['CSV1'].access[cut.node]}}."
     fail: "The CSV1 state on {{cut.node}} is {{csvs['CSV1'].access[cut.node]}}."
     why: "StateInfo shows how the node accesses the volume. BlockRedirectedIOReason shows why I/O is redirected."
@@ -151,9 +152,10 @@ checks:
   - id: moved-back
     step: slow
     points: 4
-    happened: { event: LiveMigrationCompleted, where: "vm == cut.mover && from == cut.node" }
+    happened: { event: LiveMigrationCompleted, where: "vm == cut.mover && from == cut.node && to == cut.other" }
+    while: "csvs['CSV1'].access[cut.node] == 'BlockRedirected'"
     pass: "{{cut.mover}} moved off {{cut.node}} in {{seen.totalMillis / 1000}} s."
-    fail: "{{cut.mover}} is on {{vms[cut.mover].owner}}. Live migrate it to {{cut.other}}."
+    fail: "{{cut.mover}} is on {{vms[cut.mover].owner}}. Live migrate it to {{cut.other}}. Migrate it to {{cut.other}} while the storage path of {{cut.node}} is disconnected."
     why: "Both migrations copied the same amount of memory. Only the available bandwidth differed."
     read: https://learn.microsoft.com/windows-server/failover-clustering/failover-cluster-csvs
     ledger: [migration.shared-bandwidth]
@@ -180,6 +182,7 @@ checks:
     step: coordinator
     points: 7
     now: "happened('CsvPaused') && csvs['CSV1'].coordinator != lead.node && csvs['CSV1'].access[lead.node] == 'BlockRedirected' && csvs['CSV1'].access[cut.node] == 'Direct'"
+    lasts: false
     pass: "{{csvs['CSV1'].coordinator}} is the coordinator node of CSV1. {{lead.node}} is using redirected access."
     fail: "The coordinator node is {{csvs['CSV1'].coordinator}}. The CSV1 state is {{csvs['CSV1'].access[lead.node]}} on {{lead.node}} and {{csvs['CSV1'].access[cut.node]}} on {{cut.node}}."
     why: "The coordinator node needs a direct storage path, so the cluster selects a node that has one."
@@ -305,6 +308,7 @@ checks:
     step: without
     points: 5
     now: "vms['ARC01'].owner == cut.node && vms['ARC02'].owner == cut.node && vms['ARC01'].heartbeat && vms['ARC02'].heartbeat"
+    lasts: false
     pass: "ARC01 and ARC02 run on {{csvs['DISK2'].coordinator}}."
     fail: "ARC01 is on {{vms['ARC01'].owner}}, and ARC02 is on {{vms['ARC02'].owner}}."
     why: "The cluster saves both VMs, moves the disk, and resumes the VMs on the new owner."
@@ -333,6 +337,7 @@ checks:
     step: race
     points: 5
     now: "happened('HostPowerLost', cut.node) && vms[cut.vm].heartbeat && vms['ARC01'].heartbeat && vms[cut.vm].owner != cut.node && vms['ARC01'].owner != cut.node"
+    lasts: false
     pass: "{{cut.vm}} is online on {{vms[cut.vm].owner}}, and ARC01 is online on {{vms['ARC01'].owner}}."
     fail: "{{cut.vm}} is {{vms[cut.vm].state}} on {{vms[cut.vm].owner}}. ARC01 is {{vms['ARC01'].state}} on {{vms['ARC01'].owner}}."
     why: "Both VMs fail over after a host failure. The VM on the non-CSV disk just takes longer."
@@ -391,4 +396,4 @@ hints:
   order:
     - { after: { minutes: 5 }, cost: 2, text: "Run `Repair-Fault` to restore power to {{cut.node}} and to restore the storage path of {{lead.node}}." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

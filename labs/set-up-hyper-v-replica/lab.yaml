@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: set-up-hyper-v-replica
-revision: 1
+revision: 2
 title: Set up Hyper-V Replica
 about: "Prepare a failover cluster as a Replica server with a Replica Broker and firewall rules. Then replicate a VM to meet an RPO, and run a test failover."
 language: en
@@ -97,6 +97,9 @@ checks:
     step: replicate
     points: 8
     now: "'ERP01' in replications && replications['ERP01'].interval <= rpo.frequency"
+    lasts:
+      condition: "replications['ERP01'].state != 'Disabled' && replications['ERP01'].interval <= rpo.frequency"
+      fail: "ERP01 is not replicated at a frequency that meets the RPO."
     pass: "The replication frequency is {{replications['ERP01'].interval}} seconds."
     fail: "{{'ERP01' in replications ? 'A replication frequency of ' + string(replications['ERP01'].interval) + ' seconds does not meet the RPO. Change it with Set-VMReplication.' : 'Replication is not enabled for ERP01.'}}"
     why: "An unplanned failover can lose the changes of one replication interval, plus the time needed to send them."
@@ -107,6 +110,9 @@ checks:
     step: replicate
     points: 8
     now: "'ERP01' in replications && replications['ERP01'].recoveryHistory >= recoveryPoints"
+    lasts:
+      condition: "replications['ERP01'].state != 'Disabled' && replications['ERP01'].recoveryHistory >= recoveryPoints"
+      fail: "ERP01 is not replicated with {{recoveryPoints}} additional recovery points."
     pass: "The replica keeps {{replications['ERP01'].recoveryHistory}} additional recovery points."
     fail: "{{'ERP01' in replications ? 'The replica keeps ' + string(replications['ERP01'].recoveryHistory) + ' additional recovery points. Change that with Set-VMReplication.' : 'Replication is not enabled for ERP01.'}}"
     why: "Corrupted data is replicated like any other change. An earlier recovery point lets you fail over to a time before the damage."
@@ -116,6 +122,9 @@ checks:
     step: replicate
     points: 12
     now: "'ERP01' in replications && replications['ERP01'].state == 'Replicating'"
+    lasts:
+      condition: "replications['ERP01'].state == 'Replicating' && replications['ERP01'].replicaState == 'Replicating'"
+      fail: "ERP01 is not replicating."
     pass: "The initial replication has finished. The replica is on {{replications['ERP01'].to}}."
     fail: "The replication state of ERP01 is {{'ERP01' in replications ? replications['ERP01'].state : 'Disabled'}}."
     why: "Enable-VMReplication creates the replica VM, but copies no data."
@@ -161,4 +170,9 @@ hints:
   clean-up:
     - { after: { minutes: 3 }, cost: 2, text: "Run `Stop-VMFailover` for ERP01 on the node that hosts the replica." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+equallyValid:
+  - { step: server, choice: New-VMReplicationAuthorizationEntry -TrustGroup, why: "The trust group can have any name." }
+  - { step: server, choice: Set-VMReplicationServer -AllowedAuthenticationType, why: "Certificates can be allowed beside Kerberos." }
+  - { step: replicate, choice: Enable-VMReplication -RecoveryHistory, why: "More recovery points also meet the requirement." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-site-is-gone
-revision: 3
+revision: 4
 title: Unplanned failover with Hyper-V Replica
 about: "Enable Hyper-V Replica, run an unplanned failover after a site failure, and fail back with a planned failover. Relate the data loss and downtime to RPO and RTO."
 language: en
@@ -37,6 +37,7 @@ checks:
     step: copy
     points: 10
     now: "plan.vm in replications && replications[plan.vm].state == 'Replicating' && replications[plan.vm].interval == plan.interval"
+    lasts: { until: fire }
     pass: "Initial replication of {{plan.vm}} to HV11 is complete. The replication frequency is {{plan.interval}} s."
     fail: "Replication state of {{plan.vm}}: {{plan.vm in replications ? replications[plan.vm].state : 'not enabled'}}. It needs a completed initial replication and a replication frequency of {{plan.interval}} s."
     why: "You cannot fail over until initial replication is complete."
@@ -69,6 +70,7 @@ checks:
     step: fire
     points: 4
     now: "happened('HostPowerLost', 'HV01') && !hosts['HV01'].running"
+    lasts: false
     pass: "HV01 has no power."
     fail: "The power state of HV01 is {{hosts['HV01'].power}}."
     why: "Hyper-V Replica does not fail over automatically. An administrator must start the failover."
@@ -88,7 +90,7 @@ checks:
   - id: answers
     step: decide
     points: 11
-    within: { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith(plan.vm)", limit: 60m }
+    within: { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith(plan.vm) && !vm.endsWith(' - Test')", limit: 60m }
     pass: "{{plan.vm}} came online on HV11 at {{seen.at}}."
     fail: "{{plan.vm}} has not come online on HV11 within one hour of the power loss. VMs on HV11: {{hosts['HV11'].vms}}."
     why: "The time that it takes to decide on a failover counts toward the RTO."
@@ -126,6 +128,7 @@ checks:
     step: return
     points: 17
     now: "plan.vm in replications && replications[plan.vm].from == 'HV11' && replications[plan.vm].state == 'Replicating'"
+    lasts: { until: home }
     pass: "Replication is reversed and now runs from HV11 to HV01."
     fail: "The primary server for {{plan.vm}} is {{replications[plan.vm].from}}. The replication state is {{replications[plan.vm].state}}."
     why: "Until you reverse replication, the only current data is in Turin."
@@ -168,4 +171,4 @@ hints:
   home:
     - { after: { minutes: 5 }, cost: 2, text: "Shut down the VM on HV11, and run `Start-VMFailover -Prepare` there. Perform the remaining steps on HV01." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

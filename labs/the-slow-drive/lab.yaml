@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-slow-drive
-revision: 5
+revision: 6
 title: "Retire a slow drive in Storage Spaces Direct"
 about: "One drive with abnormal latency slows down a whole Storage Spaces Direct pool. Find it, retire it and remove it without reducing resiliency."
 language: en
@@ -119,6 +119,7 @@ checks:
     step: retire
     points: 10
     now: "(happened('DriveUsageSet') || happened('DriveRemoved')) && pool.jobs == 0 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    lasts: false
     pass: "All data from {{slow.drive}} has been moved to other drives."
     fail: "Running storage jobs: {{pool.jobs}}. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
     why: "You can safely remove the drive after all its data has been moved."
@@ -136,9 +137,9 @@ checks:
   - id: removed
     step: out
     points: 10
-    now: "pool.votes.total == 4 * fit.bays"
+    now: "!(slow.drive in pool.drives)"
     pass: "{{slow.drive}} is no longer part of the pool."
-    fail: "The pool still has {{pool.votes.total - 1}} drives."
+    fail: "{{slow.drive}} is one of the {{pool.drives.size()}} drives in the pool."
     why: "A retired drive remains a member of the pool until you remove it."
     read: https://learn.microsoft.com/powershell/module/storage/remove-physicaldisk
 
@@ -155,7 +156,7 @@ checks:
   - id: wait
     step: haste
     points: 6
-    answer: { kind: number, unit: min, ask: "You pull {{slow.next}} from its server. After how many minutes does the pool start to rebuild its data on other drives?", lockBefore: { event: DrivesLost } }
+    answer: { kind: number, unit: min, ask: "You pull {{slow.next}} from its server. After how many minutes does the pool start to rebuild its data on other drives?", lockBefore: [{ event: DrivesLost }, { event: DriveConditionChanged, where: "byLearner && drive == slow.next" }] }
     truth: "15.0"
     tolerance: 2
     pass: "The pool waits {{value}} minutes in case the drive comes back."
@@ -199,4 +200,4 @@ hints:
   haste:
     - { after: { minutes: 5 }, cost: 2, text: "`Invoke-Fault -Drive {{slow.next}} -Condition Pulled` simulates pulling the drive. Then set the speed to ×60 and wait 30 simulated minutes." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

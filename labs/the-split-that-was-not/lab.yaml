@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-split-that-was-not
-revision: 5
+revision: 6
 title: Quorum and split-brain in a stretch cluster
 about: "Test WAN link and site failures in a two-site stretch cluster. Set a preferred site, place the quorum witness, and recover with forced quorum."
 language: en
@@ -148,6 +148,7 @@ checks:
     step: third-place
     points: 5
     now: "happened('WitnessSet') && cluster.witness.online && (cluster.witness.kind == 'FileShare' || cluster.witness.kind == 'Cloud') && !cluster.witness.name.matches('(?i)(FS1|HV0|CLU1|SQL01|DC01|DC02|WEB0|APP01|FILE01|PRINT01)')"
+    lasts: { until: flood }
     pass: "{{cluster.witness.name}} is the witness. It is in neither site."
     fail: "The cluster needs an online witness outside both sites. Witness type: {{cluster.witness.kind}}. Name: “{{cluster.witness.name}}”."
     why: "A witness located in one of the sites fails with that site."
@@ -176,6 +177,7 @@ checks:
     step: third-place
     points: 6
     now: "cluster.up && happened('HostPowerLost', town.a) && happened('HostPowerLost', town.b) && happened('NodeDown', town.a) && happened('NodeDown', town.b) && vms.all(name, vms[name].heartbeat)"
+    lasts: false
     pass: "All VMs are online without {{town.main}}. The cluster runs on {{cluster.members}}."
     fail: "{{town.a}} is {{nodes[town.a].state}}, and {{town.b}} is {{nodes[town.b].state}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."
     why: "As long as it has quorum, the cluster automatically restarts the VMs in the other site."
@@ -186,6 +188,7 @@ checks:
     step: flood
     points: 3
     now: "happened('WitnessSet') && cluster.witness.name.matches('(?i)FS1') && (happened('QuorumLost') || nodes.all(name, nodes[name].state == 'Up'))"
+    lasts: false
     pass: "{{cluster.witness.name}} is the witness. FS1 is located in {{town.main}}."
     fail: "The witness is {{cluster.witness.name}}. Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}."
     why: "The number of votes is unchanged. Only the location of the witness vote is different."
@@ -213,6 +216,7 @@ checks:
     step: flood
     points: 4
     now: "!cluster.up && happened('QuorumLost') && hosts[town.a].power == 'NoPower' && hosts[town.b].power == 'NoPower' && cluster.witness.name.matches('(?i)FS1') && happened('NetworkCut')"
+    lasts: false
     pass: "The cluster is down. Power state of {{town.c}}: {{hosts[town.c].power}}. Power state of {{town.d}}: {{hosts[town.d].power}}."
     fail: "Cluster running: {{cluster.up}}. Power state of {{town.a}}: {{hosts[town.a].power}}. Power state of {{town.b}}: {{hosts[town.b].power}}. Witness: {{cluster.witness.name}} (online: {{cluster.witness.online}}). WAN link failed: {{happened('NetworkCut')}}."
     why: "Without quorum, the Cluster service stops, even on healthy hosts."
@@ -251,6 +255,7 @@ checks:
     step: force
     points: 7
     now: "happened('ClusterFormed') && cluster.up && nodes[town.a].weight == 0 && nodes[town.b].weight == 0 && nodes[town.c].weight == 1 && nodes[town.d].weight == 1 && cluster.witness.online && cluster.votes.total == 3 && !cluster.witness.name.matches('(?i)(FS1|HV0|CLU1|SQL01|DC01|DC02|WEB0|APP01|FILE01|PRINT01)')"
+    lasts: { until: back }
     pass: "The cluster has three votes: {{cluster.members}} and {{cluster.witness.name}}."
     fail: "The cluster has {{cluster.votes.total}} votes. NodeWeight is {{nodes[town.a].weight}} for {{town.a}} and {{nodes[town.b].weight}} for {{town.b}}. The witness is {{cluster.witness.name}} (online: {{cluster.witness.online}})."
     why: "With the votes in {{town.main}} removed, the cluster can tolerate one more node failure."
@@ -261,6 +266,7 @@ checks:
     step: force
     points: 3
     now: "happened('ClusterFormed') && vms.all(name, vms[name].heartbeat)"
+    lasts: false
     pass: "All eight VMs are online. The cluster runs on {{cluster.members}}."
     fail: "VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."
     why: "After forced quorum, the cluster restarts all VMs on the available nodes."
@@ -288,6 +294,7 @@ checks:
     step: back
     points: 5
     now: "happened('NodePrevented', town.a) && happened('NodePrevented', town.b)"
+    lasts: false
     pass: "{{town.a}} and {{town.b}} can join a running cluster, but they cannot form one."
     fail: "Started with -PreventQuorum: {{town.a}} ({{happened('NodePrevented', town.a)}}), {{town.b}} ({{happened('NodePrevented', town.b)}}). The node states are {{nodes[town.a].state}} and {{nodes[town.b].state}}."
     why: "After you force quorum, Microsoft recommends starting all other nodes with -PreventQuorum."
@@ -378,4 +385,8 @@ hints:
     - { after: { minutes: 6 }, cost: 2, text: "Use `Repair-Fault -Name {{town.a}},{{town.b}}` and wait until both are Joining. Then use `Start-ClusterNode` with `-PreventQuorum` for each. Repair the WAN link after that, and set NodeWeight to 1 on both nodes." }
     - { after: { minutes: 10 }, cost: 2, text: "If a node has already joined, stop it with `Stop-ClusterNode`. When it is Down, start it with `-PreventQuorum`." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+equallyValid:
+  - { choice: Invoke-Fault -SiteLink, why: "Both sites name the same WAN link." }
+  - { step: force, choice: Start-ClusterNode HOST, why: "Either surviving node can force quorum." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-vm-that-would-not-settle
-revision: 4
+revision: 5
 title: Tune live migration for a busy VM
 about: "Live migrate a VM that modifies memory faster than the network can copy it. Compare compression, SMB with RDMA, network order and quick migration."
 language: en
@@ -153,6 +153,7 @@ checks:
     step: turn
     points: 6
     now: "vms['SQL01'].owner == 'HV01' && vms['SQL01'].migration == '' && happened('QuickMigrationCompleted', 'SQL01')"
+    lasts: false
     pass: "SQL01 is back on {{vms['SQL01'].owner}}. The downtime was {{int(rto('SQL01'))}} s."
     fail: "SQL01 is on {{vms['SQL01'].owner}}. Migration status: “{{vms['SQL01'].migration}}”."
     why: "Quick migration saves the VM first, so the guest cannot modify memory during the move."
@@ -195,6 +196,7 @@ checks:
     before:
       - { event: VmHostSet, where: "host == 'HV02'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV01'" }
+    while: "hosts['HV02'].migrationPerformance == 'Compression'"
     pass: "SQL01 moved to {{vms['SQL01'].owner}} with Compression."
     fail: "SQL01 is on {{vms['SQL01'].owner}}. Its last blackout took {{blackout('SQL01')}} s."
     why: "Live migration uses the performance option of the source host."
@@ -225,6 +227,7 @@ checks:
     before:
       - { event: VmHostSet, where: "host == 'HV01'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV02' && blackoutMillis < 2000" }
+    while: "hosts['HV01'].migrationPerformance == 'SMB'"
     pass: "SQL01 moved to HV02 at full load. The blackout took {{seen.blackoutMillis}} ms."
     fail: "SQL01 is on {{vms['SQL01'].owner}}. Its last blackout took {{blackout('SQL01')}} s."
     why: "A 25 Gbit/s network copies memory faster than the guest modifies it."
@@ -313,4 +316,7 @@ hints:
   empty:
     - { after: { minutes: 4 }, cost: 2, text: "Stop the report again with `Set-VMLoad`, and then start the drain." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+equallyValid:
+  - { choice: Set-VMLoad -DirtyRate, why: "Any load that keeps the blackout short is correct." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: three-failures-three-answers
-revision: 3
+revision: 4
 title: Compare live migration, failover and Hyper-V Replica
 about: "Take one VM through host maintenance, a host failure and a site failure. Compare the downtime and data loss with live migration, failover clustering and Hyper-V Replica."
 language: en
@@ -51,7 +51,7 @@ checks:
   - id: patch-away
     step: patch
     points: 4
-    answer: { kind: number, unit: s, ask: "You update {{home.shop}}. For how many seconds is SHOP01 down?", lockBefore: { event: HostShutdownBegan } }
+    answer: { kind: number, unit: s, ask: "You update {{home.shop}}. For how many seconds is SHOP01 down?", lockBefore: [{ event: HostShutdownBegan }, { event: LiveMigrationStarted, where: "vm == 'SHOP01'" }] }
     truth: "0.0"
     score: { full: 1, zero: 30 }
     pass: "Less than a second, because SHOP01 was live migrated."
@@ -63,6 +63,7 @@ checks:
     step: patch
     points: 9
     now: "hosts[home.shop].updates > 0 && nodes[home.shop].state == 'Up' && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    lasts: false
     pass: "{{home.shop}} is updated and Up, and storage resynchronization is complete."
     fail: "{{home.shop}} is {{nodes[home.shop].state}}. Updates installed: {{hosts[home.shop].updates}}. Degraded volumes: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
     why: "The drives in {{home.shop}} missed all writes during the restart. Until they are resynchronized, the volume tolerates one fewer server failure."
@@ -94,6 +95,7 @@ checks:
     step: dies
     points: 8
     now: "happened('RoleFailedOver', 'SHOP01') && vms['SHOP01'].heartbeat"
+    lasts: false
     pass: "SHOP01 is online on {{vms['SHOP01'].owner}}. The failover was automatic."
     fail: "SHOP01 has not failed over. It is on {{vms['SHOP01'].owner}} and is {{vms['SHOP01'].state}}."
     why: "All nodes can access the storage of SHOP01 through Storage Spaces Direct, so another node can start it."
@@ -116,6 +118,7 @@ checks:
     step: ready
     points: 10
     now: "['SHOP01', 'DC01'].all(vm, vm in replications && replications[vm].state == 'Replicating' && !replications[vm].resyncRequired)"
+    lasts: { until: burns }
     pass: "SHOP01 and DC01 are replicating to Turin again."
     fail: "The replication state is {{replications['SHOP01'].state}} for SHOP01 and {{replications['DC01'].state}} for DC01. Both must be Replicating."
     why: "The failed host could not close its replication log, so resynchronization is required before replication can continue."
@@ -126,6 +129,7 @@ checks:
     step: ready
     points: 6
     now: "nodes.all(name, nodes[name].state == 'Up') && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    lasts: { until: burns }
     pass: "All nodes are Up, and all volumes are healthy."
     fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. Degraded volumes: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
     why: "Restore every layer of protection before the next failure occurs."
@@ -135,6 +139,7 @@ checks:
     step: burns
     points: 3
     now: "['HV01', 'HV02', 'HV03'].all(host, !hosts[host].running) && happened('HostPowerLost')"
+    lasts: false
     pass: "All hosts in Lyon are down."
     fail: "Hosts still running in Lyon: {{['HV01', 'HV02', 'HV03'].filter(host, hosts[host].running)}}."
     why: "When its site fails, a single-site cluster has no node left to restart the VMs."
@@ -155,8 +160,11 @@ checks:
     step: burns
     points: 7
     before:
-      - { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith('DC01')" }
-      - { event: VmStarted, where: "host == 'HV11' && vm.startsWith('SHOP01')" }
+      - { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith('DC01') && !vm.endsWith(' - Test')" }
+      - { event: VmStarted, where: "host == 'HV11' && vm.startsWith('SHOP01') && !vm.endsWith(' - Test')" }
+    lasts:
+      condition: "vms['DC01@HV11'].heartbeat"
+      fail: "DC01 is not online on HV11."
     pass: "DC01 was online before SHOP01 started at {{seen.at}}."
     fail: "At {{seen.at}} SHOP01 started in Turin before DC01 was online there."
     why: "Without a domain controller, users cannot sign in and the service accounts on SHOP01 cannot authenticate."
@@ -166,7 +174,10 @@ checks:
   - id: answers
     step: burns
     points: 11
-    happened: { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith('SHOP01')" }
+    happened: { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith('SHOP01') && !vm.endsWith(' - Test')" }
+    lasts:
+      condition: "vms['SHOP01@HV11'].heartbeat"
+      fail: "SHOP01 is not online on HV11."
     pass: "SHOP01 came online in Turin at {{seen.at}}."
     fail: "SHOP01 is not online in Turin. VMs on HV11: {{hosts['HV11'].vms}}."
     why: "Hyper-V Replica does not fail over automatically. An administrator must start the failover."
@@ -224,4 +235,4 @@ hints:
   burns:
     - { after: { minutes: 4 }, cost: 2, text: "`Start-VMFailover` and `Start-VM` need `-ComputerName HV11`. Fail over DC01 first." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

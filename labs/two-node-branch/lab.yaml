@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-node-branch
-revision: 4
+revision: 5
 title: Nested resiliency on a two-node cluster
 about: "Add a quorum witness to a two-node Storage Spaces Direct cluster, and use nested resiliency to keep a VM online when a drive fails in each server."
 language: en
@@ -47,6 +47,9 @@ checks:
     step: witness
     points: 8
     now: "cluster.witness.kind != 'None' && cluster.witness.online"
+    lasts:
+      condition: "cluster.witness.kind in ['FileShare', 'Cloud']"
+      fail: "The witness is now: {{cluster.witness.kind}} {{cluster.witness.name}}"
     pass: "The quorum witness is {{cluster.witness.name}} (type: {{cluster.witness.kind}})."
     fail: "The cluster has no online witness. Witness type: {{cluster.witness.kind}}. Total votes: {{cluster.votes.total}}."
     why: "In a two-node cluster without a witness, the failure of one node can cause loss of quorum."
@@ -86,9 +89,9 @@ checks:
   - id: moved
     step: move
     points: 8
-    now: "vms['TILL01'].volume in virtualDisks && virtualDisks[vms['TILL01'].volume].resiliency == 'nested two-way mirror'"
+    now: "vms['TILL01'].volume in virtualDisks && virtualDisks[vms['TILL01'].volume].resiliency == 'nested two-way mirror' && virtualDisks[vms['TILL01'].volume].size >= gib(fit.gb)"
     pass: "The virtual hard disk of TILL01 is stored on {{vms['TILL01'].volume}}."
-    fail: "The virtual hard disk of TILL01 is stored on {{vms['TILL01'].volume}}, which is not a nested two-way mirror."
+    fail: "The virtual hard disk of TILL01 is stored on {{vms['TILL01'].volume}}, which is not a nested two-way mirror. It must be on the nested volume of at least {{fit.gb}} GB."
     why: "FILE01 stays on the two-way mirror because it is backed up and can tolerate downtime."
     read: https://learn.microsoft.com/powershell/module/hyper-v/move-vmstorage
 
@@ -112,6 +115,7 @@ checks:
     step: drives
     points: 8
     now: "!virtualDisks['Files'].online && pool.online"
+    lasts: false
     pass: "The status of the Files volume is {{virtualDisks['Files'].status}}. The pool has {{pool.votes.held}} of {{pool.votes.total}} votes."
     fail: "The status of the Files volume is {{virtualDisks['Files'].status}}. The pool has {{pool.votes.held}} of {{pool.votes.total}} votes."
     why: "The pool still has quorum. Only the Files volume has lost data."
@@ -130,6 +134,7 @@ checks:
     step: replace
     points: 10
     now: "pool.votes.held == pool.votes.total && virtualDisks.all(name, virtualDisks[name].status == 'OK') && vms['FILE01'].heartbeat"
+    lasts: { until: server }
     pass: "All drives and volumes are healthy, and FILE01 is online."
     fail: "The pool has {{pool.votes.held}} of {{pool.votes.total}} votes. Unhealthy volumes: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}. FILE01 is {{vms['FILE01'].state}}."
     why: "Storage resiliency does not replace a backup."
@@ -150,6 +155,7 @@ checks:
     step: server
     points: 10
     now: "nodes[plan.home].state == 'Down' && vms['TILL01'].heartbeat && virtualDisks.all(name, virtualDisks[name].online)"
+    lasts: false
     pass: "TILL01 is running on {{vms['TILL01'].owner}}, and all volumes are online."
     fail: "{{plan.home}} is {{nodes[plan.home].state}}. TILL01 is {{vms['TILL01'].state}} on {{vms['TILL01'].owner}}."
     why: "The witness vote maintains quorum, and the remaining server has a copy of all data."
@@ -176,4 +182,7 @@ hints:
   server:
     - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -PowerLoss {{plan.home}}` simulates a power loss on the server." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+equallyValid:
+  - { step: volume, choice: New-Volume -StorageTierSizes, why: "The task sets a minimum size." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-nodes-one-missing-vote
-revision: 6
+revision: 7
 title: "Configure a quorum witness for two nodes"
 about: "See how a two-node cluster without a witness can lose quorum when one node fails. Then add a disk, file share or cloud witness and test it."
 language: en
@@ -111,6 +111,7 @@ checks:
     step: toss
     points: 6
     now: "happened('ClusterFormed') && nodes.all(name, nodes[name].state == 'Up') && vms.all(name, vms[name].heartbeat)"
+    lasts: false
     pass: "Both nodes are Up, and all VMs are online."
     fail: "HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."
     why: "The cluster restarts automatically when the node with the vote is back online."
@@ -159,6 +160,7 @@ checks:
     step: clean
     points: 4
     now: "happened('NodeStopBegan') && nodes.all(name, nodes[name].state == 'Up')"
+    lasts: false
     pass: "Both nodes are Up. DynamicWeight is {{nodes['HV01'].vote}} for HV01 and {{nodes['HV02'].vote}} for HV02."
     fail: "HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}."
     why: "A node that you stopped with Stop-ClusterNode stays Down until you start it."
@@ -197,6 +199,9 @@ checks:
     step: third-vote
     points: 6
     now: "cluster.witness.kind != 'None' && cluster.witness.online && cluster.votes.total == 3"
+    lasts:
+      condition: "cluster.witness.kind != 'None' && (cluster.witness.name == at('third-vote').cluster.witness.name || !cluster.witness.name.matches('(?i)(FILE01|HV0[12]|CLU1|SQL01|WEB01|DC01|CSV1|ClusterStorage)'))"
+      fail: "The witness was removed, or now depends on this cluster."
     pass: "{{cluster.witness.name}} is the witness ({{cluster.witness.kind}}). Total quorum votes: {{cluster.votes.total}}."
     fail: "The witness type is {{cluster.witness.kind}}. Total quorum votes: {{cluster.votes.total}}."
     why: "Microsoft requires a witness for a cluster with two nodes."
@@ -248,6 +253,7 @@ checks:
     step: either
     points: 8
     now: "nodes.all(name, happened('HostPowerLost', name) && happened('NodeDown', name))"
+    lasts: false
     pass: "HV01 and HV02 have each failed once and been declared Down."
     fail: "Lost power during this step: HV01: {{happened('HostPowerLost', 'HV01')}}, HV02: {{happened('HostPowerLost', 'HV02')}}. HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}."
     why: "Without the witness, losing the node with the vote stopped the cluster."
@@ -309,4 +315,7 @@ hints:
   either:
     - { after: { minutes: 5 }, cost: 2, text: "Cut power to one host and wait until its VMs are online on the other. Restore power and wait until the node is Up. Then repeat with the other host." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8, 0.6] }
+equallyValid:
+  - { step: either, choice: Invoke-Fault -PowerLoss, why: "The nodes can fail in either order." }
+
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8, 0.6] }

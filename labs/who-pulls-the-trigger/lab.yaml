@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: who-pulls-the-trigger
-revision: 3
+revision: 4
 title: Automated failover risks with Hyper-V Replica
 about: "Script a Hyper-V Replica failover and test it against a WAN link failure. Recover from the result, and decide when an unplanned failover is justified."
 language: en
@@ -70,6 +70,7 @@ checks:
     step: script
     points: 16
     now: "happened('TwoPrimariesRun') && vms['SHOP01'].heartbeat && 'SHOP01@HV11' in vms && vms['SHOP01@HV11'].heartbeat"
+    lasts: false
     pass: "SHOP01 is online in both Lyon and Turin (split-brain). Each instance accepts its own orders."
     fail: "SHOP01 on HV01 is {{vms['SHOP01'].state}}. The WAN link to Turin is {{siteLines['Lyon']['Turin'].up ? 'up' : 'down'}}. The script has not started SHOP01 on HV11."
     why: "In a split-brain, two instances of a VM write different data. Hyper-V cannot merge it afterward."
@@ -80,6 +81,9 @@ checks:
     step: one
     points: 8
     happened: { event: TaskUnregistered }
+    lasts:
+      condition: "hosts['HV11'].scheduledTasks.size() == 0"
+      fail: "A script is still registered: {{hosts['HV11'].scheduledTasks}}."
     pass: "The script was removed at {{seen.at}}."
     fail: "The script is still registered. The replica state is {{replications['SHOP01'].replicaState}}."
     why: "The script would fail over again during the next brief WAN outage."
@@ -88,6 +92,7 @@ checks:
     step: one
     points: 18
     now: "'SHOP01' in replications && replications['SHOP01'].state == 'Replicating' && replications['SHOP01'].replicaState == 'Replicating' && !replications['SHOP01'].failedOver && happened('ChangesReplicated')"
+    lasts: { until: fire }
     pass: "SHOP01 is running only on {{replications['SHOP01'].from}} and is replicating to {{replications['SHOP01'].to}}."
     fail: "The replication state of SHOP01 is {{replications['SHOP01'].state}} on the primary server and {{replications['SHOP01'].replicaState}} on the Replica server.{{replications['SHOP01'].state == 'Error' ? ' When only one instance is running, resume replication with Resume-VMReplication.' : ''}}"
     why: "Whichever instance you keep, the orders placed on the other one are lost."
@@ -98,6 +103,9 @@ checks:
     step: fire
     points: 24
     now: "happened('HostPowerLost', 'HV01') && !hosts['HV01'].running && 'SHOP01@HV11' in vms && vms['SHOP01@HV11'].heartbeat"
+    lasts:
+      condition: "vms['SHOP01@HV11'].heartbeat && !vms['SHOP01'].heartbeat"
+      fail: "SHOP01 must be online in Turin, and only there."
     pass: "SHOP01 is online on HV11 after a manual failover."
     fail: "HV01 has {{hosts['HV01'].running ? 'power' : 'no power'}}, and the replica state of SHOP01 is {{replications['SHOP01'].replicaState}}."
     why: "This failover is safe because you have confirmed that the primary VM is down."
@@ -151,4 +159,4 @@ hints:
   fire:
     - { after: { minutes: 3 }, cost: 2, text: "`Start-VMFailover` and `Start-VM` need `-ComputerName HV11`." }
 
-scoring: { rules: 3, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 4, pass: 60, exam: [1.0, 0.8] }

@@ -1,7 +1,11 @@
 - answer: { turin-votes: 1 }
 - answer: { without-witness: stop }
-- answer: { detection: 20 }
 - answer: { with-witness: "{{260 + bootSeconds}}" }
+- Invoke-Fault -Site Lyon
+- +2m
+- answer: { detection: 20 }
+- Repair-Fault -PowerLoss HV01, HV02
+- settle
 - Set-ClusterQuorum -CloudWitness -AccountName clu1witness -AccessKey 'example-key'
 - Invoke-Fault -Site Lyon
 - settle

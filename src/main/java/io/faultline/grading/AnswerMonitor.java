@@ -42,6 +42,10 @@ final class AnswerMonitor implements Monitor {
     private int wrong;
     private int before;
     private boolean missed;
+/// Whether its event occurred before its step was watched, and has not occurred since.
+private boolean shownEarly;
+
+private boolean answeredAfterShown;
 
     /// Whether its state comes from an earlier try.
     private boolean carried;
@@ -49,7 +53,7 @@ final class AnswerMonitor implements Monitor {
     /// When its answer or lock was taken over from an earlier try; null once it is answered in this one.
     private @Nullable SimTime carriedAt;
 
-    /// Whether it was missed in an earlier try. The event happening again does not make up for that.
+    /// Whether it was missed in an earlier try, or by the fourth rules. Repeating the event does not make up for that.
     private boolean revealed;
     /// Judges what is said after its step was done, by what was true then.
     private @Nullable Supplier<Ruling> late;
@@ -90,7 +94,7 @@ final class AnswerMonitor implements Monitor {
         if (locked != null || text.isBlank() || !isReadable(text)) {
             return false;
         }
-        given = text.strip();
+        given = text.strip(); answeredAfterShown = shownEarly && check.isPrediction();
         carriedAt = null;
         at = moment.at();
         if (late != null) {
@@ -112,8 +116,7 @@ final class AnswerMonitor implements Monitor {
         return true;
     }
 
-    CarriedAnswer toCarried() {
-        return new CarriedAnswer(
+    @Override public Optional<CarriedAnswer> toCarried() { return Optional.of(new CarriedAnswer(
                 check.id(),
                 given,
                 tries,
@@ -121,12 +124,10 @@ final class AnswerMonitor implements Monitor {
                 locked != null,
                 ruling.state(),
                 ruling.points(),
-                ruling.said(),
-                truth);
+                ruling.said(), truth));
     }
 
-    /// Takes over the state of an earlier try.
-    void restore(CarriedAnswer earlier, SimTime now) {
+    @Override public void restore(CarriedAnswer earlier, SimTime now) {
         carried = true;
         given = earlier.given();
         tries = earlier.tries();
@@ -171,8 +172,13 @@ final class AnswerMonitor implements Monitor {
 
     @Override
     public boolean seeEarly(Moment moment, Past past) {
-        return !given.isEmpty() && awaits(moment);
+        shownEarly |= rules.requiresEvidence() && !moment.isRefusal() && awaits(moment);
+return !given.isEmpty() && awaits(moment);
     }
+
+@Override public void earlyWorkCredited(Moment moment) {
+  if (shownEarly) { revealed |= answeredAfterShown; lock(moment); }
+}
 
     @Override
     public boolean awaits(Moment moment) {
@@ -196,7 +202,9 @@ final class AnswerMonitor implements Monitor {
     private void lock(Moment moment) {
         if (locked == null) {
             missed = revealed || (given.isEmpty() && rules != MarkingRules.FIRST && check.isPrediction());
-            if (!missed || !given.isEmpty()) {
+            shownEarly = false;
+revealed |= missed && rules.requiresEvidence() && !moment.isRefusal(); // any typo is refused too
+if (!missed || !given.isEmpty()) {
                 close(moment);
             }
         }

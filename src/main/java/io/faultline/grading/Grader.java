@@ -36,12 +36,13 @@ import org.jspecify.annotations.Nullable;
 /// watch from the beginning to the end. After handing in, nothing changes any more.
 ///
 /// By the third rules, required actions do not wait for questions, and earlier work counts: see [StepWatch].
+/// By the fourth, [EvidenceReview] checks lasting states again.
 public final class Grader {
 
     private final Lab lab;
     private final Mode mode;
     private final StepSequence steps;
-    private final GuardWatch guards;
+    private final GuardWatch guards; private final EvidenceReview evidence;
     private final Set<Integer> faultLines = new TreeSet<>();
     private final List<HintBought> bought = new ArrayList<>();
     private final Set<String> stuck = new TreeSet<>();
@@ -59,7 +60,7 @@ public final class Grader {
         this.views = new LabViewCache(variant);
         this.guards = new GuardWatch(lab.guards(), variant);
         this.state = lab.fabric(variant);
-        this.steps = new StepSequence(lab, variant, mode, state, Moment.quiet(now, state, views));
+        this.steps = new StepSequence(lab, variant, mode, state, Moment.quiet(now, state, views)); this.evidence = new EvidenceReview(steps);
     }
 
     /// At the beginning of an attempt.
@@ -171,16 +172,15 @@ public final class Grader {
         return true;
     }
 
-    /// Returns the state of every question, for a retry.
+    /// Returns the state of every question and kept action, for a retry.
     public List<CarriedAnswer> carriedAnswers() {
-        return questions(steps.all()).map(AnswerMonitor::toCarried).toList();
+        return steps.monitors().flatMap(monitor -> monitor.toCarried().stream()).toList();
     }
 
     /// Takes over the state of a question from an earlier try.
     public void restore(CarriedAnswer earlier) {
         sheet = null;
-        questions(steps.all())
-                .filter(question -> question.check().id().equals(earlier.check()))
+        steps.monitors().filter(question -> question.check().id().equals(earlier.check()))
                 .forEach(question -> question.restore(earlier, now));
         steps.advance(state, Moment.quiet(now, state, views));
     }
@@ -268,9 +268,9 @@ public final class Grader {
     /// One for each check, in the order of the lab.
     public List<Verdict> verdicts() {
         Moment here = Moment.quiet(now, state, views);
-        Map<String, Verdict> found = new TreeMap<>();
+        Map<String, Verdict> found = new TreeMap<>(); boolean reviewed = lab.scoring().rules().requiresEvidence() && lab.hasFabric();
         for (StepWatch step : steps.all()) {
-            step.monitors().forEach(one -> found.put(one.check().id(), one.verdict(here, step.past())));
+            step.monitors().forEach(one -> found.put(one.check().id(), reviewed ? evidence.review(one, here, step.past(), handedIn) : one.verdict(here, step.past())));
         }
         return lab.checks().stream().map(check -> found.get(check.id())).toList();
     }
@@ -321,7 +321,10 @@ public final class Grader {
                 .isPresent();
     }
 
-    public Optional<SimTime> openedAt(String step) {
+    /// Returns whether the required actions of all steps that it needs are finished.
+public boolean hasBegun(String step) { return steps.find(step).filter(StepWatch::hasBegun).isPresent(); }
+
+public Optional<SimTime> openedAt(String step) {
         return of(step, StepWatch::opened);
     }
 

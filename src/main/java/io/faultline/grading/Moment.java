@@ -95,7 +95,9 @@ final class Moment {
         return byLearner;
     }
 
-    /// Number of the line at the root of the entry's chain of causes; 0 without one.
+    boolean isRefusal() { return entry != null && entry.event() instanceof Event.CommandRefused; }
+
+/// Number of the line at the root of the entry's chain of causes; 0 without one.
     int line() {
         return entry == null ? 0 : entry.line();
     }

@@ -83,7 +83,16 @@ sealed interface Monitor permits DeedMonitor, ConductMonitor, AnswerMonitor, Abs
         return Optional.empty();
     }
 
-    default int wrongAnswers() {
+    /// Returns what carries over to a retry.
+default Optional<CarriedAnswer> toCarried() { return Optional.empty(); }
+
+/// Takes over the state of an earlier try.
+default void restore(CarriedAnswer earlier, SimTime now) {}
+
+/// The work that was done before its step was watched has been credited.
+default void earlyWorkCredited(Moment moment) {}
+
+default int wrongAnswers() {
         return 0;
     }
 

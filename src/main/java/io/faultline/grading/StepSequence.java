@@ -1,5 +1,6 @@
 package io.faultline.grading;
 
+import java.util.stream.Stream;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
@@ -53,7 +54,9 @@ final class StepSequence {
         return watched;
     }
 
-    Optional<StepWatch> find(String id) {
+    Stream<Monitor> monitors() { return all().stream().flatMap(step -> step.monitors().stream()); }
+
+Optional<StepWatch> find(String id) {
         return Optional.ofNullable(steps.get(id));
     }
 

@@ -188,6 +188,7 @@ final class StepWatch {
         for (Monitor monitor : monitors) {
             workedAhead |= monitor.seeEarly(moment, past());
         }
+if (workedAhead) { monitors.forEach(monitor -> monitor.earlyWorkCredited(moment)); }
     }
 
     void see(Recorded<Event> entry, FabricState before, FabricState after, Moment moment) {
@@ -257,7 +258,7 @@ final class StepWatch {
             }
         }
         actionsFinished = moment.at();
-        if (hasActions) {
+        if (hasActions) { monitors.forEach(monitor -> monitor.earlyWorkCredited(moment));
             outcome = moment.quietIn(state);
             boolean deeds = isDone();
             monitors.stream()

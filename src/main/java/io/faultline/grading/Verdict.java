@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 public record Verdict(
         String checkId, State state, String seen, @Nullable SimTime at, int points, String why, String read) {
 
+    static final String UNDONE = "This task no longer holds. ";
+
+    /// Returns whether the task had passed, but its lasting state is gone. Restoring that state restores the points.
+    public boolean wasUndone() { return state == State.FAILED && seen.startsWith(UNDONE); }
+
     /// How a check stands.
     public enum State {
         /// It holds. Points of a `never` count only once its step is done.
@@ -21,7 +26,7 @@ public record Verdict(
         PARTLY("Partly"),
         /// Not yet.
         OPEN("Open"),
-        /// Lost for good.
+        /// Lost for good, unless [Verdict#wasUndone].
         FAILED("Failed"),
         /// A person has to read it.
         WAITING("Waiting"),

@@ -23,8 +23,7 @@ public record Check(
         String why,
         String read,
         List<String> ledger,
-        String timing,
-        int line) {
+        String timing, TaskEvidence evidence, int line) {
     private static final Pattern VALUE = Pattern.compile("(?<![\\w.'\"])value\\b");
 
     public Check {
@@ -70,6 +69,6 @@ public record Check(
         Tense shown = tense instanceof Tense.Answer answer
                 ? new Tense.Answer(answer.question().filled(variant), answer.judge())
                 : tense;
-        return new Check(id, step, points, shown, pass, fail, variant.text(why), read, ledger, timing, line);
+        return new Check(id, step, points, shown, pass, fail, variant.text(why), read, ledger, timing, evidence, line);
     }
 }

@@ -38,6 +38,11 @@ public final class Expression {
         return Boolean.TRUE.equals(value(scene));
     }
 
+    /// Returns whether it is true; false if it cannot be evaluated, as after a VM that it names was deleted.
+    public boolean isConfirmed(Scene scene) {
+        try { return holds(scene); } catch (NotGradable missing) { return false; }
+    }
+
     /// @throws NotGradable when it cannot be worked out on these values, or is no number
     public double number(Scene scene) {
         if (value(scene) instanceof Number number) {

@@ -7,7 +7,7 @@ import java.util.List;
 /// @param pass  percent that passes, of the points that count for it
 /// @param exam  what each attempt of an exam is worth, the first one first; the last holds for all further ones
 /// @param rules by which the checks are marked
-public record Scoring(int pass, List<Double> exam, MarkingRules rules) {
+public record Scoring(int pass, List<Double> exam, MarkingRules rules, List<ValidChoice> equallyValid) {
     public static final Scoring USUAL = new Scoring(60, List.of(1.0));
 
     public Scoring {
@@ -22,6 +22,8 @@ public record Scoring(int pass, List<Double> exam, MarkingRules rules) {
     }
 
     public Scoring(int pass, List<Double> exam) {
-        this(pass, exam, MarkingRules.FIRST);
+        this(pass, exam, MarkingRules.FIRST, List.of());
     }
+
+public Scoring accepting(List<ValidChoice> choices) { return new Scoring(pass, exam, rules, List.copyOf(choices)); }
 }

@@ -75,7 +75,7 @@ public final class DiskPreconditions {
                 : Optional.empty();
     }
 
-    /// `Set-ClusterQuorum`. A fabric whose small disks nobody wrote down takes any name of a disk.
+    /// `Set-ClusterQuorum`. Refuses a witness that does not exist or is not supported.
     public static Optional<Refusal> ofWitness(FabricState state, Cluster cluster, Witness witness) {
         if (witness.kind() != Witness.Kind.DISK) {
             return ofShare(cluster, witness);
@@ -90,8 +90,7 @@ public final class DiskPreconditions {
                 .findFirst();
         if (named.isEmpty()) {
             List<Volume> spare = spare(state, cluster);
-            return spare.isEmpty()
-                    ? Optional.empty()
+            return spare.isEmpty() ? ofUnlistedDisk(state, cluster, witness.name())
                     : refusal(
                             "ClusterResourceNotFound",
                             "The cluster resource could not be found: '" + witness.name()
@@ -158,4 +157,16 @@ public final class DiskPreconditions {
     private static Optional<Refusal> refusal(String reason, String text) {
         return Optional.of(new Refusal(reason, reason, text));
     }
+
+/// A blueprint need not list the witness disk of a cluster on a SAN. Such a disk has Windows' default name.
+private static Optional<Refusal> ofUnlistedDisk(FabricState state, Cluster cluster, String name) {
+    Witness current = cluster.quorum().witness();
+    boolean onSan = state.volumes().stream().anyMatch(volume -> cluster.id().equals(volume.cluster()) && !volume.share());
+    if ((current != null && current.kind() == Witness.Kind.DISK && current.name().equalsIgnoreCase(name)) || (onSan && name.matches("(?i)Cluster Disk \\d+"))) {
+        return Optional.empty();
+    }
+    return refusal("ClusterResourceNotFound", "The cluster resource could not be found: '" + name + "'. "
+        + (onSan ? "Use the name of a cluster disk, such as 'Cluster Disk 1'."
+                 : "The cluster has no shared disk. Add one with Add-ClusterDisk, or use a file share or cloud witness."));
+}
 }

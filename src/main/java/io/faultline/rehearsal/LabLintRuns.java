@@ -67,6 +67,7 @@ final class LabLintRuns {
             if (findings.isSound()) {
                 LabLintLines.check(lab, golden, seeds.getFirst(), findings);
                 LabLintLearners.check(lab, golden, seeds, findings);
+if (lab.hasFabric()) { LabLintCareless.check(lab, golden, seeds.size(), findings); }
                 for (int i = 0; i < goldenRuns.size(); i++) {
                     progress.accept(60 + 40 * i / goldenRuns.size());
                     everyMoveCounts(goldenRuns.get(i), golden);
@@ -124,7 +125,7 @@ final class LabLintRuns {
                 lab.step(check.step()).map(step -> step.needs().isEmpty()).orElse(false);
         return first
                 && check.tense() instanceof Tense.Now now
-                && now.condition().holds(start);
+                && now.condition().isConfirmed(start);
     }
 
     private void untouched(Check check, Play play, String what, String maybe) {

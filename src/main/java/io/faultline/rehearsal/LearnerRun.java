@@ -7,7 +7,6 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Sentence;
 import io.faultline.lab.Step;
 import io.faultline.rehearsal.ReferenceTrace.Played;
-import io.faultline.source.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,9 +45,9 @@ final class LearnerRun {
         for (Played played : reference.moves()) {
             playing.make(played);
         }
-        playing.postponed.forEach(held -> playing.attempt(held.answer()));
+        playing.postponed.forEach(held -> playing.run.attempt(held.answer()));
         if (!playing.run.isPerfect()) {
-            playing.attempt(SETTLE); // nobody submits while the last operation is running
+            playing.run.attempt(SETTLE); // nobody submits while the last operation is running
         }
         return playing.run;
     }
@@ -56,12 +55,12 @@ final class LearnerRun {
     private void make(Played played) {
         switch (played.move()) {
             case Move.Said said -> answer(said);
-            case Move.Typed typed when played.keepsTiming() -> attempt(typed);
+            case Move.Typed typed when played.keepsTiming() -> run.attempt(typed);
             case Move.Typed typed when typed.does() -> command(typed, played);
             case Move.Typed _ -> await(played);
         }
         while (!postponed.isEmpty() && isDue(postponed.getFirst(), played)) {
-            attempt(postponed.removeFirst().answer());
+            run.attempt(postponed.removeFirst().answer());
         }
     }
 
@@ -72,7 +71,7 @@ final class LearnerRun {
             if (learner == DerivedLearner.STEP_AHEAD && !check.isPrediction()) {
                 postponed.add(new Postponed(check.step(), one));
             } else {
-                attempt(one);
+                run.attempt(one);
             }
         });
     }
@@ -98,14 +97,14 @@ final class LearnerRun {
             run.advanceTo(run.now().plus(READING_TIME));
         }
         Move.Typed command = run.resolve(typed);
-        boolean accepted = attempt(command);
+        boolean accepted = run.attempt(command);
         if (learner == DerivedLearner.REPEATING) {
-            attempt(command);
+            run.attempt(command);
         } else if (!accepted && skippedWait) {
             // The error says that it was too early, so the learner waits and runs the command again.
-            attempt(SETTLE);
+            run.attempt(SETTLE);
             skippedWait = false;
-            attempt(command);
+            run.attempt(command);
         }
         if (learner == DerivedLearner.BACK_TO_BACK) {
             awaitTasks(played);
@@ -120,11 +119,11 @@ final class LearnerRun {
                 if (!wait.completed().isEmpty()) {
                     awaitTasks(wait);
                 } else if (!settles) {
-                    attempt(wait.move());
+                    run.attempt(wait.move());
                 }
             }
             case STEPPING -> step(wait, settles);
-            case STEP_AHEAD, REPEATING, READING -> attempt(wait.move());
+            case STEP_AHEAD, REPEATING, READING -> run.attempt(wait.move());
         }
     }
 
@@ -161,14 +160,5 @@ final class LearnerRun {
         }
     }
 
-    /// Returns whether the move ran without an error. It may name something that does not exist yet, or any more.
-    private boolean attempt(Move move) {
-        int refusals = run.refusals().size();
-        try {
-            run.make(move);
-            return run.refusals().size() == refusals;
-        } catch (ProblemException invalidNow) {
-            return false;
-        }
-    }
+
 }

@@ -1,5 +1,6 @@
 package io.faultline.workbench;
 
+import io.faultline.lab.TaskEvidence;
 import io.faultline.grading.Answered;
 import io.faultline.grading.Score;
 import io.faultline.grading.Sheet;
@@ -37,8 +38,7 @@ final class ExamRedaction {
                 "",
                 "",
                 check.isPrediction() ? check.ledger() : List.of(), // views hide their forecasts by these topics
-                "",
-                check.line());
+                "", TaskEvidence.NONE, check.line());
     }
 
     private static Question question(Question asked, boolean hidden) {

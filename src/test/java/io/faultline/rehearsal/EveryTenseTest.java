@@ -33,7 +33,7 @@ class EveryTenseTest {
         assertThat(LabLint.check(LabLibrary.in(Path.of("src/test/resources/drafts")), "everything", 8))
                 .extracting(Finding::code)
                 .as("it keeps the first rules and has a deadline, so some derived learners lose points")
-                .containsOnly("W023");
+                .containsOnly("W023", "W024");
     }
 
     @Test

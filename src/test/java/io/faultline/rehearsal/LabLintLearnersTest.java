@@ -87,7 +87,7 @@ class LabLintLearnersTest {
     private DraftLab withQuestion(int rules) {
         String answer = "- answer: { nodes: 4 }\n";
         return draft(rules)
-                .with("lab.yaml", "now: \"" + EMPTY + '"', "happened: { event: NodeDrained }")
+                .with("lab.yaml", "now: \"" + EMPTY + '"', "happened: { event: NodeDrained, where: node == 'HV01' }")
                 .with("lab.yaml", "points: 20", "points: 10")
                 .with("lab.yaml", "  - id: empty\n", """
                           - { id: nodes, step: move, points: 10, answer: { kind: number, ask: "How many nodes?" },

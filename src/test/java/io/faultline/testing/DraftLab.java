@@ -47,6 +47,7 @@ public final class DraftLab {
                 never: { event: QuorumLost }
                 fail: "{{seen.votes}} of {{seen.needed}} votes."
                 effect: void
+            equallyValid: [{ choice: undo Suspend-ClusterNode, why: The node may be resumed. }]
             """;
     private static final String MOVE = """
             # Move it

@@ -1,5 +1,7 @@
 package io.faultline.workbench;
 
+import io.faultline.lab.reader.LabLibrary;
+import io.faultline.testing.PlayedLab;
 import static io.faultline.workbench.ModeSeat.answerFirstStep;
 import static io.faultline.workbench.ModeSeat.sheet;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -138,4 +140,10 @@ class DisclosureTest {
             }
         });
     }
+
+@Test void anExamDoesNotShowThatATaskNoLongerHolds() {
+    PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.EXAM).type("Set-ClusterQuorum -CloudWitness -AccountName branch -AccessKey key").type("Set-ClusterQuorum -NoWitness");
+    assertThat(played.sheet().verdicts()).anyMatch(Verdict::wasUndone);
+    assertThat(ExamRedaction.sheet(played.lab(), played.sheet()).verdicts()).noneMatch(Verdict::wasUndone);
+}
 }

@@ -90,6 +90,7 @@ public record EditedRubrics(Map<String, QuestionRubric> byCheck) {
                 check.read(),
                 check.ledger(),
                 check.timing(),
+                check.evidence(),
                 check.line());
     }
 }

@@ -41,7 +41,7 @@ final class CheckReader {
             "why",
             "read",
             "ledger",
-            "timing");
+            "timing", "lasts", "while", "keepOnRetry");
 
     private final Function<String, Wording> wordings;
     private final Wording wording;
@@ -67,7 +67,7 @@ final class CheckReader {
         this.steps = steps;
     }
 
-    List<Check> checks(YamlNode list) {
+    List<Check> checks(YamlNode list, EvidenceReader evidence) {
         List<Check> checks = new ArrayList<>();
         for (YamlNode node : list.list()) {
             node.onlyKeys(KEYS);
@@ -90,7 +90,7 @@ final class CheckReader {
                                 "Use 'tries: 1' instead."));
             }
             Optional<Tense> tense = new TenseReader(of, faults).read(node);
-            tense.ifPresent(read -> checks.add(check(node, step.text(), read, of)));
+            tense.ifPresent(read -> checks.add(check(node, step.text(), read, of, evidence)));
             if (tense.isEmpty()) {
                 unread.put(id(node), step.text());
             }
@@ -147,7 +147,7 @@ final class CheckReader {
                         .isPresent();
     }
 
-    private Check check(YamlNode node, String step, Tense tense, Wording of) {
+    private Check check(YamlNode node, String step, Tense tense, Wording of, EvidenceReader evidence) {
         Optional<YamlNode> pass = node.optional("pass");
         Optional<YamlNode> fail =
                 tense instanceof Tense.Answer ? node.optional("fail") : Optional.of(node.required("fail"));
@@ -161,7 +161,7 @@ final class CheckReader {
                 node.optional("why").map(YamlNode::text).orElse(""),
                 node.optional("read").map(CheckReader::link).orElse(""),
                 node.optional("ledger").map(CheckReader::words).orElse(List.of()),
-                node.optional("timing").map(CheckReader::reason).orElse(""),
+                node.optional("timing").map(CheckReader::reason).orElse(""), evidence.read(node, tense, of),
                 node.line());
     }
 

@@ -76,7 +76,7 @@ final class LabReader {
             "checks",
             "guards",
             "hints",
-            "scoring");
+            "scoring", "equallyValid");
 
     private final LabFolder folder;
     private final String id;
@@ -136,7 +136,9 @@ final class LabReader {
                         ? Language.Ground.SITUATION
                         : fabric ? Language.Ground.FABRIC : Language.Ground.NOTHING,
                 fabric);
-        List<Check> checks = checkReader.checks(root.required("checks"));
+        Scoring scoring = root.optional("scoring").map(LabReader::scoring).orElse(Scoring.USUAL);
+EvidenceReader evidence = new EvidenceReader(scoring.rules(), stepReader.ids());
+List<Check> checks = checkReader.checks(root.required("checks"), evidence);
         List<Guard> guards = root.optional("guards").map(checkReader::guards).orElse(List.of());
         List<Step> steps = stepReader.steps(checkReader.ids());
         checkReader.everyStepCanBeDone(root.required("steps"), checks);
@@ -165,7 +167,7 @@ final class LabReader {
                 hints,
                 root.optional("allow").map(LabReader::allow).orElse(Allow.ALL),
                 root.optional("interactiveConsole").map(YamlNode::bool).orElse(false),
-                root.optional("scoring").map(LabReader::scoring).orElse(Scoring.USUAL),
+                scoring.accepting(root.optional("equallyValid").map(evidence::validChoices).orElse(List.of())),
                 LabSource.of(hash));
     }
 
@@ -336,8 +338,7 @@ final class LabReader {
                         "The weight of an exam attempt must be between 0 and 1.", "Use a value such as 0.8."));
         return new Scoring(
                 node.optional("pass").map(pass -> (int) pass.number(0, 100)).orElse(Scoring.USUAL.pass()),
-                exam.isEmpty() ? Scoring.USUAL.exam() : exam,
-                rules(node));
+                exam.isEmpty() ? Scoring.USUAL.exam() : exam, rules(node), List.of());
     }
 
     private static MarkingRules rules(YamlNode scoring) {

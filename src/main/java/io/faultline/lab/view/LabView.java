@@ -101,6 +101,8 @@ public record LabView(
     /// @param signedIn       the administrator's credentials are there for it to use
     /// @param networks       those on which its adapter works
     /// @param disks          shared disks that it sees
+    /// @param migrationPerformance `TCPIP`, `Compression` or `SMB`
+    /// @param scheduledTasks the registered tasks by name; the simulator has one list for all hosts
     public record HostView(
             String name,
             String power,
@@ -118,7 +120,7 @@ public record LabView(
             boolean signedIn,
             List<String> networks,
             List<String> disks,
-            ReplicaServerView replicaServer) {}
+            ReplicaServerView replicaServer, String migrationPerformance, List<String> scheduledTasks) {}
 
     /// @param state     `Off`, `Running`, `Paused`, `PausedCritical`, `Saved`
     /// @param role      what its cluster believes: `Online`, `Pending`, `Unmonitored`, `Offline`, `Failed`

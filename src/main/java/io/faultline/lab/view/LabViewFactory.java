@@ -1,5 +1,6 @@
 package io.faultline.lab.view;
 
+import io.faultline.fabric.task.ScheduledTask;
 import io.faultline.connectivity.CsvAccess;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Witness;
@@ -183,7 +184,7 @@ final class LabViewFactory {
                         .filter(disk -> disk.trouble().hasPath(host.id()))
                         .map(disk -> disk.id().name())
                         .toList(),
-                ReplicaServerView.of(state, host.id()));
+                ReplicaServerView.of(state, host.id()), host.software().hyperV().migration().performance().toString(), state.maintenance().tasks().all().stream().map(ScheduledTask::name).toList());
     }
 
     private static VmView view(FabricState state, Vm vm, String migration) {

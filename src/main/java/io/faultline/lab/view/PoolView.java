@@ -26,6 +26,7 @@ import java.util.TreeMap;
 /// @param servers     with drives in it
 /// @param maintenance those of them whose drives are in storage maintenance mode
 /// @param jobs        storage jobs that are running
+/// @param drives      its members by name
 public record PoolView(
         String name,
         boolean online,
@@ -35,9 +36,9 @@ public record PoolView(
         long reserve,
         List<String> servers,
         List<String> maintenance,
-        long jobs) {
+        long jobs, List<String> drives) {
     static final PoolView NONE =
-            new PoolView("", false, new LabView.VotesView(0, 0, 0), 0, 0, 0, List.of(), List.of(), 0);
+            new PoolView("", false, new LabView.VotesView(0, 0, 0), 0, 0, 0, List.of(), List.of(), 0, List.of());
 
     /// A virtual disk; it has the name of its volume.
     ///
@@ -76,7 +77,7 @@ public record PoolView(
                 state.storage().jobs().stream()
                         .filter(StorageJob::isUnderWay)
                         .filter(job -> state.storage().disk(job.disk()).pool().equals(pool.id()))
-                        .count());
+                        .count(), drives.stream().map(drive -> drive.id().name()).toList());
     }
 
     private static List<String> names(List<HostId> hosts) {

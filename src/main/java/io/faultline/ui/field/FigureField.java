@@ -39,7 +39,7 @@ public final class FigureField extends TypedField<BigDecimal> {
 
     @Override
     Typed<BigDecimal> typed(String text) {
-        var bare = text.strip();
+        var bare = text.strip().replaceFirst("(?<=[KMGkmg])b(ps|/s)$", "bit/s").replaceFirst("Bps$", "B/s");
         boolean named = !unit.isEmpty() && bare.toLowerCase(Locale.ROOT).endsWith(unit.toLowerCase(Locale.ROOT));
         return writing.number(
                         named ? bare.substring(0, bare.length() - unit.length()) : bare,

@@ -2,6 +2,7 @@ package io.faultline.ui.lab;
 
 import io.faultline.grading.Answered;
 import io.faultline.grading.Sheet;
+import io.faultline.grading.Verdict;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.verdict.Asking;
@@ -12,7 +13,8 @@ import java.util.List;
 ///
 /// @param steps     titles of steps that are not done
 /// @param questions that nobody has answered, as they are asked
-record OpenWork(List<String> steps, List<String> questions) {
+/// @param undone    tasks that no longer hold; the sheet of an exam does not show them
+record OpenWork(List<String> steps, List<String> questions, List<String> undone) {
 
     static OpenWork of(Lab lab, Sheet sheet) {
         return new OpenWork(
@@ -27,7 +29,7 @@ record OpenWork(List<String> steps, List<String> questions) {
                                 .isPresent())
                         .flatMap(check -> check.question().stream()
                                 .map(question -> Asking.where(lab, check.id()) + question.ask()))
-                        .toList());
+                        .toList(), lab.checks().stream().filter(check -> sheet.verdict(check.id()).filter(Verdict::wasUndone).isPresent()).map(check -> TaskWords.plain(TaskWords.html(lab, check))).distinct().toList());
     }
 
     private static boolean isOver(Answered answered) {
@@ -35,6 +37,6 @@ record OpenWork(List<String> steps, List<String> questions) {
     }
 
     boolean isNothing() {
-        return steps.isEmpty() && questions.isEmpty();
+        return steps.isEmpty() && questions.isEmpty() && undone.isEmpty();
     }
 }

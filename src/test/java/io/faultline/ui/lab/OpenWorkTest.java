@@ -1,5 +1,6 @@
 package io.faultline.ui.lab;
 
+import io.faultline.lab.reader.LabLibrary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.lab.Mode;
@@ -38,4 +39,12 @@ class OpenWorkTest {
                 .isEqualTo("1 of 3 steps");
         assertThat(BenchHead.told(played.lab(), played.sheet(), Telling.ALL)).isEqualTo("15 of 100 points");
     }
+
+@Test void submitWarnsOfATaskThatNoLongerHolds() {
+    PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.GUIDED).type("Set-ClusterQuorum -CloudWitness -AccountName branch -AccessKey key");
+    assertThat(OpenWork.of(played.lab(), played.sheet()).undone()).isEmpty();
+
+    played.type("Set-ClusterQuorum -NoWitness");
+    assertThat(OpenWork.of(played.lab(), played.sheet()).undone()).containsExactly("Configure a quorum witness for the cluster.");
+}
 }

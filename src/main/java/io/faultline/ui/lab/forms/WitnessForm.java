@@ -1,5 +1,9 @@
 package io.faultline.ui.lab.forms;
 
+import io.faultline.precondition.DiskPreconditions;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.console.rows.Kind;
+import io.faultline.fabric.Refusal;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.fabric.WindowsVersion;
@@ -14,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Who breaks a tie: nobody, a disk, a share or a blob in the cloud, and where it is.
 public final class WitnessForm extends FormDialog {
-    private final Cluster cluster;
+    private final Cluster cluster; private final FabricState state;
     private final TextField name = new TextField();
     private Witness.@Nullable Kind kind;
 
     public WitnessForm(Bench bench, Glance glance, Cluster cluster) {
         super(bench, glance, "Configure Cluster Quorum Settings: " + cluster.id(), "Apply", "Cancel");
-        this.cluster = cluster;
+        this.cluster = cluster; this.state = glance.view().state();
         Witness now = cluster.quorum().witness();
         kind = now == null ? null : now.kind();
         Radios radios = new Radios("Witness type");
@@ -108,7 +112,6 @@ public final class WitnessForm extends FormDialog {
                 : now != null && next.kind() == now.kind() && next.name().equals(now.name());
         return same
                 ? Optional.of(
-                        next == null ? "The cluster already has no witness." : "This witness is already configured.")
-                : Optional.empty();
+                        next == null ? "The cluster already has no witness." : "This witness is already configured.") : Optional.ofNullable(next).flatMap(witness -> DiskPreconditions.ofWitness(state, cluster, witness)).map(Refusal::text);
     }
 }

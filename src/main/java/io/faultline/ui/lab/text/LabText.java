@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Footer;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Sheet;
+import io.faultline.grading.Verdict;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.lab.intro.Introduction;
@@ -134,8 +135,7 @@ public final class LabText extends Div implements Pane {
         if (now != null) {
             now.show(sheet, typed, telling);
             next.setClassName("primary", now.isDone(sheet) && !sheet.handedIn());
-            end.setText(
-                    sheet.answers().stream().allMatch(answer -> answer.isGiven() || answer.isLocked())
+            end.setText(sheet.verdicts().stream().anyMatch(Verdict::wasUndone) ? "A task no longer holds. Restore it before you submit the lab." : sheet.answers().stream().allMatch(answer -> answer.isGiven() || answer.isLocked())
                             ? "All steps are complete. You can submit the lab."
                             : "Some questions are not answered yet. Answer them before you submit the lab.");
             end.setVisible(!next.isVisible()
@@ -167,7 +167,7 @@ public final class LabText extends Div implements Pane {
         text = turnedTo;
         article.removeAll();
         article.add(turnedTo);
-        bench.stepAction(step).ifPresent(article::add);
+        bench.stepAction(step).ifPresent(turnedTo::placeRetryButton);
         article.add(rules);
         article.getElement().setAttribute("aria-labelledby", StepTabs.id(index));
         tabs.choose(index);

@@ -1,0 +1,18 @@
+package io.faultline.lab;
+
+import java.util.Optional;
+
+/// What a required action needs beyond its event or condition, from scoring rules 4.
+///
+/// @param precondition must be true when the deciding event occurs
+/// @param lasting      must still be true at submission
+/// @param keptOnRetry  whether a pass carries over to the next try
+public record TaskEvidence(Optional<Expression> precondition, Optional<LastingState> lasting, boolean keptOnRetry) {
+    public static final TaskEvidence NONE = new TaskEvidence(Optional.empty(), Optional.empty(), false);
+
+    /// A state that is checked again after its task has passed.
+    ///
+    /// @param until the later step that undoes it; it is not checked once the learner has reached that step
+    /// @param fail  says what is observed instead; empty for the message of the check
+    public record LastingState(Expression condition, Optional<String> until, Optional<Sentence> fail) {}
+}

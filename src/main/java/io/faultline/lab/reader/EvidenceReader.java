@@ -1,0 +1,86 @@
+package io.faultline.lab.reader;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import io.faultline.lab.TaskEvidence;
+import java.util.List;
+import io.faultline.lab.MarkingRules;
+import java.util.Optional;
+import io.faultline.lab.Tense;
+import io.faultline.lab.ValidChoice;
+import io.faultline.source.YamlNode;
+
+/// Reads `lasts`, `while` and `keepOnRetry` of a check, and `equallyValid` of a lab.
+record EvidenceReader(MarkingRules rules, Collection<String> steps) {
+    TaskEvidence read(YamlNode check, Tense tense, Wording wording) {
+        if (!rules.requiresEvidence()) {
+            refuse(check, "requires scoring rules 4.", "Set 'scoring: { rules: 4 }'.", "lasts", "while", "keepOnRetry");
+            return TaskEvidence.NONE;
+        }
+        if (!tense.isDeed()) {
+            refuse(check, "applies only to a required action.", "Remove it.", "lasts", "while", "keepOnRetry");
+            return TaskEvidence.NONE;
+        }
+        if (tense instanceof Tense.Now) {
+            refuse(check, "applies only to an event.", "Use 'happened', or remove this key.", "while", "keepOnRetry");
+        }
+        return new TaskEvidence(
+                check.optional("while").flatMap(wording::condition),
+                lastingState(check, tense, wording),
+                check.optional("keepOnRetry").map(YamlNode::bool).orElse(false));
+    }
+
+    private Optional<TaskEvidence.LastingState> lastingState(YamlNode check, Tense tense, Wording wording) {
+        Optional<YamlNode> given = check.optional("lasts");
+        if (!given.map(node -> node.isMap() || node.bool()).orElse(tense instanceof Tense.Now)) {
+            return Optional.empty();
+        }
+        Optional<YamlNode> details = given.filter(YamlNode::isMap).map(node -> node.onlyKeys("condition", "until", "fail"));
+        Optional<YamlNode> condition = details.flatMap(node -> node.optional("condition"));
+        Optional<YamlNode> fail = details.flatMap(node -> node.optional("fail"));
+        Optional<String> until = details.flatMap(node -> node.optional("until")).map(node -> laterStep(node, check));
+        if (!(tense instanceof Tense.Now) && (condition.isEmpty() || fail.isEmpty())) {
+            refuse(check, "needs a condition and a message, because this check is about an event.",
+                    "Use 'lasts: { condition: …, fail: … }'.", "lasts");
+            return Optional.empty();
+        }
+        return condition.flatMap(wording::condition)
+                .or(() -> tense instanceof Tense.Now now ? Optional.of(now.condition()) : Optional.empty())
+                .map(state -> new TaskEvidence.LastingState(state, until, fail.map(wording::looking)));
+    }
+
+    private String laterStep(YamlNode until, YamlNode check) {
+        String own = check.required("step").text();
+        if (steps.contains(step(until)) && steps.stream().dropWhile(id -> !id.equals(own)).skip(1).noneMatch(until.text()::equals)) {
+            until.report("The step '" + until.text() + "' does not come after '" + own + "'.",
+                    "Name the later step that undoes this state, or use 'lasts: false'.");
+        }
+        return until.text();
+    }
+
+    List<ValidChoice> validChoices(YamlNode list) {
+        List<ValidChoice> choices = new ArrayList<>();
+        for (YamlNode node : list.list()) {
+            node.onlyKeys("choice", "step", "why");
+            YamlNode why = node.required("why");
+            if (why.isText() && !why.text().strip().contains(" ")) {
+                why.report("'why' needs a reason.", "Say in one sentence why the choice does not matter.");
+            }
+            choices.add(new ValidChoice(node.required("choice").text(), node.optional("step").map(this::step)));
+        }
+        return choices;
+    }
+
+    private String step(YamlNode node) {
+        if (!steps.contains(node.text())) {
+            node.reportUnknown("The step", steps);
+        }
+        return node.text();
+    }
+
+    private static void refuse(YamlNode check, String reason, String suggestion, String... keys) {
+        for (String key : keys) {
+            check.optional(key).ifPresent(node -> node.report("'" + key + "' " + reason, suggestion));
+        }
+    }
+}
