@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 
 /// The connection pool of a server on PostgreSQL. A monitor with a connection of its own probes the database
-/// every second, and holds the lock of the [VersionGuard].
+/// every second with a write, and holds the lock of the [VersionGuard].
 ///
 /// ```
 /// available --probe fails--> unavailable --other schema or version--> outdated, until the server is restarted
@@ -68,6 +68,7 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
     public static void verify(PostgresSettings settings) {
         var sessions = new PostgresSessions(settings, Deployment.SINGLE);
         try (Connection connection = sessions.open("faultline-check", sessions.responseTime())) {
+            PostgresProbes.requireOwnSession(sessions, connection);
             PostgresRequirements.read(PostgresSessions.sql(connection)).verify(settings);
         } catch (SQLException | DataAccessException failure) {
             throw PostgresErrors.explain(settings, failure);
@@ -92,7 +93,10 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
     private synchronized void start() throws SQLException {
         Connection connection = sessions.open(sessions.monitorName(), sessions.responseTime());
         monitor = connection;
+        PostgresProbes.requireOwnSession(sessions, connection);
         wasEmpty = guard.admit(connection);
+        PostgresProbes.requireWrite(PostgresSessions.sql(connection));
+        PostgresTls.warnAboutUnusedRootCertificate(settings);
         state = new Available(new PostgresPool(sessions), System.nanoTime());
     }
 
@@ -180,13 +184,14 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
         }
     }
 
-    private void probe(JdbcClient sql, PostgresPool pool, long start) {
+    private void probe(JdbcClient sql, PostgresPool pool, long start) throws SQLException {
         if (sql.sql("show transaction_read_only").query(String.class).single().equals("on")) {
             lose(asReason(PostgresErrors.readOnly(settings).message()), OutageNotice.UNREACHABLE);
             return;
         }
         state = new Available(pool, start);
         sessions.endFrozenBlockers(sql);
+        PostgresProbes.requireWrite(sql);
     }
 
     private void reconnect(long start) throws SQLException {
@@ -201,6 +206,7 @@ public final class PostgresDatabase extends AbstractDataSource implements Server
         }
         List<String> changes = guard.changes(sql);
         if (changes.isEmpty()) {
+            PostgresProbes.requireWrite(sql);
             state = new Available(new PostgresPool(sessions), start);
             LOG.info("The database {} is available again.", settings);
             return;

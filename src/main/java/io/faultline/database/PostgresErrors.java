@@ -10,7 +10,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import javax.net.ssl.SSLException;
 import org.postgresql.util.PSQLException;
 
 /// Classifies and explains the failures of PostgreSQL and its driver.
@@ -18,11 +17,16 @@ public final class PostgresErrors {
     /// Disk full, too many connections, read-only transaction and I/O error.
     private static final Set<String> CANNOT_WRITE = Set.of("53100", "53300", "25006", "58030");
 
+    /// A prepared statement exists already or is unknown, because the connection has changed its session.
+    private static final Set<String> SESSION_CHANGED = Set.of("42P05", "26000");
+
     private PostgresErrors() {}
 
-    /// Returns what prevents a connection and what to do about it, as a two-line error.
+    /// Returns what prevents a connection and what to do about it, as a two-line error. With several hosts, it may
+    /// connect to each of them.
     public static ProblemException explain(PostgresSettings settings, Throwable failure) {
-        return ProblemException.of(diagnose(settings, failure));
+        return ProblemException.of(
+                PostgresHostList.findHiddenCause(settings, failure).orElseGet(() -> diagnose(settings, failure)));
     }
 
     static Problem diagnose(PostgresSettings settings, Throwable failure) {
@@ -55,15 +59,32 @@ public final class PostgresErrors {
                     "Create it with CREATE DATABASE name OWNER user ENCODING 'UTF8' TEMPLATE template0.");
         } else if (reason.contains("targetServerType")) {
             return readOnly(settings);
-        } else if (reason.contains("SSL") || causes.stream().anyMatch(SSLException.class::isInstance)) {
-            return at(settings, "TLS failed: " + reason + ".", "Check sslmode, sslrootcert and the certificates.");
+        } else if (root instanceof PostgresProbes.StalledWriteException) {
+            return at(
+                    settings,
+                    "The server answers queries, but writes hang on a synchronous standby, a table lock or the disk.",
+                    "Check pg_stat_replication and the wait events in pg_stat_activity.");
+        } else if (root instanceof PostgresProbes.SharedSessionException || SESSION_CHANGED.contains(state)) {
+            return at(
+                    settings,
+                    "The connection goes through a pooler in transaction mode, such as PgBouncer.",
+                    "Connect to PostgreSQL directly, or set pool_mode = session.");
         }
-        return at(
-                settings,
-                "The database cannot be used: " + reason + ".",
-                state.equals("28000")
-                        ? "Check the user name and pg_hba.conf."
-                        : "Check the URL and the log of PostgreSQL.");
+        Problem general = at(settings, "The database cannot be used: " + reason + ".", advice(state));
+        // A refusal by pg_hba.conf mentions SSL, although TLS has worked.
+        return state.equals("28000")
+                ? general
+                : PostgresTls.diagnose(settings, causes, reason).orElse(general);
+    }
+
+    private static String advice(String state) {
+        return switch (state) {
+            case "28000" -> "Check the user name and pg_hba.conf.";
+            case "42501" -> "Make the user the owner of the database and its tables, or grant the privilege.";
+            case "53300" -> "Raise max_connections, or the connection limit of the user or the database.";
+            case "57P03" -> "Try again when PostgreSQL has finished starting or recovering.";
+            default -> "Check the URL and the log of PostgreSQL.";
+        };
     }
 
     static Problem readOnly(PostgresSettings settings) {

@@ -28,6 +28,10 @@ public record PostgresSettings(
     private static final int MAX_PASSWORD_FILE_BYTES = 16_384;
     private static final Pattern PASSWORD_IN_URL = Pattern.compile("(?i)://[^/?:]*:[^?]*@|password\\s*=");
 
+    static {
+        PostgresTls.silenceDriver();
+    }
+
     /// Reads a URL, and takes the credentials that it lacks from the environment.
     ///
     /// @throws ProblemException if the URL or the password file cannot be used

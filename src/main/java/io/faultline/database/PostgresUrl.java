@@ -65,6 +65,7 @@ record PostgresUrl(String hosts, String database, Map<String, String> parameters
                 throw invalid(source, "A parameter of the URL does not have the form name=value.", EXAMPLE);
             }
         }
+        PostgresTls.applyRootCertificate(parameters);
         return new PostgresUrl(hosts, decode(source, parts.group(3), jdbc), parameters);
     }
 

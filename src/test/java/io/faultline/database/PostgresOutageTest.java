@@ -104,6 +104,45 @@ class PostgresOutageTest {
     }
 
     @Test
+    void commitsThatWaitForAStandbyAreAnOutageUntilAWriteSucceeds() {
+        try (var primary = PostgresServer.start("fsync=off");
+                var server = PostgresFixture.connect(primary.newDatabase(), VERSION, Duration.ofSeconds(2))) {
+            // Unlike a reload, a restart has applied the setting when it returns.
+            primary.configure("synchronous_standby_names", "*");
+            primary.crash();
+            server.probe();
+            primary.resume();
+
+            server.probe();
+            assertThat(server.problem().orElseThrow()).contains("writes hang");
+
+            primary.configure("synchronous_standby_names", "");
+            server.probe();
+            assertThat(server.problem()).isEmpty();
+        }
+    }
+
+    @Test
+    void aLockedJournalIsAnOutageThatWakesWaitingWriters() throws Exception {
+        try (var server = PostgresFixture.connect(database.url(), VERSION, Duration.ofSeconds(2));
+                Connection administrator =
+                        beginInsert(Objects.requireNonNull(database.admin().getDataSource()), "administrator")) {
+            PostgresSessions.sql(administrator)
+                    .sql("lock table attempt_line in share mode")
+                    .update();
+            var waiting = inBackground(() -> new JdbcTemplate(server).update("delete from attempt_line"));
+
+            server.probe();
+
+            assertThat(server.problem().orElseThrow()).contains("writes hang");
+            assertThatThrownBy(() -> waiting.get(30, TimeUnit.SECONDS)).matches(DatabaseUnavailableException::caused);
+            administrator.rollback();
+            server.probe();
+            assertThat(server.problem()).isEmpty();
+        }
+    }
+
+    @Test
     void theNextHostTakesOverWithSynchronousCommits() {
         database.admin().execute("alter database " + database.name() + " set synchronous_commit = off");
         String both = proxy.url(database.url()).replace(proxy.port() + "/", proxy.port() + ",127.0.0.1:" + port + "/");

@@ -1,5 +1,6 @@
 package io.faultline.testing;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -101,6 +102,35 @@ public final class PostgresServer implements AutoCloseable {
         return url(name);
     }
 
+    /// Returns a standby with the current data, which is not started. It follows this server after [#resume].
+    public PostgresServer copyAsStandby(int standbyPort) throws IOException {
+        var standby = new PostgresServer(Files.createTempDirectory("faultline-postgresql"), standbyPort, settings);
+        standby.prepareFolder();
+        standby.run("pg_basebackup", "-d", "postgresql://postgres@127.0.0.1:" + port, "-R", "-c", "fast", "-N");
+        return standby;
+    }
+
+    /// Makes a running standby the primary.
+    public void promote() {
+        run("pg_ctl", "-w", "promote");
+    }
+
+    /// Changes a setting of the running server. Its sessions apply it a moment later.
+    public void configure(String setting, String value) {
+        var sql = new JdbcTemplate(new DriverManagerDataSource(url("postgres")));
+        sql.execute("alter system set " + setting + " = '" + value + "'");
+        sql.execute("select pg_reload_conf()");
+    }
+
+    /// Writes a file into the data folder that only the server may read.
+    public void writeFile(String name, String content) throws IOException {
+        Path file = Files.writeString(data.resolve(name), content);
+        Files.setOwner(file, Files.getOwner(data));
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
+    }
+
     /// Stops the server as a crash would. Its data stays.
     public synchronized void crash() {
         run("pg_ctl", "-w", "-m", "immediate", "stop");
@@ -128,13 +158,17 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     private void create() throws IOException {
+        prepareFolder();
+        run("initdb", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync");
+        resume();
+    }
+
+    private void prepareFolder() throws IOException {
         if (isRoot()) {
             var users = data.getFileSystem().getUserPrincipalLookupService();
             Files.setOwner(data, users.lookupPrincipalByName("nobody"));
         }
-        run("initdb", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync");
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-        resume();
     }
 
     private void run(String program, String... options) {
