@@ -21,6 +21,11 @@ public final class Collector {
         return attempts.monitor().refresh(attempts.all());
     }
 
+    /// Returns whether a commit has hung for so long that this server counts as unable to write.
+    public boolean isCommitHanging() {
+        return attempts.isCommitHanging();
+    }
+
     /// Pauses the running exams until the next [#refreshAccess], because the database is unavailable.
     public void pauseExams() {
         attempts.monitor().pauseExams(attempts.all());

@@ -66,6 +66,7 @@ final class LeaseKeeper implements AttemptLeases.Listener {
 
     @Override
     public void catchUp() {
+        attempts.all().forEach(LiveAttempt::verifySaved);
         renew();
         attempts.all().forEach(LiveAttempt::journalChanged);
     }

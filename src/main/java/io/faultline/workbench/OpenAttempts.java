@@ -124,12 +124,17 @@ final class OpenAttempts {
         return List.copyOf(live.values());
     }
 
+    boolean isCommitHanging() {
+        return around.journal().watchdog().isOutage();
+    }
+
     int count() {
         return live.size();
     }
 
     /// To be called about twenty times a second.
     void tick(long wallNanos) {
+        around.journal().watchdog().check(wallNanos);
         boolean late = around.journal().isLate();
         for (LiveAttempt attempt : live.values()) {
             if (late != wasLate) {

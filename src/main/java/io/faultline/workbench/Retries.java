@@ -80,7 +80,9 @@ final class Retries {
                 .thenApplyAsync(
                         knowledge -> {
                             try {
-                                return branch(tries, source, live, point, knowledge);
+                                AttemptId retry = branch(tries, source, live, point, knowledge);
+                                live.confirmReplaced();
+                                return retry;
                             } catch (RuntimeException | Error failure) {
                                 live.reinstate();
                                 throw failure;

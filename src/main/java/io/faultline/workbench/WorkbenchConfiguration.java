@@ -1,5 +1,6 @@
 package io.faultline.workbench;
 
+import org.springframework.boot.health.contributor.HealthIndicator;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.Deployment;
 import io.faultline.lab.reader.LabLibrary;
@@ -30,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -140,6 +142,12 @@ class WorkbenchConfiguration {
     @Bean
     OpenAttempts openAttempts(Surroundings benchSurroundings, AttemptPolicy policy) {
         return new OpenAttempts(benchSurroundings, policy);
+    }
+
+    /// Part of readiness under the name `journal`.
+    @Bean
+    HealthIndicator journalHealthIndicator(OpenAttempts attempts) {
+        return () -> (attempts.isCommitHanging() ? Health.down() : Health.up()).build();
     }
 
     @Bean

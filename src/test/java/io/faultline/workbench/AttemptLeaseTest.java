@@ -1,5 +1,8 @@
 package io.faultline.workbench;
 
+import io.faultline.advisor.drools.Listener;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -272,6 +275,43 @@ class AttemptLeaseTest {
         keeper(first).renew();
         assertThat(second.attempts.ownersSince(List.of(id))).isEmpty();
         assertThat(second.attempts.isHeldElsewhere(id)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void workIsRestoredAfterAFailoverThatAlsoLostTheLease(boolean openedElsewhere) {
+        var standby = new LaggingStandby(first.sql);
+        Screen page = open(first, id, true);
+        run(first, "Stop-VM WEB01");
+        standby.promote();
+        if (openedElsewhere) {
+            open(second, id, true);
+            second.pass(Duration.ofSeconds(3));
+        }
+
+        keeper(first).catchUp();
+        first.pass(MOMENT);
+
+        assertThat(notices(page)).singleElement().asString().startsWith("Your saved work was restored");
+        assertThat(run(first, "Stop-VM DC01")).isInstanceOf(Outcome.Accepted.class);
+        assertThat(stored(id)).containsExactly("Stop-VM -Name WEB01", "Stop-VM -Name DC01");
+    }
+
+    @Test
+    void lostCommandsAreListedIfTheAttemptHasContinuedWithoutThem() {
+        Screen page = open(first, id, true);
+        var standby = new LaggingStandby(first.sql);
+        run(first, "Stop-VM WEB01");
+        standby.promote();
+        open(second, id, true);
+        run(second, "Stop-VM DC01");
+
+        keeper(first).catchUp();
+        first.pass(MOMENT);
+
+        assertThat(notices(page)).anyMatch(text -> text.contains("lost some of your work: “Stop-VM -Name WEB01”."));
+        assertThat(run(second, "Stop-VM SQL01")).isInstanceOf(Outcome.Accepted.class);
+        assertThat(stored(id)).containsExactly("Stop-VM -Name DC01", "Stop-VM -Name SQL01");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.faultline.workbench;
 
+import java.time.Duration;
+import io.faultline.workbench.store.AcknowledgedWork;
+import java.util.Optional;
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Oversight;
 import io.faultline.course.exams.ExamPolicy;
@@ -30,6 +33,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// This room wired by hand on the database of another, for tests of the rooms above: letters are read at
@@ -40,6 +46,7 @@ public final class BenchRoom {
 
     private final Surroundings around;
     private final OpenAttempts attempts;
+    private final JdbcTransactionManager transactionManager;
     private long nanos = 1_000_000_000L;
     public final Labs labs;
     public final Standings standings;
@@ -56,8 +63,8 @@ public final class BenchRoom {
     public BenchRoom(AccountRoom accounts, Oversight oversight, LabLibrary library, Givens givens) {
         JdbcTemplate sql = accounts.database.batches();
         JournalTables lines = new JournalTables(sql);
-        TransactionTemplate transactions =
-                new TransactionTemplate(new JdbcTransactionManager(accounts.database.source()));
+        transactionManager = new JdbcTransactionManager(accounts.database.source());
+        TransactionTemplate transactions = new TransactionTemplate(transactionManager);
         labs = new Labs(
                 library,
                 new LabRevisions(accounts.database.sql()),
@@ -146,7 +153,7 @@ public final class BenchRoom {
         writes.add(new Write.HandIn(
                 id, new Receipt("ABCD-EFGH", around.wall().instant(), SimTime.ofSeconds(MINUTES * 60))));
         around.journal()
-                .writer(new AttemptLease(id, 0), failure -> {
+                .writer(new AttemptLease(id, 0), new AcknowledgedWork(id, around.lines().written(id), Optional.empty()), failure -> {
                     throw new AssertionError(failure);
                 })
                 .append(writes, () -> {});
@@ -158,6 +165,26 @@ public final class BenchRoom {
         nanos += 1_000_000_000L;
         attempts.tick(nanos);
         commit();
+    }
+
+    /// Commits, and runs `meanwhile` when that commit has hung for the given time.
+    public void commitAfterHanging(Duration time, Runnable meanwhile) {
+        transactionManager.addListener(new TransactionExecutionListener() {
+            @Override
+            public void beforeBegin(TransactionExecution transaction) {
+                transactionManager.setTransactionExecutionListeners(new ArrayList<>());
+                attempts.tick(nanos);
+                nanos += time.toNanos();
+                attempts.tick(nanos);
+                meanwhile.run();
+            }
+        });
+        commit();
+    }
+
+    public boolean isReady() {
+        var health = new WorkbenchConfiguration().journalHealthIndicator(attempts).health();
+        return health != null && health.getStatus().equals(Status.UP);
     }
 
     public void commit() {

@@ -1,5 +1,7 @@
 package io.faultline.workbench;
 
+import io.faultline.workbench.store.AcknowledgedWork;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -200,7 +202,8 @@ class JournalFailureTest {
     @Test
     void aFullQueueKeepsWhatItHasAndSuspendsTheWriterThatAddsMore() {
         List<Journal.Failure> failures = new ArrayList<>();
-        Journal.Writer writer = bench.around.journal().writer(new AttemptLease(other, 0), failures::add);
+        var loaded = new AcknowledgedWork(other, bench.around.lines().written(other), Optional.empty());
+        Journal.Writer writer = bench.around.journal().writer(new AttemptLease(other, 0), loaded, failures::add);
         String line = "x".repeat(40_000);
         AtomicInteger acknowledged = new AtomicInteger();
 

@@ -13,7 +13,6 @@ import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
-import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Purpose;
 import java.util.Optional;
 
@@ -76,9 +75,9 @@ final class BenchHead extends Div implements Pane {
     public void show(Glance glance) {
         Optional<Sheet> sheet = glance.view().sheet();
         boolean handedIn = sheet.filter(Sheet::handedIn).isPresent();
-        boolean late = glance.view().notices().stream().anyMatch(n -> n.kind() == Notice.Kind.JOURNAL_LATE);
+        boolean late = glance.view().isSavingDelayed();
         replaced = glance.view().isReplaced();
-        save(handedIn ? "submitted" : late ? "not saved yet" : "saved");
+        save(late ? "not saved yet" : handedIn ? "submitted" : "saved");
         lab.ifPresent(of -> sheet.ifPresent(now -> show(of, now)));
     }
 

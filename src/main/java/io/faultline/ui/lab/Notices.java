@@ -67,7 +67,7 @@ final class Notices extends Div implements Pane {
         }
         shown = now;
         lines.removeAll();
-        if (over) {
+        if (over && !glance.view().isSavingDelayed()) {
             lines.add(handedIn());
         }
         open.forEach(notice -> lines.add(line(notice)));
@@ -112,7 +112,7 @@ final class Notices extends Div implements Pane {
                 all.addClassNames("btn", "small");
                 line.add(all);
             }
-            case OUR_FAULT, NOTHING_DUE, PREDICTION, UPGRADED, RELOADED ->
+            case OUR_FAULT, NOTHING_DUE, PREDICTION, UPGRADED, RELOADED, WORK_LOST ->
                 line.add(button("Close", () -> {
                     dismissed.add(notice);
                     line.removeFromParent();

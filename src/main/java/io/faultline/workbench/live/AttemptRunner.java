@@ -1,5 +1,6 @@
 package io.faultline.workbench.live;
 
+import io.faultline.workbench.store.AcknowledgedWork;
 import io.faultline.workbench.Reopening;
 import io.faultline.workbench.live.AttemptRecovery.Cause;
 import io.faultline.workbench.live.AttemptRecovery.NotSavedException;
@@ -49,6 +50,7 @@ final class AttemptRunner {
     private final Presence presence;
     private final AttemptScriptHost host;
     private final AttemptRecovery recovery = new AttemptRecovery();
+    private final FailoverRecovery failover;
 
     /// Changes of the audience, which do not wait for a script that is computing.
     private final Queue<Runnable> arrivals = new ConcurrentLinkedQueue<>();
@@ -72,6 +74,7 @@ final class AttemptRunner {
         this.around = around;
         this.showing = showing;
         this.presence = presence;
+        this.failover = new FailoverRecovery(opening, around);
         this.mailbox = new Mailbox(around.workers());
         this.host = new AttemptScriptHost(around, this::showProgress);
         this.role = newRole(opening, held);
@@ -83,7 +86,9 @@ final class AttemptRunner {
             return new ReadOnlyReplay(stored, beginning, around, showing, presence, this::dismiss);
         }
         AttemptLease lease = held.get().lease();
-        Journal.Writer writer = around.journal().writer(lease, failure -> mailbox.post(() -> fail(lease, failure)));
+        var loaded = new AcknowledgedWork(stored.id(), held.get().loaded().written(), stored.handedIn());
+        Journal.Writer writer =
+                around.journal().writer(lease, loaded, failure -> mailbox.post(() -> fail(lease, failure)));
         journal = writer;
         return new Turns(stored, beginning, around, held.get().loaded(), showing, presence, host, writer, this::post);
     }
@@ -246,6 +251,10 @@ final class AttemptRunner {
         mailbox.post(host::releaseMemory);
     }
 
+    void verifySaved() {
+        Optional.ofNullable(journal).ifPresent(Journal.Writer::verify);
+    }
+
     void stopSaving() {
         Optional.ofNullable(journal).ifPresent(Journal.Writer::discard);
     }
@@ -339,6 +348,10 @@ final class AttemptRunner {
     }
 
     private void reload() {
+        Journal.Writer former = journal;
+        if (former != null && failover.restore(former.acknowledged()) && pendingClaim == null) {
+            pendingClaim = Claim.IF_FREE;
+        }
         Optional<AttemptLease> lease =
                 pendingClaim == null ? Optional.empty() : around.leases().acquire(opening.id(), pendingClaim);
         if (lease.isEmpty() && recovery.cause() == Cause.TAKING_OVER) {
@@ -358,8 +371,11 @@ final class AttemptRunner {
     }
 
     private void resume(Cause cause) {
-        if (role instanceof Turns turns) {
-            turns.reloaded(cause.notice());
+        Optional<String> lostWork = failover.takeNotice();
+        if (role instanceof ReadOnlyReplay replay) {
+            lostWork.ifPresent(replay::reportLostWork);
+        } else if (role instanceof Turns turns) {
+            turns.reloaded(lostWork.or(cause::notice));
             turns.interruptTasks();
             if (cause == Cause.INTERNAL_ERROR) {
                 turns.change(Pace::paused, () -> {});

@@ -49,6 +49,7 @@ public final class LiveAttempt {
     private final Showing showing;
     private final Presence presence;
     private final AttemptRunner runner;
+    private volatile boolean retryStored;
 
     /// A lease, and the attempt as it was stored after the lease was acquired.
     public record Held(AttemptLease lease, Turns.Loaded loaded) {}
@@ -58,6 +59,7 @@ public final class LiveAttempt {
         this.opening = opening;
         this.beginning = beginning;
         this.around = around;
+        this.retryStored = opening.replaced();
         this.showing = new Showing(opening.id(), around);
         this.presence = new Presence(around.wall());
         this.runner = new AttemptRunner(opening, beginning, around, showing, presence, held);
@@ -88,6 +90,16 @@ public final class LiveAttempt {
     /// Makes it a read-only replay, unless it has acquired a newer lease.
     public void leaseLost(AttemptLease lost) {
         runner.leaseLost(lost);
+    }
+
+    /// Checks that the database still has what it acknowledged, and writes again what it lacks.
+    public void verifySaved() {
+        runner.verifySaved();
+        if (retryStored
+                && !around.attempts().isReplaced(opening.id(), opening.owner()).orElse(true)) {
+            retryStored = false; // the try that replaced this one is lost
+            reinstate();
+        }
     }
 
     /// Tells a read-only replay that there may be more to read.
@@ -205,6 +217,11 @@ public final class LiveAttempt {
                 turns.replace(() -> result.complete(knowledge));
             }
         }));
+    }
+
+    /// Records that the retry after [#replace] has been stored.
+    public void confirmReplaced() {
+        retryStored = true;
     }
 
     /// Undoes [#replace] after the retry has failed.

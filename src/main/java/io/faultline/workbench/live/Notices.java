@@ -1,9 +1,12 @@
 package io.faultline.workbench.live;
 
+import java.util.function.BooleanSupplier;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Notice.Kind;
 import io.faultline.workbench.model.Stretch;
+import io.faultline.workbench.model.Written;
+import io.faultline.workbench.replay.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +18,7 @@ public final class Notices {
     private static final int MOST = 8;
 
     private final List<Notice> open = new ArrayList<>();
+    private BooleanSupplier submissionStored = () -> true;
 
     void add(Kind kind, SimTime at, String text) {
         if (kind != Kind.OUR_FAULT) {
@@ -26,8 +30,18 @@ public final class Notices {
         }
     }
 
+    /// Explains why a loaded attempt may differ from what the learner last saw.
+    void loaded(Written written, BooleanSupplier submissionStored) {
+        this.submissionStored = submissionStored;
+        Optional<String> gaps = LostWorkText.ofGaps(written.lines());
+        gaps.ifPresent(text -> add(Kind.WORK_LOST, SimTime.ZERO, text));
+        written.last()
+                .filter(stretch -> gaps.isEmpty() && written.lines().size() == stretch.leftLine())
+                .ifPresent(this::upgraded);
+    }
+
     /// Until something is done in the new stretch.
-    void upgraded(Stretch stretch) {
+    private void upgraded(Stretch stretch) {
         add(
                 Kind.UPGRADED,
                 stretch.leftAt(),
@@ -69,11 +83,13 @@ public final class Notices {
         return open.stream().anyMatch(notice -> notice.kind() == kind);
     }
 
-    List<Notice> open(SimTime now, boolean journalLate) {
+    List<Notice> open(Run run, boolean journalLate) {
         List<Notice> all = new ArrayList<>(open);
-        if (journalLate) {
+        if (journalLate && !(run.isHandedIn() && submissionStored.getAsBoolean())) {
             all.add(new Notice(
-                    Kind.JOURNAL_LATE, now, "Your changes cannot be saved at the moment. Faultline keeps retrying."));
+                    Kind.JOURNAL_LATE,
+                    run.now(),
+                    "Your changes cannot be saved at the moment. Faultline keeps retrying."));
         }
         return List.copyOf(all);
     }

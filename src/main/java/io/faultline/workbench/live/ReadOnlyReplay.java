@@ -106,6 +106,10 @@ final class ReadOnlyReplay implements AttemptRole {
         stale = true;
     }
 
+    void reportLostWork(String text) {
+        setNotice(Kind.WORK_LOST, true, text);
+    }
+
     /// Shows in the console that a command was not run.
     void refuse(String command) {
         console.committed(

@@ -1,6 +1,5 @@
 package io.faultline.workbench.live;
 
-import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.replay.Run;
@@ -60,8 +59,7 @@ final class Showing {
     }
 
     private void send(boolean onlyFresh, Run run, Pacer pacer, Notices notices, ConsoleLog console) {
-        SimTime now = run.now();
-        List<Notice> open = notices.open(now, around.journal().isLate());
+        List<Notice> open = notices.open(run, around.journal().isLate());
         audience.send(id, run, pacer.shownPace(), open, console, onlyFresh);
     }
 

@@ -85,9 +85,7 @@ public final class Turns implements AttemptRole {
         this.marks =
                 new ClockMarks(opening.id(), written.lastMark(), around.wall().nanos());
         this.pacer = new Pacer(written.pace(beginning), true, around.wall().nanos());
-        written.last()
-                .filter(stretch -> written.lines().size() == stretch.leftLine())
-                .ifPresent(notices::upgraded);
+        notices.loaded(written, journal.acknowledged()::isSubmitted);
         console.begin(run, loaded.typed());
         setReplaced(opening.replaced());
         if (written.why() == Mark.Why.UNWATCHED) {
@@ -132,7 +130,11 @@ public final class Turns implements AttemptRole {
         act();
         input.clearQueue();
         LabSide.HandedIn handedIn = lab.handIn(run);
-        write(handedIn.writes(), () -> committed.accept(handedIn.receipt()));
+        if (journal.acknowledged().isSubmitted()) {
+            committed.accept(handedIn.receipt());
+        } else { // a repeated request has no writes, but waits for those of the first
+            journal.append(handedIn.writes(), () -> committed.accept(handedIn.receipt()));
+        }
         if (pacer.pace().running()) {
             setPace(pacer.pace().paused(), Mark.Why.PACE, () -> {});
         }

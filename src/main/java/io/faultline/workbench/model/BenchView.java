@@ -40,6 +40,11 @@ public record BenchView(
         List<CommandLine> newCommands,
         List<ConsoleEntry> newConsole) {
 
+    /// Returns whether changes, which may include the submission, cannot be saved at the moment.
+    public boolean isSavingDelayed() {
+        return notices.stream().anyMatch(notice -> notice.kind() == Notice.Kind.JOURNAL_LATE);
+    }
+
     /// Returns whether a later try has taken the place of this one.
     public boolean isReplaced() {
         return notices.stream().anyMatch(notice -> notice.kind() == Notice.Kind.REPLACED);

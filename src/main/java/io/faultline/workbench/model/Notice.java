@@ -32,6 +32,8 @@ public record Notice(Kind kind, SimTime at, String text) {
         PREDICTION,
         /// Another server writes the attempt, and this one replays its journal.
         READ_ONLY_REPLAY,
+        /// A database failover has lost commands or answers.
+        WORK_LOST,
         /// A later try has replaced this one.
         REPLACED;
 

@@ -1,5 +1,6 @@
 package io.faultline.workbench.replay;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.model.Stretch;
@@ -26,7 +27,7 @@ final class Walk {
                 && written.stretches().get(stretch).firstMark() <= mark.number()) {
             begin(written.stretches().get(stretch++));
         }
-        lines(mark.lines());
+        lines(mark.lines(), mark.at());
         run.advanceTo(mark.at());
         run.keepSnapshot();
     }
@@ -35,18 +36,24 @@ final class Walk {
         while (stretch < written.stretches().size()) {
             begin(written.stretches().get(stretch++));
         }
-        lines(Long.MAX_VALUE);
+        lines(Long.MAX_VALUE, new SimTime(Long.MAX_VALUE));
     }
 
     private void begin(Stretch next) {
-        lines(next.leftLine());
+        lines(next.leftLine(), next.leftAt());
         run.advanceTo(next.leftAt());
         run.keep(next.kept());
     }
 
-    private void lines(long last) {
-        while (line < written.lines().size() && written.lines().get(line).seq() <= last) {
-            take.accept(written.lines().get(line++));
+    /// The time decides first, because earlier releases miscounted the lines of a journal with a gap.
+    private void lines(long last, SimTime until) {
+        while (line < written.lines().size()) {
+            JournalLine next = written.lines().get(line);
+            if (next.at().equals(until) ? next.seq() > last : next.at().isAfter(until)) {
+                return;
+            }
+            line++;
+            take.accept(next);
         }
     }
 }

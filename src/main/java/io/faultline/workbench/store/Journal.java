@@ -23,7 +23,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 ///
 /// While the database is unavailable, the group is retried with a growing delay. When it rejects a row, the group is
 /// split: only the [Writer] of that row fails, from that row on. Every transaction first checks and locks the leases
-/// of its writers, and leaves out those that have lost theirs.
+/// of its writers, and leaves out those that have lost theirs. It then checks that their previous commits are stored.
 public final class Journal {
     /// The estimated size of all entries that may wait.
     public static final long CAPACITY_BYTES = 32 << 20;
@@ -37,6 +37,7 @@ public final class Journal {
     private final TransactionTemplate transactions;
     private final AttemptLeases leases;
     private final JournalStatistics statistics = new JournalStatistics();
+    private final CommitWatchdog watchdog = new CommitWatchdog();
     private final Object committing = new Object();
     private List<Entry> open = new ArrayList<>();
     private List<Entry> taken = List.of();
@@ -44,6 +45,7 @@ public final class Journal {
     private int backoff;
     private int skips;
     private volatile boolean late;
+    private volatile boolean reconnected;
 
     public Journal(JournalTables tables, TransactionTemplate transactions, AttemptLeases leases) {
         this.leases = leases;
@@ -62,17 +64,33 @@ public final class Journal {
     /// the later ones are discarded, and none of them is acknowledged.
     public final class Writer {
         private final AttemptLease lease;
+        private final AcknowledgedWork acknowledged;
         private final Consumer<Failure> onFailure;
         private volatile boolean closed;
         private volatile boolean rejected;
 
-        private Writer(AttemptLease lease, Consumer<Failure> onFailure) {
+        private Writer(AttemptLease lease, AcknowledgedWork acknowledged, Consumer<Failure> onFailure) {
+            this.acknowledged = acknowledged;
             this.lease = lease;
             this.onFailure = onFailure;
         }
 
         public AttemptLease lease() {
             return lease;
+        }
+
+        public AcknowledgedWork acknowledged() {
+            return acknowledged;
+        }
+
+        /// Makes the next commit check this attempt even if it is idle, because the database may have failed over.
+        public void verify() {
+            if (!closed) {
+                Entry entry = new Entry(this, List.of(), () -> {}, false);
+                entry.verifies = true;
+                offer(entry);
+                reconnected = true;
+            }
         }
 
         /// @param committed called once the writes have been committed
@@ -109,6 +127,7 @@ public final class Journal {
         /// A commit with this entry failed, but the database may have completed it.
         boolean inDoubt;
 
+        boolean verifies;
         boolean done;
         boolean discarded;
 
@@ -124,8 +143,12 @@ public final class Journal {
     }
 
     /// @param onFailure called from any thread when the writer accepts no more entries
-    public Writer writer(AttemptLease lease, Consumer<Failure> onFailure) {
-        return new Writer(lease, onFailure);
+    public Writer writer(AttemptLease lease, AcknowledgedWork loaded, Consumer<Failure> onFailure) {
+        return new Writer(lease, loaded, onFailure);
+    }
+
+    public CommitWatchdog watchdog() {
+        return watchdog;
     }
 
     public AttemptLeases leases() {
@@ -171,9 +194,10 @@ public final class Journal {
     /// Commits what is open, then acknowledges it. During an outage most calls do nothing.
     public void commit() {
         synchronized (committing) {
-            if (skips > 0) {
+            if (skips > 0 && !reconnected) {
                 skips--;
             } else {
+                reconnected = false;
                 flush();
             }
         }
@@ -187,6 +211,7 @@ public final class Journal {
                 return;
             }
             long started = System.nanoTime();
+            watchdog.commitStarted();
             try {
                 store(group);
                 statistics.commitDuration().record(System.nanoTime() - started);
@@ -194,6 +219,7 @@ public final class Journal {
             } catch (RuntimeException | Error outage) {
                 unavailable(outage);
             } finally {
+                watchdog.commitEnded();
                 finish(group);
             }
             leases.announce(group.stream()
@@ -206,7 +232,7 @@ public final class Journal {
 
     /// The database is unavailable: nothing is acknowledged until a commit succeeds.
     public boolean isLate() {
-        return late;
+        return late || watchdog.isSlow();
     }
 
     /// Stores the entries together if possible, else each writer's together, else one by one. Throws only in an
@@ -227,7 +253,7 @@ public final class Journal {
     /// @return the error with which the database rejected the transaction
     private Optional<Throwable> write(List<Entry> entries) {
         List<Entry> wanted = entries.stream()
-                .filter(entry -> !entry.writer.rejected && !entry.writes.isEmpty())
+                .filter(entry -> !entry.writer.rejected && (entry.verifies || !entry.writes.isEmpty()))
                 .toList();
         boolean[] reachedCommit = {false};
         try {
@@ -248,6 +274,9 @@ public final class Journal {
         for (Entry entry : entries) {
             entry.done = true;
             entry.discarded = entry.writer.rejected;
+            if (!entry.discarded) {
+                entry.writes.forEach(entry.writer.acknowledged::add);
+            }
         }
         return Optional.empty();
     }
@@ -266,6 +295,16 @@ public final class Journal {
     }
 
     private void writeRows(List<Entry> entries) {
+        List<AcknowledgedWork> predecessors = entries.stream()
+                .map(entry -> entry.writer.acknowledged)
+                .distinct()
+                .toList();
+        tables.repair().ensureStored(predecessors);
+        // A sheet is updated in place, so that check cannot tell whether it is current.
+        tables.write(entries.stream()
+                .filter(entry -> entry.verifies)
+                .flatMap(entry -> entry.writer.acknowledged.sheet().stream())
+                .toList());
         List<Write> certain = new ArrayList<>();
         for (Entry entry : entries) {
             if (entry.inDoubt) { // these come first among the entries of their writer

@@ -1,5 +1,6 @@
 package io.faultline.workbench.store;
 
+import io.faultline.workbench.model.JournalGaps;
 import io.faultline.kernel.Fingerprint;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
@@ -45,7 +46,11 @@ public final class JournalTables {
     public Written written(AttemptId attempt) {
         List<Mark> marks = marks(attempt);
         List<Stretch> begun = stretches.of(attempt);
-        return new Written(lines(attempt), marks, begun);
+        return new Written(JournalGaps.fill(lines(attempt), marks), marks, begun);
+    }
+
+    public JournalRepair repair() {
+        return new JournalRepair(sql, this);
     }
 
     public List<JournalLine> lines(AttemptId attempt) {
