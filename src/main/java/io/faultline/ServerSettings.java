@@ -59,7 +59,7 @@ public record ServerSettings(
             "--server.servlet.session.timeout=" + idleTimeout.toSeconds() + "s",
             // RecoveringDataSource migrates the database when it opens it.
             "--spring.flyway.enabled=false",
-            "--management.endpoint.health.group.readiness.include=readinessState,storage"
+            "--management.endpoint.health.group.readiness.include=readinessState,storage,journal"
         };
         return Stream.concat(Stream.of(common), https.stream().flatMap(HttpsSettings::arguments))
                 .toArray(String[]::new);

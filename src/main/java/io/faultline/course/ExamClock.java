@@ -33,6 +33,10 @@ final class ExamClock implements SmartLifecycle {
     }
 
     void tick() {
+        if (collector.isCommitHanging()) {
+            collector.pauseExams();
+            return;
+        }
         try {
             heartbeat.beat();
             for (AttemptId expired : collector.refreshAccess()) {

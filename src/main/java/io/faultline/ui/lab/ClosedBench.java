@@ -33,6 +33,7 @@ final class ClosedBench extends Div {
         ClosedBench page = new ClosedBench();
         page.add(new H1("Attempt not found"));
         page.add(new Paragraph("This attempt belongs to another learner or was deleted, or the link is incomplete."));
+        page.add(new Paragraph("If you started it just before a database outage, it may be lost. Start it again."));
         Anchor back = new Anchor("/", "Back to your labs");
         back.addClassNames("btn", "primary");
         page.add(back);
