@@ -1,5 +1,6 @@
 package io.faultline.bench;
 
+import io.faultline.bench.cluster.CommitStall;
 import io.faultline.bench.cluster.Cluster;
 import io.faultline.bench.cluster.FaultInjector;
 import io.faultline.bench.cluster.FaultKind;
@@ -30,6 +31,7 @@ final class ClusterBench {
     private static final int EXAMPLES = 5;
 
     private final int learnerCount;
+    private final List<FaultKind> kinds;
     private final int faultCount;
     private final Duration lease;
     private final Random random;
@@ -40,7 +42,9 @@ final class ClusterBench {
 
     private ClusterBench(Options options) {
         learnerCount = Math.clamp(options.number("--learners", 100), 1, 1_000);
-        faultCount = Math.clamp(options.number("--faults", 30), 1, 1_000);
+        boolean failover = options.has("--failover");
+        kinds = failover ? FaultKind.FAILOVER : List.of(FaultKind.values());
+        faultCount = Math.clamp(options.number("--faults", failover ? kinds.size() : 30), 1, 1_000);
         lease = Duration.ofSeconds(Math.clamp(options.number("--lease", 10), 2, 120));
         random = new Random(options.number("--seed", 1));
     }
@@ -51,13 +55,14 @@ final class ClusterBench {
     }
 
     private void run(Path haproxy) throws Exception {
-        List<FaultKind> faults = FaultKind.schedule(faultCount, random);
+        List<FaultKind> faults = FaultKind.schedule(kinds, faultCount, random);
         progress("Starting PostgreSQL, three servers and HAProxy. Their logs go to " + LOGS + ".");
         try (Cluster cluster = Cluster.start(haproxy, lease, LOGS)) {
+            var injector = new FaultInjector(cluster, learners, lease, random);
             long stuck;
             try {
                 join(cluster);
-                stuck = inject(faults, new FaultInjector(cluster, learners, lease, random));
+                stuck = inject(faults, injector);
             } finally {
                 learners.forEach(ReconnectingLearner::stop);
             }
@@ -69,6 +74,7 @@ final class ClusterBench {
             printTables();
             checkJournals(cluster.database());
             checkRecovery(stuck);
+            checkFailovers(injector);
         }
     }
 
@@ -193,6 +199,16 @@ final class ClusterBench {
                     "slowest recovery after a " + kind.label() + ", s",
                     percentile(sortedRecoverySeconds(kind), 1),
                     2.0 * lease.toSeconds());
+        }
+    }
+
+    private void checkFailovers(FaultInjector injector) {
+        for (long lag : injector.standbyLags()) {
+            Goal.atLeast("commands that the lagging standby lacked", (double) lag, learnerCount);
+        }
+        for (CommitStall stall : injector.stalls()) {
+            Goal.atMost("commit stall until no server is ready, s", stall.detectionSeconds(), 10);
+            Goal.none("acknowledgements and ready servers during the stall", stall.falseSignals());
         }
     }
 

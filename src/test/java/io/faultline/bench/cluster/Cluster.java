@@ -1,6 +1,5 @@
 package io.faultline.bench.cluster;
 
-import io.faultline.testing.PostgresServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,7 +23,7 @@ public final class Cluster implements AutoCloseable {
 
     private static final int LAST_PORT = 30_000;
 
-    private final PostgresServer postgres;
+    private final ReplicatedPostgres postgres;
     private final String databaseUrl;
     private final List<ServerNode> servers = new ArrayList<>();
     private final LoadBalancer balancer;
@@ -52,10 +51,10 @@ public final class Cluster implements AutoCloseable {
         Path folder = Files.createTempDirectory("faultline-cluster");
         cleanup.steps.push(() -> FileSystemUtils.deleteRecursively(folder.toFile()));
         Path certificate = SelfSignedCertificate.createAndTrust(folder);
-        postgres = PostgresServer.start("fsync=on");
+        List<Integer> ports = freePorts(SERVERS + 3);
+        postgres = new ReplicatedPostgres(ports.get(SERVERS + 1));
         cleanup.steps.push(postgres::close);
-        databaseUrl = postgres.newDatabase();
-        List<Integer> ports = freePorts(SERVERS + 2);
+        databaseUrl = postgres.url();
         for (int index = 0; index < SERVERS; index++) {
             String name = "server" + (index + 1);
             var server = new ServerNode(name, ports.get(index), options(folder.resolve(name), lease));
@@ -129,7 +128,7 @@ public final class Cluster implements AutoCloseable {
         return JdbcClient.create(new DriverManagerDataSource(databaseUrl));
     }
 
-    PostgresServer postgres() {
+    ReplicatedPostgres postgres() {
         return postgres;
     }
 

@@ -65,10 +65,10 @@ class ClusterChecksTest {
 
     @Test
     void theScheduleIsSeededAndStartsWithEveryKind() {
-        List<FaultKind> schedule = FaultKind.schedule(30, new Random(1));
+        List<FaultKind> schedule = FaultKind.schedule(List.of(FaultKind.values()), 30, new Random(1));
 
-        assertThat(schedule).hasSize(30).isEqualTo(FaultKind.schedule(30, new Random(1)));
-        assertThat(schedule.subList(0, 4)).containsExactlyInAnyOrder(FaultKind.values());
+        assertThat(schedule).hasSize(30).isEqualTo(FaultKind.schedule(List.of(FaultKind.values()), 30, new Random(1)));
+        assertThat(schedule.subList(0, FaultKind.values().length)).containsExactlyInAnyOrder(FaultKind.values());
     }
 
     private static JournalCheck check(String... lines) {

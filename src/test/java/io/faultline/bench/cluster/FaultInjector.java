@@ -1,5 +1,7 @@
 package io.faultline.bench.cluster;
 
+import java.util.ArrayList;
+import io.faultline.testing.PostgresServer;
 import io.faultline.bench.learners.ReconnectingLearner;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,6 +21,8 @@ public final class FaultInjector {
     private final List<ReconnectingLearner> learners;
     private final Duration lease;
     private final Random random;
+    private final List<CommitStall> stalls = new ArrayList<>();
+    private final List<Long> standbyLags = new ArrayList<>();
 
     private record Effect(String target, double outageSeconds, List<Double> recoverySeconds, boolean killed) {}
 
@@ -43,6 +47,9 @@ public final class FaultInjector {
             case FREEZE -> freeze(pickServer());
             case DATABASE_CRASH -> crashDatabase();
             case GRACEFUL_STOP -> stop(pickServer());
+            case SYNCHRONOUS_FAILOVER -> failOverSynchronously();
+            case LAGGING_FAILOVER -> failOverWithLag();
+            case COMMIT_STALL -> stallCommits();
         };
         for (ServerNode server : cluster.servers()) {
             cluster.balancer().awaitUp(server);
@@ -62,6 +69,15 @@ public final class FaultInjector {
         return recoverySeconds(probe(learners, _ -> true), System.nanoTime()).stream()
                 .filter(seconds -> seconds.isInfinite())
                 .count();
+    }
+
+    public List<CommitStall> stalls() {
+        return List.copyOf(stalls);
+    }
+
+    /// Returns how many committed commands each lagging standby lacked when it was promoted.
+    public List<Long> standbyLags() {
+        return List.copyOf(standbyLags);
     }
 
     private Effect kill(ServerNode server) throws InterruptedException {
@@ -100,11 +116,52 @@ public final class FaultInjector {
         long downMillis = 1_000 + random.nextLong(lease.toMillis() * 3 / 2);
         hurry(learners);
         long start = System.nanoTime();
-        cluster.postgres().crash();
+        cluster.postgres().primary().crash();
         hurry(learners);
         Thread.sleep(downMillis);
+        return endDatabaseOutage(start, cluster.postgres().primary()::resume);
+    }
+
+    private Effect failOverSynchronously() throws IOException, InterruptedException {
+        ReplicatedPostgres postgres = cluster.postgres();
+        PostgresServer standby = postgres.createStandby();
+        postgres.synchronize(standby);
+        awaitOneCommandEach();
+        hurry(learners);
+        long start = System.nanoTime();
+        postgres.primary().crash();
+        return endDatabaseOutage(start, () -> postgres.promote(standby));
+    }
+
+    private Effect failOverWithLag() throws IOException, InterruptedException {
+        ReplicatedPostgres postgres = cluster.postgres();
+        PostgresServer standby = postgres.createStandby();
+        awaitOneCommandEach();
+        awaitOneCommandEach();
+        long committed = postgres.countCommands(postgres.primary());
+        hurry(learners);
+        long start = System.nanoTime();
+        postgres.primary().crash();
+        standby.resume();
+        standbyLags.add(committed - postgres.countCommands(standby));
+        return endDatabaseOutage(start, () -> postgres.promote(standby));
+    }
+
+    private Effect stallCommits() throws InterruptedException {
+        hurry(learners);
+        long start = System.nanoTime();
+        cluster.postgres().requireStandby(true);
+        stalls.add(CommitStall.observe(cluster.servers(), learners, timeout(lease)));
+        return endDatabaseOutage(start, () -> cluster.postgres().requireStandby(false));
+    }
+
+    private void awaitOneCommandEach() {
+        var _ = countStuckLearners();
+    }
+
+    private Effect endDatabaseOutage(long start, Runnable repair) {
         List<CompletableFuture<Long>> probes = probe(learners, _ -> true);
-        cluster.postgres().resume();
+        repair.run();
         double outage = secondsSince(start);
         return new Effect("PostgreSQL", outage, recoverySeconds(probes, System.nanoTime()), false);
     }

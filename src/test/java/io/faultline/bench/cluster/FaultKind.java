@@ -14,7 +14,16 @@ public enum FaultKind {
     /// PostgreSQL stops without a checkpoint, and recovers from its write-ahead log.
     DATABASE_CRASH("database crash"),
     /// SIGTERM, and a restart.
-    GRACEFUL_STOP("graceful stop");
+    GRACEFUL_STOP("graceful stop"),
+    /// The primary crashes, and a synchronous standby is promoted.
+    SYNCHRONOUS_FAILOVER("synchronous failover"),
+    /// The primary crashes, and a standby is promoted that lacks acknowledged commands of every learner.
+    LAGGING_FAILOVER("lagging failover"),
+    /// Commits wait for a synchronous standby that is not there.
+    COMMIT_STALL("commit stall");
+
+    /// The faults of `--failover`.
+    public static final List<FaultKind> FAILOVER = List.of(SYNCHRONOUS_FAILOVER, LAGGING_FAILOVER, COMMIT_STALL);
 
     private final String label;
 
@@ -26,11 +35,11 @@ public enum FaultKind {
         return label;
     }
 
-    /// Returns a sequence of faults in which each group of four has every kind once.
-    public static List<FaultKind> schedule(int count, Random random) {
+    /// Returns a sequence of faults in which each group has every given kind once.
+    public static List<FaultKind> schedule(List<FaultKind> kinds, int count, Random random) {
         List<FaultKind> faults = new ArrayList<>();
         while (faults.size() < count) {
-            List<FaultKind> group = new ArrayList<>(List.of(values()));
+            List<FaultKind> group = new ArrayList<>(kinds);
             Collections.shuffle(group, random);
             faults.addAll(group);
         }

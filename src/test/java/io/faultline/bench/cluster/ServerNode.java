@@ -69,6 +69,15 @@ final class ServerNode {
         }
     }
 
+    boolean isReady() {
+        try {
+            requestReadiness();
+            return true;
+        } catch (UncheckedIOException notReady) {
+            return false;
+        }
+    }
+
     String classCode() {
         return runs.getFirst().classCode();
     }
