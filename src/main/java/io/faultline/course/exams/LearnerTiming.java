@@ -91,9 +91,14 @@ public final class LearnerTiming {
         return paused && running.refusal().isEmpty() ? AttemptAccess.paused(PAUSED, running.remaining(now)) : running;
     }
 
-    /// Returns how late a submission was. An attempt that was still open at its deadline counts as submitted then.
+    /// Returns the time that counts. An attempt that was still open at its deadline counts as submitted then.
+    public Instant countedSubmissionTime(Instant submitted) {
+        return endsAt.filter(submitted::isAfter).orElse(submitted);
+    }
+
+    /// Returns how late a submission was.
     public Optional<Lateness> lateness(Instant submitted) {
-        Instant taken = endsAt.filter(submitted::isAfter).orElse(submitted);
+        Instant taken = countedSubmissionTime(submitted);
         return late.lateness(unshifted.dueAt(), taken.minus(stoppages.before(taken)));
     }
 }
