@@ -53,6 +53,11 @@ class AccountConfiguration {
     }
 
     @Bean
+    KnownBrowsers knownBrowsers(RateLimitTable table, RandomGenerator random) {
+        return new KnownBrowsers(table, random);
+    }
+
+    @Bean
     AccountTransactions accountTransactions(DataSource database) {
         return new AccountTransactions(database);
     }
@@ -103,6 +108,7 @@ class AccountConfiguration {
             Visits visits,
             Computers computers,
             People people,
+            KnownBrowsers browsers,
             RandomGenerator random,
             InstantSource clock,
             Deployment deployment) {
@@ -112,6 +118,7 @@ class AccountConfiguration {
                 visits,
                 people,
                 new Remembrance(computers, people, random, clock),
+                browsers,
                 deployment);
     }
 

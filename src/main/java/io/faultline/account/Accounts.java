@@ -26,6 +26,7 @@ public class Accounts {
     private final Secrets secrets;
     private final Computers computers;
     private final Guesses guesses;
+    private final SignInLimiter limiter;
     private final CurrentPerson current;
     private final RandomGenerator random;
     private final InstantSource clock;
@@ -36,6 +37,7 @@ public class Accounts {
             Secrets secrets,
             Computers computers,
             Guesses guesses,
+            KnownBrowsers browsers,
             CurrentPerson current,
             RandomGenerator random,
             InstantSource clock) {
@@ -43,6 +45,7 @@ public class Accounts {
         this.secrets = secrets;
         this.computers = computers;
         this.guesses = guesses;
+        this.limiter = new SignInLimiter(guesses, browsers);
         this.current = current;
         this.random = random;
         this.clock = clock;
@@ -153,13 +156,12 @@ public class Accounts {
         SignInResult refusal = new SignInResult.WrongNameOrSecret();
         for (Account candidate : candidates) {
             // A try counts against each account that it is compared with, so a namesake gains no guesses.
-            var target = Guesses.Target.account(scope, candidate.nameKey());
-            var wait = guesses.begin(target);
-            if (wait.isPresent()) {
-                refusal = new SignInResult.TooSoon(wait.getAsInt());
-            } else if (secrets.matches(secret, candidate.secretHash())) {
-                guesses.right(target);
-                return new SignInResult.SignedIn(Admission.of(candidate));
+            SignInResult result = limiter.attempt(candidate, () -> secrets.matches(secret, candidate.secretHash()));
+            if (result instanceof SignInResult.SignedIn) {
+                return result;
+            }
+            if (result instanceof SignInResult.TooSoon) {
+                refusal = result;
             }
         }
         return refusal;

@@ -17,6 +17,10 @@ enum ComputerCookie {
 
     /// The token of [StoredSignIns]. It ends when the browser is closed.
     SIGN_IN("faultline-sign-in"),
+
+    /// The entries of [KnownBrowsers].
+    KNOWN_BROWSER("faultline-browser"),
+
     /// The [Role] of whoever signed in last: it decides which way in is shown first.
     ROLE("faultline-way");
 
@@ -40,7 +44,7 @@ enum ComputerCookie {
         var kept = switch (this) {
             case TOKEN -> Remembrance.MAXIMUM_AGE;
             case SIGN_IN -> Duration.ofSeconds(-1);
-            case ROLE -> KEPT;
+            case ROLE, KNOWN_BROWSER -> KEPT;
         };
         send(value, kept, request, response);
     }

@@ -27,6 +27,7 @@ public final class Door {
     private final Visits visits;
     private final People people;
     private final Remembrance remembrance;
+    private final KnownBrowsers browsers;
     private final Deployment deployment;
 
     Door(
@@ -35,12 +36,14 @@ public final class Door {
             Visits visits,
             People people,
             Remembrance remembrance,
+            KnownBrowsers browsers,
             Deployment deployment) {
         this.contexts = contexts;
         this.sessions = sessions;
         this.visits = visits;
         this.people = people;
         this.remembrance = remembrance;
+        this.browsers = browsers;
         this.deployment = deployment;
     }
 
@@ -73,6 +76,7 @@ public final class Door {
         sessions.saveContext(context, request, response);
         if (!person.isGuest()) {
             ComputerCookie.ROLE.write(person.role().name(), request, response);
+            browsers.add(admission, request, response);
         }
     }
 

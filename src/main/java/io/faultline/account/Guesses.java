@@ -9,12 +9,13 @@ import java.util.OptionalInt;
 ///
 /// Each target has some wrong tries at once and gets one back after a while. What a guesser can try in a day:
 ///
-/// - against an account, from all addresses together: 1,445 keys, of 17.6 million million (33 million years for all);
+/// - against an account, from all unknown browsers: 1,445 keys, of 17.6 million million (33 million years for all);
 /// - from an address: 10,640 class codes, of 148 million (38 years), or names that do not exist.
 ///
 /// A try counts as wrong from its first moment and is given back when it turns out right, so that a burst in parallel
 /// cannot slip through. One made too soon is refused at once with the seconds left: no thread sleeps, and the wait
-/// does not grow. The counts are shared by all servers and survive a restart.
+/// does not grow. The counts are shared by all servers and survive a restart. [SignInLimiter] adds an allowance for
+/// each browser that has signed in before.
 public final class Guesses {
 
     private final TryCounter counter;

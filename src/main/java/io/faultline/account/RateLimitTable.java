@@ -139,10 +139,14 @@ final class RateLimitTable implements TryCounter {
     }
 
     static String hash(String key, Target target) {
+        return hash(key, target.kind() + " " + target.value());
+    }
+
+    static String hash(String key, String message) {
         try {
             var mac = Mac.getInstance(HMAC);
             mac.init(new SecretKeySpec(HexFormat.of().parseHex(key), HMAC));
-            byte[] text = (target.kind() + " " + target.value()).getBytes(StandardCharsets.UTF_8);
+            byte[] text = message.getBytes(StandardCharsets.UTF_8);
             return HexFormat.of().formatHex(mac.doFinal(text));
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("Every Java runtime provides " + HMAC + ".", impossible);

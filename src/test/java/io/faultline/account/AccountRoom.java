@@ -54,7 +54,8 @@ public final class AccountRoom {
         visits = Visits.following(feed, Runnable::run, new StoredSignIns(database.sql(), clock), transactions);
         secrets = new Secrets(people, computers, visits, hashes, transactions);
         remembrance = new Remembrance(computers, people, random, clock);
-        accounts = new Accounts(people, secrets, computers, guesses, current, random, clock);
+        var browsers = new KnownBrowsers(limits, random);
+        accounts = new Accounts(people, secrets, computers, guesses, browsers, current, random, clock);
         guests = new GuestAccounts(people, secrets, current, clock);
         firstInstructor = new FirstInstructor(people, secrets, random, clock, deployment);
         door = new Door(
@@ -63,6 +64,7 @@ public final class AccountRoom {
                 visits,
                 people,
                 remembrance,
+                browsers,
                 deployment);
     }
 

@@ -1,5 +1,7 @@
 package io.faultline.account;
 
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
@@ -65,6 +67,7 @@ final class CookieBrowser {
         SecurityContextHolder.setContext(new HttpSessionSecurityContextRepository()
                 .loadDeferredContext(request)
                 .get());
+        RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(request));
         try {
             server.door.rememberedVisitors().doFilter(request, response, new MockFilterChain());
             action.accept(request, response);
@@ -76,6 +79,7 @@ final class CookieBrowser {
         } catch (ServletException | IOException failure) {
             throw new IllegalStateException(failure);
         } finally {
+            RequestContextHolder.resetRequestAttributes();
             server.actAsNobody();
         }
     }

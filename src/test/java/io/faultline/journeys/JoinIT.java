@@ -42,6 +42,17 @@ class JoinIT extends Journey {
         button(page, "Sign out").click();
         assertThat(identity(page)).hasCount(0);
 
+        var elsewhere = anotherVisitor();
+        String wrongKey = key.substring(key.indexOf(' ') + 1) + " " + key.substring(0, key.indexOf(' '));
+        for (int tries = 0; tries <= 5; tries++) {
+            elsewhere.navigate(server().url() + "/join?way=back&code=" + classCode());
+            elsewhere.getByLabel("Your name").fill("Ada Journey");
+            elsewhere.getByLabel("Recovery phrase").fill(wrongKey);
+            elsewhere.keyboard().press("Enter");
+            String error = tries < 5 ? "is incorrect" : "Too many failed attempts";
+            assertThat(elsewhere.locator("[slot=error-message]").getByText(error)).isVisible();
+        }
+
         open("/join?way=back&code=" + classCode());
         page.getByLabel("Your name").fill("ada journey");
         page.getByLabel("Recovery phrase").fill(key);
