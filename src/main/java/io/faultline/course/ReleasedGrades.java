@@ -1,5 +1,15 @@
 package io.faultline.course;
 
+import io.faultline.course.assignments.Allowance;
+import java.util.stream.Collectors;
+import io.faultline.course.classes.CourseClass;
+import java.time.Duration;
+import io.faultline.course.exams.ExamSchedule;
+import java.util.function.Function;
+import io.faultline.course.grades.GradeCell;
+import io.faultline.course.grades.GradeRow;
+import java.time.Instant;
+import java.time.InstantSource;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.account.Role;
@@ -23,7 +33,25 @@ import org.springframework.stereotype.Component;
 public final class ReleasedGrades {
 
     /// The grade of an enrolled learner; the points are empty while there is none.
-    public record Grade(AssignmentId assignment, PersonId learner, Optional<BigDecimal> points, int possible) {}
+    ///
+    /// @param submittedAt when the attempt that counts was submitted; empty without such an attempt
+    /// @param missing whether there is no grade and the gradebook's total counts 0 points
+    public record Grade(
+            AssignmentId assignment,
+            PersonId learner,
+            Optional<BigDecimal> points,
+            int possible,
+            Optional<Instant> submittedAt,
+            boolean missing) {
+
+        public Grade withZeroIfMissing() {
+            return missing
+                    ? new Grade(assignment, learner, Optional.of(BigDecimal.ZERO), possible, submittedAt, true)
+                    : this;
+        }
+    }
+
+    private static final Duration DEADLINE_CHECK_INTERVAL = Duration.ofMinutes(5);
 
     private final JdbcClient sql;
     private final CourseTables classes;
@@ -31,6 +59,7 @@ public final class ReleasedGrades {
     private final EnrolmentTable enrollments;
     private final Grades grades;
     private final AwardTable awards;
+    private final InstantSource clock;
 
     ReleasedGrades(
             JdbcClient sql,
@@ -38,18 +67,21 @@ public final class ReleasedGrades {
             AssignmentTables assignments,
             EnrolmentTable enrollments,
             Grades grades,
-            AwardTable awards) {
+            AwardTable awards,
+            InstantSource clock) {
         this.sql = sql;
         this.classes = classes;
         this.assignments = assignments;
         this.enrollments = enrollments;
         this.grades = grades;
         this.awards = awards;
+        this.clock = clock;
     }
 
     /// Returns the grades of all enrolled learners at all released assignments; none for a deleted class.
     public List<Grade> findByClass(ClassId id) {
-        if (classes.findClass(id).isEmpty()) {
+        Optional<CourseClass> courseClass = classes.findClass(id);
+        if (courseClass.isEmpty()) {
             return List.of();
         }
         // ClassRoll gives names only to instructors, and none are needed here.
@@ -59,7 +91,7 @@ public final class ReleasedGrades {
                 .toList();
         return assignments.of(id).stream()
                 .filter(Assignment::isReleased)
-                .flatMap(assignment -> gradesAt(assignment, enrolled))
+                .flatMap(assignment -> gradesAt(courseClass.get(), assignment, enrolled))
                 .toList();
     }
 
@@ -77,7 +109,7 @@ public final class ReleasedGrades {
                 .isPresent();
     }
 
-    /// Returns a value that changes whenever the result of [#findByClass] may have changed.
+    /// Returns a value that changes whenever the result of [#findByClass] may have changed, except by a deadline.
     ///
     /// Whatever a person does to a grade is in the audit log. Submissions are not, so they are counted.
     public String revision(ClassId id) {
@@ -103,8 +135,31 @@ public final class ReleasedGrades {
         return audited + "/" + submitted;
     }
 
-    private Stream<Grade> gradesAt(Assignment assignment, List<Member> enrolled) {
-        return GradeRows.of(assignment, enrolled, grades.of(assignment), awards.of(assignment.id())).stream()
-                .map(row -> new Grade(assignment.id(), row.learner().person().id(), row.points(), row.possible()));
+    /// Returns a [#revision] that also changes every five minutes while the class is open, because nothing is
+    /// stored when a deadline passes and work becomes missing.
+    public String revisionWithDeadlines(ClassId id) {
+        boolean open = classes.findClass(id).filter(CourseClass::isOpen).isPresent();
+        return revision(id) + (open ? "/" + (clock.millis() / DEADLINE_CHECK_INTERVAL.toMillis()) : "");
+    }
+
+    private Stream<Grade> gradesAt(CourseClass courseClass, Assignment assignment, List<Member> enrolled) {
+        var attempts = GradeRows.byLearner(grades.of(assignment));
+        var overrides = awards.of(assignment.id());
+        var allowances = assignments.allowances(assignment.id()).stream()
+                .collect(Collectors.toMap(Allowance::learner, Function.identity()));
+        Instant now = clock.instant();
+        ExamSchedule schedule = grades.schedule(assignment);
+        return enrolled.stream().map(member -> {
+            PersonId learner = member.person().id();
+            var own = attempts.getOrDefault(learner, List.of());
+            var allowance = Optional.ofNullable(allowances.get(learner));
+            GradeRow row = GradeRows.row(assignment, member, own, Optional.ofNullable(overrides.get(learner)));
+            GradeCell cell = GradeMatrices.cell(courseClass, row, own, schedule, allowance, now);
+            Optional<Instant> submittedAt = row.counting().flatMap(counted -> counted.standing()
+                    .handedIn()
+                    .map(receipt -> schedule.of(counted.attempt(), allowance).countedSubmissionTime(receipt.at())));
+            boolean missing = cell.points().isEmpty() && cell.countedPoints().isPresent();
+            return new Grade(assignment.id(), learner, cell.points(), row.possible(), submittedAt, missing);
+        });
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.lti;
 
+import org.springframework.http.HttpStatusCode;
 import io.faultline.lti.PlatformException.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,6 @@ import org.springframework.http.converter.HttpMessageConversionException;
 import org.springframework.security.oauth2.client.endpoint.NimbusJwtClientAuthenticationParametersConverter;
 import org.springframework.security.oauth2.client.endpoint.OAuth2ClientCredentialsGrantRequest;
 import org.springframework.security.oauth2.client.endpoint.RestClientClientCredentialsTokenResponseClient;
-import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.core.AuthorizationGrantType;
 import org.springframework.security.oauth2.core.ClientAuthenticationMethod;
@@ -23,7 +23,6 @@ import org.springframework.security.oauth2.core.OAuth2AuthorizationException;
 import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.ResourceAccessException;
-import org.springframework.web.client.RestClientResponseException;
 
 /// Obtains access tokens for a platform's services with a signed client assertion, and reuses them until they
 /// expire.
@@ -76,13 +75,21 @@ final class AccessTokens {
         // Moodle labels its JSON as text/html.
         responses.setSupportedMediaTypes(List.of(MediaType.ALL));
         var client = new RestClientClientCredentialsTokenResponseClient();
-        client.addParametersConverter(new NimbusJwtClientAuthenticationParametersConverter<>(_ -> keys.signingKey()));
+        var assertions = new NimbusJwtClientAuthenticationParametersConverter<OAuth2ClientCredentialsGrantRequest>(
+                _ -> keys.signingKey());
+        if (!platform.tokenAudience().isEmpty()) {
+            assertions.setJwtClientAssertionCustomizer(
+                    assertion -> assertion.getClaims().audience(List.of(platform.tokenAudience())));
+        }
+        client.addParametersConverter(assertions);
         client.setRestClient(http.builder()
                 .configureMessageConverters(converters -> converters
                         .disableDefaults()
                         .addCustomConverter(new FormHttpMessageConverter())
                         .addCustomConverter(responses))
-                .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+                .defaultStatusHandler(HttpStatusCode::isError, (_, response) -> {
+                    throw refused(PlatformRefusal.of(PlatformHttp.Response.read(response), clock.instant()));
+                })
                 .build());
         try {
             return client.getTokenResponse(new OAuth2ClientCredentialsGrantRequest(registration))
@@ -91,23 +98,25 @@ final class AccessTokens {
             if (refused.getCause() instanceof ResourceAccessException unreachable) {
                 throw PlatformHttp.unreachable(platform.tokenUrl(), unreachable);
             }
-            if (refused.getCause() instanceof RestClientResponseException failed
-                    && failed.getStatusCode().is5xxServerError()) {
-                throw new PlatformException(
-                        Kind.UNAVAILABLE,
-                        "The platform is unavailable (HTTP "
-                                + failed.getStatusCode().value() + ").");
-            }
-            throw noToken(PlatformJson.shorten(refused.getError().getErrorCode(), 100));
+            throw noToken(" (" + PlatformJson.shorten(refused.getError().getErrorCode(), 100) + ").");
         } catch (HttpMessageConversionException unreadable) {
-            throw noToken("unreadable response");
+            throw noToken(" (unreadable response).");
         }
     }
 
-    private static PlatformException noToken(String error) {
+    private static PlatformException refused(PlatformRefusal refusal) {
+        if (refusal.isThrottled()) {
+            return PlatformException.of(refusal);
+        }
+        return refusal.status() >= 500
+                ? new PlatformException(Kind.UNAVAILABLE, "The platform is unavailable" + refusal.details(), refusal)
+                : noToken(refusal.details());
+    }
+
+    private static PlatformException noToken(String details) {
         return new PlatformException(
                 Kind.UNAVAILABLE,
-                "The platform did not issue an access token (" + error + "). Check the registration, that the service"
+                "The platform did not issue an access token" + details + " Check the registration, that the service"
                         + " is turned on for the tool, and that the platform can reach Faultline's public key set.");
     }
 }

@@ -98,6 +98,23 @@ final class CourseLinkRepository {
                 .update();
     }
 
+    /// Returns whether missing work is sent as 0 points.
+    boolean sendsZeros(long id) {
+        return sql.sql("select send_zeros from lti_course where id = ?")
+                .param(id)
+                .query(Boolean.class)
+                .optional()
+                .orElse(false);
+    }
+
+    /// Returns whether the setting has changed.
+    boolean setSendsZeros(long id, boolean send) {
+        int rows = sql.sql("update lti_course set send_zeros = ? where id = ? and send_zeros <> ?")
+                .params(send, id, send)
+                .update();
+        return rows > 0;
+    }
+
     void setRosterSyncedAt(long id, Instant time) {
         sql.sql("update lti_course set roster_synced_at = ? where id = ?")
                 .params(time.atOffset(ZoneOffset.UTC), id)

@@ -1,5 +1,6 @@
 package io.faultline.lti;
 
+import org.jspecify.annotations.Nullable;
 import io.faultline.course.ExternalClasses;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.UndoHandler;
@@ -21,7 +22,9 @@ import org.springframework.stereotype.Component;
 final class CourseUnlinking implements UndoHandler {
 
     /// The detail of the undoable action.
-    record Removed(PlatformCourse course, List<LineItems.LineItem> lineItems) {}
+    ///
+    /// @param sendsZeros null in an action that an earlier release stored
+    record Removed(PlatformCourse course, List<LineItems.LineItem> lineItems, @Nullable Boolean sendsZeros) {}
 
     private final CourseLinkRepository links;
     private final LineItems lineItems;
@@ -44,7 +47,7 @@ final class CourseUnlinking implements UndoHandler {
             if (!links.lock(link.id())) {
                 throw new LtiException("The class has already been unlinked.");
             }
-            String detail = PlatformJson.MAPPER.writeValueAsString(new Removed(link.course(), lineItems.findAll(link)));
+            String detail = PlatformJson.MAPPER.writeValueAsString(new Removed(link.course(), lineItems.findAll(link), links.sendsZeros(link.id())));
             links.delete(link.id());
             String title = link.course().title();
             audit.append(courseClass, new Audit.Note(AuditKind.PLATFORM_UNLINKED, AuditSubject.NONE, title, "", ""));
@@ -73,6 +76,7 @@ final class CourseUnlinking implements UndoHandler {
         Removed removed = PlatformJson.MAPPER.readValue(action.detail(), Removed.class);
         try {
             CourseLink link = links.insert(courseClass.id(), removed.course());
+            links.setSendsZeros(link.id(), Boolean.TRUE.equals(removed.sendsZeros()));
             List<AssignmentId> existing = classes.assignmentsOf(courseClass.id()).stream()
                     .map(Assignment::id)
                     .toList();

@@ -116,7 +116,7 @@ final class PlatformClient {
             response = request.apply(tokens.renew(platform, service.scope()));
         }
         if (!response.status().is2xxSuccessful()) {
-            throw PlatformException.ofStatus(response.status().value());
+            throw PlatformException.of(PlatformRefusal.of(response, clock.instant()));
         }
         return response;
     }

@@ -1,5 +1,9 @@
 package io.faultline.lti;
 
+import io.faultline.course.access.Audit;
+import io.faultline.course.audit.AuditKind;
+import io.faultline.course.audit.AuditSubject;
+import java.time.Instant;
 import static io.faultline.course.classes.ClassPermission.ADMINISTER;
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
@@ -38,6 +42,7 @@ public class PlatformCourses {
     private final ScoreReconciler reconciler;
     private final ScoreQueue queue;
     private final ScoreJob job;
+    private final Audit audit;
     private final TransactionOperations transactions;
 
     PlatformCourses(
@@ -51,6 +56,7 @@ public class PlatformCourses {
             ScoreReconciler reconciler,
             ScoreQueue queue,
             ScoreJob job,
+            Audit audit,
             TransactionOperations transactions) {
         this.teaching = teaching;
         this.platforms = platforms;
@@ -62,6 +68,7 @@ public class PlatformCourses {
         this.reconciler = reconciler;
         this.queue = queue;
         this.job = job;
+        this.audit = audit;
         this.transactions = transactions;
     }
 
@@ -100,8 +107,23 @@ public class PlatformCourses {
         CourseLink link = requireLink(id);
         reconciler.reconcile(platforms.requireEnabled(link.course().platformId()), link);
         int scores = Objects.requireNonNull(transactions.execute(_ -> links.lock(link.id()) ? queue.retry(link) : 0));
+        platforms.setRetryAfter(link.course().platformId(), Instant.EPOCH);
         job.start();
         return scores;
+    }
+
+    /// Sets whether missing work is sent as 0 points. Turning this off clears the zeros that have been sent.
+    @ForInstructors
+    public void setSendsZeros(ClassId id, boolean send) {
+        CourseClass courseClass = teaching.own(id, MANAGE);
+        audit.change(courseClass.course(), () -> {
+            if (links.setSendsZeros(requireLink(id).id(), send)) {
+                audit.append(
+                        courseClass,
+                        new Audit.Note(AuditKind.CLASS_CHANGED, AuditSubject.NONE, zeroRule(!send), zeroRule(send), ""));
+            }
+            return id;
+        });
     }
 
     /// Removes the link, and returns the ID of the action that restores it. Learners and their work are kept.
@@ -109,6 +131,10 @@ public class PlatformCourses {
     public long unlink(ClassId id) {
         CourseClass courseClass = teaching.own(id, ADMINISTER);
         return unlinking.unlink(courseClass, requireLink(id));
+    }
+
+    private static String zeroRule(boolean send) {
+        return send ? "missing work sent to the platform as 0" : "missing work not sent to the platform";
     }
 
     private CourseLink requireLink(ClassId id) {
@@ -135,6 +161,7 @@ public class PlatformCourses {
                 link.rosterSyncedAt(),
                 enrolled.getOrDefault(true, List.of()).size(),
                 enrolled.getOrDefault(false, List.of()),
+                links.sendsZeros(link.id()),
                 scores(link, members));
     }
 

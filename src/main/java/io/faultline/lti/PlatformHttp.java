@@ -1,5 +1,6 @@
 package io.faultline.lti;
 
+import java.util.Objects;
 import io.faultline.lti.PlatformException.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -33,7 +34,18 @@ final class PlatformHttp implements DisposableBean {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
-    record Response(HttpStatusCode status, HttpHeaders headers, String body) {}
+    private static final String USER_AGENT = "Faultline/"
+            + Objects.requireNonNullElse(PlatformHttp.class.getPackage().getImplementationVersion(), "development");
+
+    record Response(HttpStatusCode status, HttpHeaders headers, String body) {
+
+        static Response read(ClientHttpResponse response) throws IOException {
+            return new Response(
+                    response.getStatusCode(),
+                    response.getHeaders(),
+                    new String(response.getBody().readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
 
     private @Nullable HttpClient client;
 
@@ -46,10 +58,7 @@ final class PlatformHttp implements DisposableBean {
             request.body(body.getBytes(StandardCharsets.UTF_8));
         }
         try {
-            return request.exchangeForRequiredValue((_, response) -> new Response(
-                    response.getStatusCode(),
-                    response.getHeaders(),
-                    new String(response.getBody().readAllBytes(), StandardCharsets.UTF_8)));
+            return request.exchangeForRequiredValue((_, response) -> Response.read(response));
         } catch (ResourceAccessException unreachable) {
             throw unreachable(url, unreachable);
         }
@@ -74,7 +83,10 @@ final class PlatformHttp implements DisposableBean {
         }
         var requests = new JdkClientHttpRequestFactory(client);
         requests.setReadTimeout(RESPONSE_TIMEOUT);
-        return RestClient.builder().requestFactory(requests).requestInterceptor(PlatformHttp::limitSize);
+        return RestClient.builder()
+                .requestFactory(requests)
+                .defaultHeader(HttpHeaders.USER_AGENT, USER_AGENT)
+                .requestInterceptor(PlatformHttp::limitSize);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.faultline.lti;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -42,14 +45,14 @@ final class PlatformRepository {
     void insert(PlatformSettings settings) {
         sql.sql("""
                 insert into lti_platform (name, issuer, client_id, deployment_ids, authorization_url, token_url,
-                    key_set_url, other_origins, enabled)
-                values (?, ?, ?, ?, ?, ?, ?, ?, true)""").params(columns(settings)).update();
+                    key_set_url, other_origins, token_audience, enabled)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, true)""").params(columns(settings)).update();
     }
 
     void update(long id, PlatformSettings settings) {
         sql.sql("""
                 update lti_platform set name = ?, issuer = ?, client_id = ?, deployment_ids = ?, authorization_url = ?,
-                    token_url = ?, key_set_url = ?, other_origins = ?
+                    token_url = ?, key_set_url = ?, other_origins = ?, token_audience = ?
                 where id = ?""").params(columns(settings)).param(id).update();
     }
 
@@ -57,6 +60,21 @@ final class PlatformRepository {
         sql.sql("update lti_platform set enabled = ? where id = ?")
                 .params(enabled, id)
                 .update();
+    }
+
+    /// Sets the time before which no server sends grades to a platform.
+    void setRetryAfter(long id, Instant time) {
+        sql.sql("update lti_platform set retry_after = ? where id = ?")
+                .params(time.truncatedTo(ChronoUnit.MILLIS).atOffset(ZoneOffset.UTC), id)
+                .update();
+    }
+
+    boolean isThrottled(long id, Instant now) {
+        return sql.sql("select 1 from lti_platform where id = ? and retry_after > ?")
+                .params(id, now.atOffset(ZoneOffset.UTC))
+                .query(Integer.class)
+                .optional()
+                .isPresent();
     }
 
     int countLinkedClasses(long id) {
@@ -87,7 +105,8 @@ final class PlatformRepository {
                 settings.authorizationUrl(),
                 settings.tokenUrl(),
                 settings.keySetUrl(),
-                String.join(" ", settings.otherOrigins()));
+                String.join(" ", settings.otherOrigins()),
+                settings.tokenAudience());
     }
 
     private static Platform platform(ResultSet row, int number) throws SQLException {
@@ -99,7 +118,8 @@ final class PlatformRepository {
                 row.getString("authorization_url"),
                 row.getString("token_url"),
                 row.getString("key_set_url"),
-                PlatformSettings.split(row.getString("other_origins")));
+                PlatformSettings.split(row.getString("other_origins")),
+                row.getString("token_audience"));
         return new Platform(row.getLong("id"), settings, row.getBoolean("enabled"));
     }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /// What the administrator enters to register a platform.
 ///
 /// @param otherOrigins further sites of the platform, for example a school's own Canvas domain
+/// @param tokenAudience the audience of a request for an access token; empty to use the token URL
 public record PlatformSettings(
         String name,
         String issuer,
@@ -17,7 +18,8 @@ public record PlatformSettings(
         String authorizationUrl,
         String tokenUrl,
         String keySetUrl,
-        List<String> otherOrigins) {
+        List<String> otherOrigins,
+        String tokenAudience) {
 
     private static final int MAX_NAME_LENGTH = 100;
     private static final int MAX_LIST_LENGTH = 4_000;
@@ -32,7 +34,8 @@ public record PlatformSettings(
         AUTHORIZATION_URL,
         TOKEN_URL,
         KEY_SET_URL,
-        OTHER_ORIGINS
+        OTHER_ORIGINS,
+        TOKEN_AUDIENCE
     }
 
     public PlatformSettings {
@@ -44,6 +47,7 @@ public record PlatformSettings(
         tokenUrl = tokenUrl.strip();
         keySetUrl = keySetUrl.strip();
         otherOrigins = List.copyOf(otherOrigins);
+        tokenAudience = tokenAudience.strip();
     }
 
     /// Splits a list at commas and white space.
@@ -89,6 +93,9 @@ public record PlatformSettings(
         }
         if (!otherOrigins.stream().allMatch(PlatformSettings::isUrl) || isTooLong(otherOrigins)) {
             errors.put(Field.OTHER_ORIGINS, URL_RULE);
+        }
+        if (!tokenAudience.isEmpty() && !isId(tokenAudience)) {
+            errors.put(Field.TOKEN_AUDIENCE, "Enter at most 255 characters without spaces, or leave this empty.");
         }
         return errors;
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 ///
 /// @param learners the number of enrolled learners who have an account in the platform
 /// @param localLearners the names of the other enrolled learners, whose grades cannot be sent
+/// @param sendsZeros whether missing work is sent as 0 points
 /// @param scores the failed ones first, then the pending and the sent ones
 public record PlatformStatus(
         String platformName,
@@ -17,6 +18,7 @@ public record PlatformStatus(
         Optional<Instant> rosterSyncedAt,
         int learners,
         List<String> localLearners,
+        boolean sendsZeros,
         List<Score> scores) {
 
     /// One learner's grade at one assignment.

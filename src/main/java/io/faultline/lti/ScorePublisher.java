@@ -6,14 +6,9 @@ import io.faultline.course.assignments.AssignmentId;
 import io.faultline.lti.PlatformException.Kind;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,9 +26,6 @@ final class ScorePublisher {
     private static final Logger LOG = LoggerFactory.getLogger(ScorePublisher.class);
     private static final PlatformClient.Service SCORES =
             new PlatformClient.Service(LtiNames.SCORE_SCOPE, "application/vnd.ims.lis.v1.score+json");
-    private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern(
-                    "uuuu-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
 
     /// The scores of one class in one round, after which the other classes have their turn.
     private static final int BATCH_SIZE = 100;
@@ -114,7 +106,7 @@ final class ScorePublisher {
     private boolean sendBatch(Platform platform, CourseLink link, Set<String> lostColumns) {
         List<QueuedScore> due = queue.findDue(link, BATCH_SIZE);
         for (QueuedScore score : due) {
-            if (stopped) {
+            if (stopped || platforms.isThrottled(platform.id(), clock.instant())) {
                 return false;
             }
             if (!platforms.find(platform.id()).equals(Optional.of(platform))) {
@@ -169,7 +161,7 @@ final class ScorePublisher {
         try {
             PlatformClient.requireOwnUrl(platform, column);
             String url = PlatformUrls.appendPath(column, "scores");
-            client.post(platform, SCORES, url, content(score, timestamp), () -> requireCurrent(score));
+            post(platform, url, score, timestamp);
             if (!queue.markSent(score)) {
                 queue.release(score, true);
             }
@@ -191,6 +183,19 @@ final class ScorePublisher {
         }
     }
 
+    /// If Canvas allows no further attempt, it still accepts the grade for the submission that it has.
+    private void post(Platform platform, String url, QueuedScore score, Instant timestamp) {
+        Runnable precondition = () -> requireCurrent(score);
+        try {
+            client.post(platform, SCORES, url, ScoreMessage.of(score, timestamp, score.isNewSubmission()), precondition);
+        } catch (PlatformException failure) {
+            if (!score.isNewSubmission() || !failure.isOutOfAttempts()) {
+                throw failure;
+            }
+            client.post(platform, SCORES, url, ScoreMessage.of(score, timestamp, false), precondition);
+        }
+    }
+
     /// Obtaining a token takes time, in which the score may change or another server may take it over.
     private void requireCurrent(QueuedScore score) {
         if (!queue.isCurrent(score)) {
@@ -200,6 +205,9 @@ final class ScorePublisher {
 
     /// Records a failure for the scores that would meet it too, without sending them.
     private void failDue(CourseLink link, PlatformException failure, Predicate<QueuedScore> affected) {
+        if (failure.retryAfter().isPositive()) {
+            platforms.setRetryAfter(link.course().platformId(), clock.instant().plus(failure.retryAfter()));
+        }
         transactions.executeWithoutResult(_ -> {
             if (links.lock(link.id())) {
                 queue.findDue(link, Integer.MAX_VALUE).stream().filter(affected).forEach(score -> fail(score, failure));
@@ -209,7 +217,7 @@ final class ScorePublisher {
 
     private boolean fail(QueuedScore score, PlatformException failure) {
         return switch (failure.kind()) {
-            case UNAVAILABLE, TEMPORARY -> queue.postpone(score, failure.getMessage());
+            case UNAVAILABLE, TEMPORARY -> queue.postpone(score, failure.getMessage(), failure.retryAfter());
             case NOT_FOUND, PERMANENT -> queue.markFailed(score, failure.getMessage());
         };
     }
@@ -221,17 +229,5 @@ final class ScorePublisher {
                 .map(last -> last.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1))
                 .filter(now::isBefore)
                 .orElse(now);
-    }
-
-    private static Map<String, Object> content(QueuedScore score, Instant timestamp) {
-        boolean graded = score.points().isPresent();
-        var content = new LinkedHashMap<String, Object>();
-        content.put("userId", score.subject());
-        score.points().ifPresent(points -> content.put("scoreGiven", points));
-        content.put("scoreMaximum", score.possible());
-        content.put("timestamp", TIMESTAMP.format(timestamp));
-        content.put("activityProgress", graded ? "Completed" : "Initialized");
-        content.put("gradingProgress", graded ? "FullyGraded" : "NotReady");
-        return content;
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.lti;
 
+import org.jspecify.annotations.Nullable;
 import io.faultline.account.PersonId;
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.assignments.AssignmentId;
@@ -63,20 +64,31 @@ final class ScoreQueue {
     void insert(CourseLink link, String subject, ReleasedGrades.Grade grade) {
         sql.sql("""
                 insert into lti_score (link_id, assignment_id, learner_id, subject, points, possible, state,
-                    next_attempt_at)
-                values (?, ?, ?, ?, ?, ?, 'PENDING', ?)""")
+                    next_attempt_at, submitted_at)
+                values (?, ?, ?, ?, ?, ?, 'PENDING', ?, ?)""")
                 .params(link.id(), grade.assignment().value(), grade.learner().value(), subject)
                 .params(grade.points().orElseThrow(), grade.possible(), now())
+                .param(toColumn(grade.submittedAt()))
                 .update();
     }
 
     void replace(QueuedScore score, ReleasedGrades.Grade grade) {
-        sql.sql(REQUEUE + ", learner_id = :learner, points = :points, possible = :possible where id = :id")
+        sql.sql(REQUEUE + ", learner_id = :learner, points = :points, possible = :possible,"
+                        + " submitted_at = :submitted where id = :id")
+                .param("submitted", toColumn(grade.submittedAt()))
                 .param("now", now())
                 .param("learner", grade.learner().value())
                 .param("points", grade.points().orElse(null))
                 .param("possible", grade.possible())
                 .param("id", score.id())
+                .update();
+    }
+
+    /// Stores the submission time without sending the score again.
+    void setSubmittedAt(QueuedScore score, Optional<Instant> time) {
+        sql.sql("update lti_score set submitted_at = ? where id = ?")
+                .param(toColumn(time))
+                .param(score.id())
                 .update();
     }
 
@@ -88,9 +100,10 @@ final class ScoreQueue {
         return rows > 0;
     }
 
-    /// Queues the scores of an assignment again, including those that were sent.
+    /// Queues the scores of an assignment for another column, including those that were sent.
     void resend(CourseLink link, AssignmentId assignment) {
-        sql.sql(REQUEUE + "where link_id = :link and assignment_id = :assignment and state <> 'WITHHELD'")
+        sql.sql(REQUEUE + ", reported_submitted_at = null"
+                        + " where link_id = :link and assignment_id = :assignment and state <> 'WITHHELD'")
                 .param("now", now())
                 .param("link", link.id())
                 .param("assignment", assignment.value())
@@ -150,20 +163,25 @@ final class ScoreQueue {
         return finish(score, ScoreState.FAILED, score.failures() + 1, reason, Duration.ZERO);
     }
 
-    /// Schedules another attempt, after a delay that doubles with each failure.
-    boolean postpone(QueuedScore score, String reason) {
+    /// Schedules another attempt, after a delay that doubles with each failure and is at least `minimum`.
+    boolean postpone(QueuedScore score, String reason, Duration minimum) {
         int failures = score.failures() + 1;
         Duration doubled = FIRST_DELAY.multipliedBy(1L << Math.min(score.failures(), 20));
         ScoreState state = failures < MAX_FAILURES ? ScoreState.PENDING : ScoreState.FAILED;
-        return finish(score, state, failures, reason, doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY);
+        Duration delay = doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY;
+        return finish(score, state, failures, reason, delay.compareTo(minimum) < 0 ? minimum : delay);
     }
 
     private boolean finish(QueuedScore score, ScoreState state, int failures, String reason, Duration delay) {
+        Optional<Instant> reported =
+                state == ScoreState.SENT && score.isNewSubmission() ? score.submittedAt() : score.reportedSubmittedAt();
         int rows = sql.sql("""
                 update lti_score set state = ?, failures = ?, reason = ?, next_attempt_at = ?, claimed_until = null,
-                    version = version + 1
+                    version = version + 1, reported_submitted_at = ?
                 where id = ? and version = ?""")
-                .params(state.name(), failures, reason, now().plus(delay), score.id(), score.version())
+                .params(state.name(), failures, reason, now().plus(delay))
+                .param(toColumn(reported))
+                .params(score.id(), score.version())
                 .update();
         return rows > 0;
     }
@@ -185,7 +203,16 @@ final class ScoreQueue {
                 row.getInt("failures"),
                 row.getString("reason"),
                 row.getObject("next_attempt_at", OffsetDateTime.class).toInstant(),
-                Optional.ofNullable(row.getObject("last_attempt_at", OffsetDateTime.class))
-                        .map(OffsetDateTime::toInstant));
+                readTime(row, "last_attempt_at"),
+                readTime(row, "submitted_at"),
+                readTime(row, "reported_submitted_at"));
+    }
+
+    private static Optional<Instant> readTime(ResultSet row, String column) throws SQLException {
+        return Optional.ofNullable(row.getObject(column, OffsetDateTime.class)).map(OffsetDateTime::toInstant);
+    }
+
+    private static @Nullable OffsetDateTime toColumn(Optional<Instant> time) {
+        return time.map(instant -> instant.atOffset(ZoneOffset.UTC)).orElse(null);
     }
 }

@@ -44,7 +44,9 @@ final class ScoreReconciler {
 
     void reconcile(Platform platform, CourseLink link) {
         // Read before the grades, so that a change in between leads to another comparison.
-        String revision = grades.revision(link.classId());
+        String revision = links.sendsZeros(link.id())
+                ? grades.revisionWithDeadlines(link.classId())
+                : grades.revision(link.classId());
         if (links.findGradeRevision(link.id()).filter(revision::equals).isPresent()) {
             return;
         }
@@ -62,7 +64,9 @@ final class ScoreReconciler {
                 .forEach((subject, learner) -> subjects.computeIfAbsent(learner, _ -> new ArrayList<>())
                         .add(subject));
         var released = new LinkedHashMap<Key, ReleasedGrades.Grade>();
-        for (ReleasedGrades.Grade grade : grades.findByClass(link.classId())) {
+        boolean sendsZeros = links.sendsZeros(link.id());
+        for (ReleasedGrades.Grade found : grades.findByClass(link.classId())) {
+            ReleasedGrades.Grade grade = sendsZeros ? found.withZeroIfMissing() : found;
             if (grade.possible() > 0) {
                 subjects.getOrDefault(grade.learner(), List.of())
                         .forEach(subject -> released.put(new Key(grade.assignment(), subject), grade));
@@ -84,6 +88,13 @@ final class ScoreReconciler {
                 }
             } else if (score.state() == ScoreState.WITHHELD || differs(score, grade)) {
                 queue.replace(score, grade);
+            } else if (!score.submittedAt().equals(grade.submittedAt())) {
+                // Sending a grade again without need would overwrite a change that was made in the platform.
+                if (grade.submittedAt().filter(score::isUnreported).isPresent()) {
+                    queue.replace(score, grade);
+                } else {
+                    queue.setSubmittedAt(score, grade.submittedAt());
+                }
             }
         }
         released.forEach((key, grade) -> {

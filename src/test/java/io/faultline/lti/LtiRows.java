@@ -20,7 +20,7 @@ public final class LtiRows {
             return;
         }
         String url = "https://moodle.example";
-        platforms.insert(new PlatformSettings("Moodle", url, "client", List.of("1"), url, url, url, List.of()));
+        platforms.insert(new PlatformSettings("Moodle", url, "client", List.of("1"), url, url, url, List.of(), ""));
         long platformId = platforms.findAll().getFirst().id();
         platforms.setEnabled(platformId, false);
         room.get(ToolKeys.class).signingKey();
@@ -35,7 +35,7 @@ public final class LtiRows {
         PersonId learner =
                 room.roll.of(assignment.classId()).getFirst().person().id();
         room.get(ScoreQueue.class)
-                .insert(link, "3", new ReleasedGrades.Grade(assignment.id(), learner, Optional.of(BigDecimal.ONE), 10));
+                .insert(link, "3", new ReleasedGrades.Grade(assignment.id(), learner, Optional.of(BigDecimal.ONE), 10, Optional.empty(), false));
         room.accounts
                 .database
                 .sql()

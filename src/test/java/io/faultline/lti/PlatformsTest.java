@@ -91,6 +91,6 @@ class PlatformsTest {
     }
 
     private static PlatformSettings settings(String tokenUrl) {
-        return new PlatformSettings("Moodle", URL, "client", List.of("1"), URL, tokenUrl, URL, List.of());
+        return new PlatformSettings("Moodle", URL, "client", List.of("1"), URL, tokenUrl, URL, List.of(), "");
     }
 }

@@ -10,37 +10,17 @@ import io.faultline.account.ExternalIdentity;
 import io.faultline.account.Person;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.access.Audit;
-import io.faultline.course.assignments.Assignment;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
-import io.faultline.course.classes.ClassId;
 import io.faultline.course.grades.CheckResult;
-import io.faultline.course.marks.GradeOverride;
-import io.faultline.course.marks.MarkResult;
-import io.faultline.course.marks.OverrideGiven;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.TestLtiPlatform;
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ScorePublisherTest {
-
-    private final LtiFixture lti = new LtiFixture().linked();
-    private final CourseRoom room = lti.room;
-    private final ClassId classId = lti.courseClass.id();
-    private final Assignment assignment = room.assign(room.plan());
-    private final Person ada = lti.launch("3");
-    private final Person bo = lti.launch("4");
-
-    @AfterEach
-    void stop() {
-        lti.close();
-    }
+class ScorePublisherTest extends ScoreTestBase {
 
     @Test
     void releasedGradesAndTheirChangesAreSentOnce() {
@@ -219,47 +199,5 @@ class ScorePublisherTest {
         });
         publish();
         assertThat(received()).containsExactly("3: 6");
-    }
-
-    private void releaseBoth() {
-        award(ada, "1");
-        award(bo, "2");
-        room.gradebook.release(assignment.id());
-    }
-
-    private void award(Person learner, String points) {
-        long version = room.awardTable
-                .of(assignment.id(), learner.id())
-                .map(GradeOverride::version)
-                .orElse(0L);
-        assertThat(room.awards.give(
-                        assignment.id(),
-                        learner.id(),
-                        OverrideGiven.total(new BigDecimal(points), "Oral exam", version)))
-                .isInstanceOf(MarkResult.Done.class);
-    }
-
-    private void publishAfter(int seconds) {
-        room.accounts.clock.pass(Duration.ofSeconds(seconds));
-        publish();
-    }
-
-    private void publish() {
-        room.accounts.actAsNobody();
-        room.get(ScorePublisher.class).publish();
-        room.atTheDesk();
-    }
-
-    private PlatformStatus status() {
-        return lti.courses.status(classId).orElseThrow();
-    }
-
-    private List<String> received() {
-        return lti.services.scores().stream()
-                .map(score -> score.userId() + ": "
-                        + score.points()
-                                .map(points -> points.stripTrailingZeros().toPlainString())
-                                .orElse("cleared"))
-                .toList();
     }
 }

@@ -38,13 +38,15 @@ public final class TestLtiServices {
     private static final String AGS = "https://purl.imsglobal.org/spec/lti-ags/";
     private static final String NRPS = "https://purl.imsglobal.org/spec/lti-nrps/";
     private static final String JSON = "application/json";
+    private static final String NO_ATTEMPTS_LEFT = """
+            {"errors":{"message":"The maximum number of allowed attempts has been reached for this submission"}}""";
     private static final Pattern SCORES_PATH = Pattern.compile("/lineitems/(\\d+)/lineitem/scores");
 
     /// A member of the course, whose status is `Active`, `Inactive` or `Deleted`.
     public record User(String id, String name, String role, String status) {}
 
     /// A score that was accepted. The points are empty if it cleared the grade.
-    public record Score(String userId, String column, Optional<BigDecimal> points, int maximum, Instant timestamp) {}
+    public record Score(String userId, String column, Optional<BigDecimal> points, int maximum, Instant timestamp, JsonNode json) {}
 
     private record Column(String id, String label, String resourceId) {}
 
@@ -60,6 +62,8 @@ public final class TestLtiServices {
     private Interceptor interceptor = _ -> false;
     private int pageSize = 2;
     private int lastId;
+    private int allowedAttempts = Integer.MAX_VALUE;
+    private String tokenAudience;
 
     /// Sees each request to a service first.
     public interface Interceptor {
@@ -70,6 +74,7 @@ public final class TestLtiServices {
 
     TestLtiServices(String url, InstantSource clock, Supplier<String> toolKeySet) {
         this.url = url;
+        this.tokenAudience = url + "/token";
         this.clock = clock;
         this.toolKeySet = toolKeySet;
     }
@@ -115,6 +120,28 @@ public final class TestLtiServices {
                 gradeTimes.put(id + "/" + userId, clock.instant());
             }
         });
+    }
+
+    public synchronized void setTokenAudience(String tokenAudience) {
+        this.tokenAudience = tokenAudience;
+    }
+
+    /// Limits each user's submissions, as an assignment in Canvas can.
+    public synchronized void setAllowedAttempts(int allowedAttempts) {
+        this.allowedAttempts = allowedAttempts;
+    }
+
+    /// Returns the submission times that Canvas would have recorded for a user.
+    public synchronized List<Instant> submissions(String userId) {
+        return scores.stream()
+                .filter(score -> score.userId().equals(userId) && isNewSubmission(score.json()))
+                .map(score -> Instant.parse(
+                        score.json().at("/submission/submittedAt").asString(score.timestamp().toString())))
+                .toList();
+    }
+
+    private static boolean isNewSubmission(JsonNode score) {
+        return score.path("https://canvas.instructure.com/lti/submission").path("new_submission").asBoolean(true);
     }
 
     public synchronized void revokeTokens() {
@@ -192,6 +219,7 @@ public final class TestLtiServices {
             throws IOException {
         String path = exchange.getRequestURI().getPath();
         requests.add(path);
+        assertThat(exchange.getRequestHeaders().getFirst("User-Agent")).startsWith("Faultline/");
         if (interceptor.intercept(exchange)) {
             return;
         }
@@ -212,15 +240,8 @@ public final class TestLtiServices {
         } else if (scoresPath.matches() && query.containsKey("type_id") && hasScope(exchange, AGS + "scope/score")) {
             boolean typed = "application/vnd.ims.lis.v1.score+json"
                     .equals(exchange.getRequestHeaders().getFirst("Content-Type"));
-            respond(
-                    exchange,
-                    typed
-                            ? store(
-                                    Integer.parseInt(scoresPath.group(1)),
-                                    JsonMapper.shared().readTree(body))
-                            : 400,
-                    JSON,
-                    "");
+            int status = typed ? store(Integer.parseInt(scoresPath.group(1)), JsonMapper.shared().readTree(body)) : 400;
+            respond(exchange, status, JSON, status == 422 ? NO_ATTEMPTS_LEFT : "");
         } else {
             respond(exchange, 401, JSON, "");
         }
@@ -230,7 +251,7 @@ public final class TestLtiServices {
         assertThat(form)
                 .containsEntry("grant_type", "client_credentials")
                 .containsEntry("client_assertion_type", "urn:ietf:params:oauth:client-assertion-type:jwt-bearer");
-        assertThat(verify(form.getOrDefault("client_assertion", ""), url + "/token")
+        assertThat(verify(form.getOrDefault("client_assertion", ""), tokenAudience)
                         .getSubject())
                 .isEqualTo(TestLtiPlatform.CLIENT_ID);
         String token = "token-" + ++lastId;
@@ -287,13 +308,16 @@ public final class TestLtiServices {
                 >= timestamp.getEpochSecond()) {
             return 409;
         }
+        if (isNewSubmission(score) && submissions(userId).size() >= allowedAttempts) {
+            return 422;
+        }
         gradeTimes.put(columnId + "/" + userId, timestamp);
         Optional<BigDecimal> points = score.has("scoreGiven")
                         && score.path("gradingProgress").asString().equals("FullyGraded")
                 ? Optional.of(score.path("scoreGiven").decimalValue())
                 : Optional.empty();
         scores.add(new Score(
-                userId, column.label(), points, score.path("scoreMaximum").asInt(), timestamp));
+                userId, column.label(), points, score.path("scoreMaximum").asInt(), timestamp, score));
         return 200;
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.ui.lti;
 
+import io.faultline.lti.CanvasConfiguration;
 import static org.springframework.web.bind.annotation.RequestMethod.GET;
 import static org.springframework.web.bind.annotation.RequestMethod.POST;
 
@@ -21,7 +22,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/// The URLs that are entered in a platform: login, launch and public key set.
+/// The URLs that are entered in a platform: login, launch, public key set and Canvas's configuration.
 @Controller
 class LaunchController {
 
@@ -43,6 +44,17 @@ class LaunchController {
     void keySet(HttpServletResponse response) throws IOException {
         response.setContentType(MediaType.APPLICATION_JSON_VALUE);
         response.getOutputStream().write(keys.publicKeySet().getBytes(StandardCharsets.UTF_8));
+    }
+
+    @GetMapping(LtiRequests.CANVAS_CONFIGURATION)
+    void canvasConfiguration(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        var configuration = new CanvasConfiguration(
+                LtiRequests.url(request, LtiRequests.LOGIN),
+                LtiRequests.url(request, LtiRequests.LAUNCH),
+                LtiRequests.url(request, LtiRequests.SELECT),
+                LtiRequests.url(request, LtiRequests.KEY_SET));
+        response.setContentType(MediaType.APPLICATION_JSON_VALUE);
+        response.getOutputStream().write(configuration.toJson().getBytes(StandardCharsets.UTF_8));
     }
 
     /// A login in a frame moves to a new window before it goes to the platform, so all its cookies are

@@ -21,6 +21,7 @@ final class LtiRequests {
     static final String LAUNCH = "/lti/launch";
     static final String SELECT = "/lti/select";
     static final String KEY_SET = "/lti/jwks";
+    static final String CANVAS_CONFIGURATION = "/lti/canvas.json";
     static final String CONTINUE = "/lti/continue";
     static final String CREATE_CLASS = "/lti/create-class";
     static final String LINK_CLASS = "/lti/link-class";

@@ -25,7 +25,7 @@ final class PlatformDialog extends Dialog {
         setHeaderTitle(existing.isPresent() ? "Edit platform" : "Register platform");
         setCloseOnOutsideClick(false);
         form.addClassName("platform-form");
-        PlatformSettings settings = existing.orElse(new PlatformSettings("", "", "", List.of(), "", "", "", List.of()));
+        PlatformSettings settings = existing.orElse(new PlatformSettings("", "", "", List.of(), "", "", "", List.of(), ""));
         addField(Field.NAME, "Name", settings.name(), "Shown to instructors.");
         addField(Field.ISSUER, "Issuer", settings.issuer(), "In Moodle: Platform ID");
         addField(Field.CLIENT_ID, "Client ID", settings.clientId(), "");
@@ -46,6 +46,11 @@ final class PlatformDialog extends Dialog {
                 "Other sites (optional)",
                 String.join(", ", settings.otherOrigins()),
                 "Needed if rosters or grades are on another host than the URLs above.");
+        addField(
+                Field.TOKEN_AUDIENCE,
+                "Token audience (optional)",
+                settings.tokenAudience(),
+                "Needed if the platform names one, as Brightspace does. The default is the token URL.");
         add(form);
         var cancel = new NativeButton("Cancel", _ -> close());
         cancel.addClassName("btn");
@@ -81,7 +86,8 @@ final class PlatformDialog extends Dialog {
                 field(Field.AUTHORIZATION_URL).getValue(),
                 field(Field.TOKEN_URL).getValue(),
                 field(Field.KEY_SET_URL).getValue(),
-                PlatformSettings.split(field(Field.OTHER_ORIGINS).getValue()));
+                PlatformSettings.split(field(Field.OTHER_ORIGINS).getValue()),
+                field(Field.TOKEN_AUDIENCE).getValue());
     }
 
     private void showErrors(Map<Field, String> errors) {

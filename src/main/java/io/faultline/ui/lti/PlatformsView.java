@@ -62,8 +62,8 @@ public class PlatformsView extends Div implements BeforeEnterObserver {
                     "Register platform…",
                     () -> new PlatformDialog(Optional.empty(), platforms::register, this::refresh).open());
             add(
-                    new Paragraph("Connect Moodle or another LTI 1.3 platform. A registered platform can sign in its"
-                            + " users, and its instructors can create classes here."),
+                    new Paragraph("Connect Moodle, Canvas or another LTI 1.3 platform. A registered platform can sign"
+                            + " in its users, and its instructors can create classes here."),
                     toolUrls(),
                     new Section(new H2("Registered platforms"), registered, register.primary()));
             refresh();
@@ -86,6 +86,7 @@ public class PlatformsView extends Div implements BeforeEnterObserver {
         addUrl(list, "Initiate login URL", origin + LtiRequests.LOGIN);
         addUrl(list, "Public keyset URL", origin + LtiRequests.KEY_SET);
         addUrl(list, "Content selection URL", origin + LtiRequests.SELECT);
+        addUrl(list, "JSON URL for Canvas", origin + LtiRequests.CANVAS_CONFIGURATION);
         section.add(list);
         return section;
     }

@@ -1,5 +1,7 @@
 package io.faultline.ui.lti;
 
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
 import static io.faultline.testing.TestLtiPlatform.PLAIN_LAUNCH;
 import static io.faultline.testing.TestLtiPlatform.SELECT_CONTENT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +81,17 @@ class LtiRoutesTest {
     }
 
     @Test
+    void canvasReadsItsConfigurationWithoutSigningIn() throws Exception {
+        JsonNode json = JsonMapper.shared().readTree(get(tool + "/lti/canvas.json").body());
+        assertThat(json.path("oidc_initiation_url").asString()).isEqualTo(tool + "/lti/login");
+        assertThat(json.path("target_link_uri").asString()).isEqualTo(tool + "/lti/launch");
+        assertThat(get(json.path("public_jwk_url").asString()).body()).contains("RS256");
+        assertThat(json.at("/extensions/0/settings/placements/0/target_link_uri").asString())
+                .isEqualTo(tool + "/lti/select");
+        assertThat(cookies).isEmpty();
+    }
+
+    @Test
     void aCourseIsLinkedAndFilledFromAFrameAndALearnerArrivesInANewWindow() throws Exception {
         framed = true;
         HttpResponse<String> picker = launch("2", SELECT_CONTENT);
@@ -116,7 +129,7 @@ class LtiRoutesTest {
         launch("3", "Homework");
         assertThat(cookies)
                 .containsEntry("JSESSIONID", session)
-                .containsOnlyKeys("JSESSIONID", "faultline-way", "faultline-sign-in");
+                .containsOnlyKeys("JSESSIONID", "faultline-way", "faultline-sign-in", "faultline-browser");
     }
 
     @Test

@@ -78,6 +78,7 @@ class PlatformViewsTest extends SpringBrowserlessTest {
                 "https://faultline.example", InstantSource.system(), beans.getBean(ToolKeys.class)::publicKeySet)) {
             platform.addUser("2", "Ines", TestLtiPlatform.INSTRUCTOR);
             platform.addUser("3", "Ada", TestLtiPlatform.LEARNER);
+            platform.services().setTokenAudience("https://api.example/token");
             register(platform.settings());
             Courses courses = beans.getBean(Courses.class);
             CourseClass created = ((ClassResult.Created)
@@ -104,6 +105,13 @@ class PlatformViewsTest extends SpringBrowserlessTest {
                     .extracting(NativeTableCell::getText)
                     .contains("Homework", "Sent");
 
+            click("Send zeros…");
+            click("Send zeros");
+            assertThat(paragraphs()).anyMatch(text -> text.startsWith("Missing work is sent as 0 points"));
+            click("Stop sending zeros…");
+            click("Clear zeros");
+            assertThat(paragraphs()).anyMatch(text -> text.contains("in Faultline but is not sent"));
+
             click("Unlink…");
             click("Unlink");
             assertThat(paragraphs()).anyMatch(text -> text.startsWith("This class is not linked"));
@@ -122,6 +130,11 @@ class PlatformViewsTest extends SpringBrowserlessTest {
         click("Register");
         assertThat(find(TextField.class).all()).filteredOn(TextField::isInvalid).containsExactly(field("Token URL"));
         field("Token URL").setValue(settings.tokenUrl());
+        TextField audience = field("Token audience (optional)");
+        audience.setValue("two words");
+        click("Register");
+        assertThat(find(TextField.class).all()).filteredOn(TextField::isInvalid).containsExactly(audience);
+        audience.setValue("https://api.example/token");
         click("Register");
         assertThat(paragraphs()).contains(settings.issuer() + " · Client ID faultline-client · 0 linked classes");
     }

@@ -1,0 +1,40 @@
+package io.faultline.lti;
+
+import java.time.format.DateTimeFormatter;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.time.ZoneOffset;
+
+/// Builds the body of a score request.
+final class ScoreMessage {
+
+    /// Canvas counts each score as one of the learner's attempts unless this extension says otherwise.
+    private static final String CANVAS_SUBMISSION = "https://canvas.instructure.com/lti/submission";
+
+    private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+
+    private ScoreMessage() {}
+
+    static Map<String, Object> of(QueuedScore score, Instant timestamp, boolean newSubmission) {
+        boolean graded = score.points().isPresent();
+        var content = new LinkedHashMap<String, Object>();
+        content.put("userId", score.subject());
+        score.points().ifPresent(points -> content.put("scoreGiven", points));
+        content.put("scoreMaximum", score.possible());
+        content.put("timestamp", TIMESTAMP.format(timestamp));
+        content.put("activityProgress", graded ? "Completed" : "Initialized");
+        content.put("gradingProgress", graded ? "FullyGraded" : "NotReady");
+        var canvas = new LinkedHashMap<String, Object>();
+        canvas.put("new_submission", newSubmission);
+        score.submittedAt().map(TIMESTAMP::format).ifPresent(time -> {
+            content.put("submission", Map.of("submittedAt", time));
+            canvas.put("submitted_at", time);
+        });
+        content.put(CANVAS_SUBMISSION, canvas);
+        return content;
+    }
+}
