@@ -28,7 +28,7 @@ final class GradeRows {
                 .filter(member -> member.isIn()
                         || byLearner.containsKey(member.person().id())
                         || awards.containsKey(member.person().id()))
-                .sorted(LearnerOrder.SURNAME.comparing(member -> member.person().name()))
+                .sorted(LearnerOrder.SURNAME.comparing(Member::sortName))
                 .map(member -> row(
                         assignment,
                         member,

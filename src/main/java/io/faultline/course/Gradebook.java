@@ -87,7 +87,7 @@ public class Gradebook {
     @ForInstructors
     public GradeMatrix matrix(ClassId id) {
         var matrix = matrices.load(teaching.own(id, VIEW), matrices.columns(id));
-        return new GradeMatrix(matrix.columns(), LearnerOrder.SURNAME.sort(matrix.rows(), GradeMatrix.Row::name));
+        return new GradeMatrix(matrix.columns(), LearnerOrder.SURNAME.sort(matrix.rows(), GradeMatrix.Row::sortName));
     }
 
     /// A line for everybody in the class, in the order of their names; whoever has left is there as long as

@@ -125,7 +125,7 @@ final class RosterWork {
     private void know(EnrolmentTable.Place place, Identity identity, Optional<Instant> leftAt) {
         enrolments.updateIdentity(into.id(), place.person(), identity);
         places.put(place.person(), new EnrolmentTable.Place(place.person(), place.since(), identity, leftAt));
-        if (!identity.equals(place.identity())) {
+        if (!identity.words().equals(place.identity().words())) {
             note(AuditKind.LEARNER_CHANGED, place.person(), place.identity().words(), identity.words());
         }
     }

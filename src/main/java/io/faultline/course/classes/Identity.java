@@ -2,6 +2,7 @@ package io.faultline.course.classes;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
@@ -10,9 +11,19 @@ import java.util.stream.Stream;
 /// @param studentId Moodle's "ID number", Canvas's "SIS User ID"
 /// @param login     Moodle's "Username", Canvas's "SIS Login ID"
 /// @param canvasId  Canvas's own number of a person, its "ID"
-public record Identity(String studentId, String login, String email, String section, String canvasId) {
+/// @param surname   from an imported roster, if it cannot be derived from the name
+public record Identity(String studentId, String login, String email, String section, String canvasId, String surname) {
 
     public static final Identity NONE = new Identity("", "", "", "", "");
+
+    public Identity {
+        // The stored undo record of a merge may lack it.
+        surname = Objects.requireNonNullElse(surname, "");
+    }
+
+    public Identity(String studentId, String login, String email, String section, String canvasId) {
+        this(studentId, login, email, section, canvasId, "");
+    }
 
     /// The same, with all that a newer list knows; what that leaves empty stays.
     public Identity updatedBy(Identity newer) {
@@ -21,7 +32,8 @@ public record Identity(String studentId, String login, String email, String sect
                 newer.login.isEmpty() ? login : newer.login,
                 newer.email.isEmpty() ? email : newer.email,
                 newer.section.isEmpty() ? section : newer.section,
-                newer.canvasId.isEmpty() ? canvasId : newer.canvasId);
+                newer.canvasId.isEmpty() ? canvasId : newer.canvasId,
+                newer.surname.isEmpty() ? surname : newer.surname);
     }
 
     /// The same without what names somebody else.
@@ -31,7 +43,8 @@ public record Identity(String studentId, String login, String email, String sect
                 same(login, other.login) ? "" : login,
                 same(email, other.email) ? "" : email,
                 section,
-                same(canvasId, other.canvasId) ? "" : canvasId);
+                same(canvasId, other.canvasId) ? "" : canvasId,
+                surname);
     }
 
     /// Returns this identity with the values that were taken over from `source` set back to those of `before`.
@@ -41,7 +54,8 @@ public record Identity(String studentId, String login, String email, String sect
                 login.equals(source.login) ? before.login : login,
                 email.equals(source.email) ? before.email : email,
                 section.equals(source.section) ? before.section : section,
-                canvasId.equals(source.canvasId) ? before.canvasId : canvasId);
+                canvasId.equals(source.canvasId) ? before.canvasId : canvasId,
+                surname.equals(source.surname) ? before.surname : surname);
     }
 
     /// One of the ids is in both: they name the same person. A section names nobody.
@@ -74,7 +88,8 @@ public record Identity(String studentId, String login, String email, String sect
                         change("username", was.login, login),
                         change("email", was.email, email),
                         change("section", was.section, section),
-                        change("Canvas ID", was.canvasId, canvasId))
+                        change("Canvas ID", was.canvasId, canvasId),
+                        change("surname", was.surname, surname))
                 .filter(change -> !change.isEmpty())
                 .toList();
     }

@@ -17,4 +17,14 @@ public record Member(Person person, Instant since, Identity identity, Optional<I
     public boolean isIn() {
         return leftAt.isEmpty();
     }
+
+    /// Returns the name to sort by: with the imported surname first, as long as the name contains it.
+    public String sortName() {
+        String name = person.name();
+        String surname = identity.surname();
+        int start = name.lastIndexOf(surname);
+        return surname.isEmpty() || start < 0
+                ? name
+                : surname + ", " + name.substring(0, start) + name.substring(start + surname.length());
+    }
 }

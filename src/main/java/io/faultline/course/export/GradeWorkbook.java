@@ -60,7 +60,7 @@ final class GradeWorkbook {
             var grades = new GradeWorkbook(workbook.newWorksheet("Grades"), matrix);
             grades.writeHeader();
             int row = HEADING_ROW;
-            for (var learner : LearnerOrder.SURNAME.sort(matrix.rows(), GradeMatrix.Row::name)) {
+            for (var learner : LearnerOrder.SURNAME.sort(matrix.rows(), GradeMatrix.Row::sortName)) {
                 grades.writeLearner(++row, learner);
             }
             writeAbout(workbook.newWorksheet("About"), className, matrix, now);

@@ -55,6 +55,10 @@ public record GradeMatrix(List<Column> columns, List<Row> rows) {
         public String name() {
             return learner.person().name();
         }
+
+        public String sortName() {
+            return learner.sortName();
+        }
     }
 
     /// Returns the headings of the assignments whose grades are not released.

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /// An alphabetical order of names that is the same in every locale.
 public enum LearnerOrder {
-    /// By the surname, which is derived from the name because the roster stores a name as one text.
+    /// By the surname: the part before a comma, or else derived from the name.
     SURNAME,
     /// By the name as shown.
     NAME;
@@ -49,6 +49,11 @@ public enum LearnerOrder {
         return Comparator.comparing(
                 item -> keys.computeIfAbsent(nameOf.apply(item), this::keyed),
                 Comparator.comparing(Keyed::words, LearnerOrder::compare).thenComparing(Keyed::name));
+    }
+
+    /// Returns whether a name sorts under the given surname by itself.
+    public static boolean derivesSurname(String name, String surname) {
+        return surnameFirst(name).stream().findFirst().equals(surnameFirst(surname + ",").stream().findFirst());
     }
 
     /// Case and accents are folded, so that they only decide between otherwise equal names.

@@ -3,8 +3,10 @@ package io.faultline.course.roster;
 import io.faultline.account.NameCheck;
 import io.faultline.account.PersonName;
 import io.faultline.course.classes.Identity;
+import io.faultline.course.grades.LearnerOrder;
 import io.faultline.source.Problem;
 import io.faultline.source.Problems;
+import java.text.Normalizer;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -53,7 +55,7 @@ final class People {
         return switch (NameCheck.of(name)) {
             case NameCheck.Bad(var reason) -> refused(row, name, reason, "");
             case NameCheck.Good(var good) ->
-                identity(row).map(identity -> new RosterEntry(row.line(), good.shown(), identity));
+                identity(row, good.shown()).map(identity -> new RosterEntry(row.line(), good.shown(), identity));
         };
     }
 
@@ -84,7 +86,18 @@ final class People {
                 : NameOrder.of(listed);
     }
 
-    private Optional<Identity> identity(Row row) {
+    /// Returns the surname of the row if the name would be sorted under another one, and otherwise an empty text.
+    private String surname(Row row, String name) {
+        var whole = columns.cell(row, Column.NAME);
+        var listed = whole.isEmpty() ? columns.cell(row, Column.LISTED_NAME) : whole;
+        var surname = NameOrder.of(listed).equals(listed)
+                ? columns.cell(row, Column.LAST_NAME)
+                : listed.substring(0, listed.indexOf(',')).strip();
+        surname = Normalizer.normalize(surname, Normalizer.Form.NFC);
+        return name.contains(surname) && !LearnerOrder.derivesSurname(name, surname) ? surname : "";
+    }
+
+    private Optional<Identity> identity(Row row, String name) {
         var typed = known(row, Column.EMAIL);
         var address = ADDRESS.matcher(typed);
         if (!typed.isEmpty() && !address.matches()) {
@@ -107,7 +120,8 @@ final class People {
                 plain(known(row, Column.LOGIN)),
                 typed.isEmpty() ? "" : address.group(1),
                 known(row, Column.SECTION),
-                known(row, Column.CANVAS_ID));
+                known(row, Column.CANVAS_ID),
+                surname(row, name));
         return isTooLong(identity)
                 ? refused(
                         row,

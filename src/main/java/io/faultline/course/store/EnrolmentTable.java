@@ -30,7 +30,7 @@ public final class EnrolmentTable {
     /// First come first, those who have left as well.
     public List<Place> places(ClassId id) {
         return sql.sql("""
-                        select person_id, joined_at, student_id, login, email, section, canvas_id, left_at
+                        select person_id, joined_at, student_id, login, email, section, canvas_id, surname, left_at
                         from enrolment where class_id = :class and\s""" + LISTED + " order by joined_at, person_id")
                 .param("class", id.value())
                 .query(EnrolmentTable::place)
@@ -58,8 +58,9 @@ public final class EnrolmentTable {
 
     public void add(ClassId id, PersonId person, Identity identity, Instant now) {
         sql.sql("""
-                        insert into enrolment (class_id, person_id, joined_at, student_id, login, email, section, canvas_id)
-                        values (:class, :person, :now, :studentId, :login, :email, :section, :canvas)""")
+                        insert into enrolment (class_id, person_id, joined_at, student_id, login, email, section, canvas_id,
+                            surname)
+                        values (:class, :person, :now, :studentId, :login, :email, :section, :canvas, :surname)""")
                 .param("class", id.value())
                 .param("person", person.value())
                 .param("now", now.atOffset(ZoneOffset.UTC))
@@ -68,6 +69,7 @@ public final class EnrolmentTable {
                 .param("email", StoredText.of(identity.email()))
                 .param("section", StoredText.of(identity.section()))
                 .param("canvas", StoredText.of(identity.canvasId()))
+                .param("surname", StoredText.of(identity.surname()))
                 .update();
     }
 
@@ -87,7 +89,7 @@ public final class EnrolmentTable {
     public void updateIdentity(ClassId id, PersonId person, Identity identity) {
         sql.sql("""
                         update enrolment set student_id = :studentId, login = :login, email = :email,
-                        section = :section, canvas_id = :canvas
+                        section = :section, canvas_id = :canvas, surname = :surname
                         where class_id = :class and person_id = :person""")
                 .param("class", id.value())
                 .param("person", person.value())
@@ -96,6 +98,7 @@ public final class EnrolmentTable {
                 .param("email", StoredText.of(identity.email()))
                 .param("section", StoredText.of(identity.section()))
                 .param("canvas", StoredText.of(identity.canvasId()))
+                .param("surname", StoredText.of(identity.surname()))
                 .update();
     }
 
@@ -118,7 +121,8 @@ public final class EnrolmentTable {
                         row.getString("login"),
                         row.getString("email"),
                         row.getString("section"),
-                        row.getString("canvas_id")),
+                        row.getString("canvas_id"),
+                        row.getString("surname")),
                 Optional.ofNullable(row.getObject("left_at", OffsetDateTime.class))
                         .map(OffsetDateTime::toInstant));
     }

@@ -49,7 +49,7 @@ final class BookGrid extends Grid<BookLine> {
                         .withProperty("name", BookLine::name)
                         .withProperty("left", BookLine::left))
                 .setHeader("Learner")
-                .setComparator(LearnerOrder.SURNAME.comparing(BookLine::name))
+                .setComparator(LearnerOrder.SURNAME.comparing(BookLine::sortName))
                 .setWidth("200px")
                 .setFlexGrow(4)
                 .setFrozen(true)

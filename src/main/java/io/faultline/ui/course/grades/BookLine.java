@@ -18,6 +18,7 @@ import java.util.Optional;
 record BookLine(
         PersonId learner,
         String name,
+        String sortName,
         String ids,
         boolean left,
         State state,
@@ -56,6 +57,7 @@ record BookLine(
         return new BookLine(
                 row.learner().person().id(),
                 row.learner().person().name(),
+                row.learner().sortName(),
                 String.join(" ", identity.studentId(), identity.login(), identity.email(), identity.section()),
                 !row.learner().isIn(),
                 state(row),

@@ -36,7 +36,7 @@ final class GradeMatrixGrid extends Grid<GradeMatrix.Row> {
             ${item.href ? html`<a class="grade-cell ${item.status}" href="${item.href}">\
             <span class="num">${item.points}</span> <small>${item.note}</small></a>` : ''}""";
 
-    GradeMatrixGrid(CourseClass courseClass, List<GradeMatrix.Column> columns) {
+    GradeMatrixGrid(CourseClass courseClass, List<GradeMatrix.Column> columns, boolean hasSections) {
         addClassNames("desk-grid", "grade-matrix");
         addThemeVariants(GridVariant.NO_BORDER);
         getElement().setAttribute("aria-label", "Grades by learner and assignment");
@@ -60,6 +60,14 @@ final class GradeMatrixGrid extends Grid<GradeMatrix.Row> {
                 .setWidth("var(--grade-matrix-total-width)")
                 .setFlexGrow(0)
                 .setTextAlign(ColumnTextAlign.END);
+        if (hasSections) {
+            addColumn(row -> row.learner().identity().section())
+                    .setHeader("Section")
+                    .setSortable(true)
+                    .setWidth("110px")
+                    .setFlexGrow(0);
+        }
+        int firstAssignment = getColumns().size();
         for (int i = 0; i < columns.size(); i++) {
             addAssignment(courseClass, columns.get(i), i);
         }
@@ -67,7 +75,7 @@ final class GradeMatrixGrid extends Grid<GradeMatrix.Row> {
         details.getCell(getColumns().get(0)).setText("Name");
         details.getCell(getColumns().get(1)).setText("weighted average");
         for (int i = 0; i < columns.size(); i++) {
-            details.getCell(getColumns().get(i + 2)).setComponent(details(courseClass, columns.get(i)));
+            details.getCell(getColumns().get(firstAssignment + i)).setComponent(details(courseClass, columns.get(i)));
         }
     }
 

@@ -3,6 +3,7 @@ package io.faultline.ui.course.grades;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.account.PersonName;
@@ -14,6 +15,7 @@ import io.faultline.ui.course.Nothing;
 import io.faultline.ui.course.Segments;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The table of learners and assignments, with its search field, its name order and a note on the total.
 final class GradeMatrixPane extends Div {
@@ -23,6 +25,7 @@ final class GradeMatrixPane extends Div {
     private final GradeMatrixGrid grid;
     private final TextField search = new TextField();
     private final Segments<LearnerOrder> orders = new Segments<>("Sort by", this::sort);
+    private final Select<String> section = new Select<>();
     private final Span count = new Span();
     private final List<GradeMatrix.Row> bySurname;
     private List<GradeMatrix.Row> sorted;
@@ -30,7 +33,13 @@ final class GradeMatrixPane extends Div {
     GradeMatrixPane(CourseClass courseClass, GradeMatrix matrix) {
         bySurname = matrix.rows();
         sorted = bySurname;
-        grid = new GradeMatrixGrid(courseClass, matrix.columns());
+        var sections = bySurname.stream()
+                .map(row -> row.learner().identity().section())
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .sorted(String.CASE_INSENSITIVE_ORDER)
+                .toList();
+        grid = new GradeMatrixGrid(courseClass, matrix.columns(), !sections.isEmpty());
         if (matrix.rows().isEmpty()) {
             add(new Nothing("This class has no learners yet. Learners are listed here as soon as they join."));
             return;
@@ -41,6 +50,12 @@ final class GradeMatrixPane extends Div {
         search.setClearButtonVisible(true);
         search.setValueChangeMode(ValueChangeMode.LAZY);
         search.addValueChangeListener(_ -> filter());
+        section.setAriaLabel("Section");
+        section.setItems(Stream.concat(Stream.of(""), sections.stream()).toList());
+        section.setItemLabelGenerator(name -> name.isEmpty() ? "All sections" : name);
+        section.setValue("");
+        section.setVisible(!sections.isEmpty());
+        section.addValueChangeListener(_ -> filter());
         orders.with(LearnerOrder.SURNAME, "Surname").with(LearnerOrder.NAME, "Name as shown");
         orders.press(LearnerOrder.SURNAME);
         var label = new Span("Sort by");
@@ -48,7 +63,7 @@ final class GradeMatrixPane extends Div {
         var order = new Div(label, orders);
         count.addClassNames("dim", "s");
         count.getElement().setAttribute("role", "status");
-        var tools = new Div(search, order, count);
+        var tools = new Div(search, section, order, count);
         tools.addClassName("grade-matrix-tools");
         add(tools, grid, note(matrix));
         filter();
@@ -56,7 +71,7 @@ final class GradeMatrixPane extends Div {
 
     private void sort(LearnerOrder order) {
         orders.press(order);
-        sorted = order.sort(bySurname, GradeMatrix.Row::name);
+        sorted = order == LearnerOrder.SURNAME ? bySurname : order.sort(bySurname, GradeMatrix.Row::name);
         grid.sort(List.of());
         filter();
     }
@@ -66,9 +81,11 @@ final class GradeMatrixPane extends Div {
                 .map(PersonName::keyOf)
                 .filter(word -> !word.isEmpty())
                 .toList();
-        var shown = words.isEmpty()
-                ? sorted
-                : sorted.stream().filter(row -> matches(row, words)).toList();
+        var chosen = section.getOptionalValue().orElse("");
+        var shown = sorted.stream()
+                .filter(row -> chosen.isEmpty() || row.learner().identity().section().equals(chosen))
+                .filter(row -> words.isEmpty() || matches(row, words))
+                .toList();
         grid.setItems(shown);
         count.setText((shown.size() < sorted.size() ? shown.size() + " of " : "") + Count.learners(sorted.size()));
     }

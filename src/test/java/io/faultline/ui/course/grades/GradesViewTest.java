@@ -10,6 +10,7 @@ import com.vaadin.flow.component.grid.GridSortOrder;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.provider.SortDirection;
 import io.faultline.Application;
@@ -134,6 +135,29 @@ class GradesViewTest extends SpringBrowserlessTest {
                         .getLast()
                         .weight())
                 .isEqualByComparingTo("4");
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void importedSurnamesSortAndImportedSectionsFilter() {
+        go();
+        assertThat(find(Select.class).all()).isEmpty();
+        var rosters = beans.getBean(Rosters.class);
+        for (String list : List.of(
+                "Eva Braun Weiss\nLuz Cano Vega",
+                "Last Name;First Name;Section\nGarcía Núñez;José;B\nMüller;Jan;A\nCano Vega;Luz;B",
+                "Name;Section\nDíaz Ortiz, Ana;A")) {
+            rosters.apply(rosters.preview(courseClass.id(), list), RosterChoices.NONE);
+        }
+        go(exam.id());
+        go();
+        assertThat(String.join("; ", names()))
+                .isEqualTo("Zoë Adler; Luz Cano Vega; Ana Díaz Ortiz; José García Núñez; Jan Müller; Eva Braun Weiss;"
+                        + " Ann Zed");
+        find(Select.class).single().setValue("B");
+        assertThat(names()).containsExactly("Luz Cano Vega", "José García Núñez");
+        find(Select.class).single().setValue("");
+        assertThat(names()).hasSize(7);
     }
 
     @Test
