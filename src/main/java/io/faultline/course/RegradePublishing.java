@@ -5,6 +5,7 @@ import io.faultline.course.access.Audit.Note;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.grades.GradeSheet;
 import io.faultline.course.regrades.RegradeId;
 import io.faultline.course.regrades.RegradeJob.State;
 import io.faultline.course.regrades.RegradePolicy;
@@ -13,7 +14,6 @@ import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.RegradeTables;
 import io.faultline.course.store.RegradedResults;
 import io.faultline.workbench.model.AttemptId;
-import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,7 +64,7 @@ final class RegradePublishing {
             int changed = note(
                     own,
                     AuditKind.REGRADE_PUBLISHED,
-                    points(attempts),
+                    sheets(attempts),
                     reason,
                     "r" + job.lab().revision() + ", " + policy.words() + ", " + applied.size() + " attempts");
             return new RegradeResult.Done(tables.find(id).orElseThrow(), changed);
@@ -80,7 +80,7 @@ final class RegradePublishing {
             if (last.filter(job -> job.id().equals(id)).isEmpty()) {
                 return new RegradeResult.Refused("Only the most recently published regrade can be undone.");
             }
-            var before = points(grades.of(own.assignment()));
+            var before = sheets(grades.of(own.assignment()));
             results.undo(id);
             tables.to(id, State.UNDONE);
             assignments.pin(own.assignment().id(), last.get().before());
@@ -96,21 +96,21 @@ final class RegradePublishing {
 
     /// One entry for the whole, one for each grade that is another one now.
     private int note(
-            Teaching.Own own, AuditKind kind, Map<AttemptId, BigDecimal> before, String reason, String became) {
+            Teaching.Own own, AuditKind kind, Map<AttemptId, GradeSheet> before, String reason, String became) {
         var id = own.assignment().id();
         var notes = new ArrayList<Note>();
         notes.add(
                 new Note(kind, AuditSubject.of(id), "r" + own.assignment().lab().revision(), became, reason));
         for (var basis : grades.of(own.assignment())) {
             var attempt = basis.attempt();
-            var was = before.getOrDefault(attempt.id(), BigDecimal.ZERO);
-            var now = basis.grade().sheet().points();
-            if (was.compareTo(now) != 0) {
+            var now = basis.grade().sheet();
+            var was = before.getOrDefault(attempt.id(), now);
+            if (was.isWorthMoreThan(now) || now.isWorthMoreThan(was)) {
                 notes.add(new Note(
                         kind,
                         AuditSubject.of(id, attempt.learner(), attempt.id(), ""),
-                        Points.words(was, ""),
-                        Points.words(now, ""),
+                        words(was, now),
+                        words(now, was),
                         reason));
             }
         }
@@ -118,10 +118,15 @@ final class RegradePublishing {
         return notes.size() - 1;
     }
 
-    private static Map<AttemptId, BigDecimal> points(List<Grades.Basis> attempts) {
-        var points = new LinkedHashMap<AttemptId, BigDecimal>();
-        attempts.forEach(
-                basis -> points.put(basis.attempt().id(), basis.grade().sheet().points()));
-        return points;
+    private static Map<AttemptId, GradeSheet> sheets(List<Grades.Basis> attempts) {
+        var sheets = new LinkedHashMap<AttemptId, GradeSheet>();
+        attempts.forEach(basis -> sheets.put(basis.attempt().id(), basis.grade().sheet()));
+        return sheets;
+    }
+
+    /// Names the maximum if it differs from that of the other sheet.
+    private static String words(GradeSheet sheet, GradeSheet other) {
+        return Points.words(sheet.points(), "")
+                + (sheet.possible().compareTo(other.possible()) == 0 ? "" : " of " + sheet.possible());
     }
 }

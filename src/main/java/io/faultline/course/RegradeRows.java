@@ -28,13 +28,14 @@ final class RegradeRows {
         this.replayed = replayed;
     }
 
-    List<RegradeRow> of(List<Grades.Basis> attempts, List<Member> members) {
+    /// @param maximum the points of the assignment after the regrade
+    List<RegradeRow> of(List<Grades.Basis> attempts, List<Member> members, int maximum) {
         Map<PersonId, Member> people = members.stream()
                 .collect(Collectors.toMap(member -> member.person().id(), Function.identity()));
         return attempts.stream()
                 .flatMap(basis -> Optional.ofNullable(people.get(basis.attempt().learner()))
                         .filter(_ -> replayed.containsKey(basis.attempt().id()))
-                        .map(member -> row(basis, member))
+                        .map(member -> row(basis, member, maximum))
                         .stream())
                 .toList();
     }
@@ -48,7 +49,7 @@ final class RegradeRows {
         return results;
     }
 
-    private RegradeRow row(Grades.Basis basis, Member member) {
+    private RegradeRow row(Grades.Basis basis, Member member, int maximum) {
         var before = basis.grade().sheet();
         var candidate = candidate(basis);
         var now = candidate.map(result -> basis.with(result).grade().sheet());
@@ -57,7 +58,7 @@ final class RegradeRows {
                 basis.attempt(),
                 before,
                 now,
-                now.map(sheet -> sheet.points().subtract(before.points())).orElse(BigDecimal.ZERO),
+                now.map(sheet -> sheet.pointsOf(maximum).subtract(before.pointsOf(maximum))).orElse(BigDecimal.ZERO),
                 candidate.map(result -> flips(basis.automatic(), result)).orElse(List.of()),
                 replayed.get(basis.attempt().id()) instanceof Replayed.Diverged(var why)
                         ? Optional.of(why)

@@ -133,7 +133,8 @@ public class Regrades {
     public List<RegradeRow> rows(RegradeId id, RegradePolicy policy) {
         var job = own(id);
         var assignment = teaching.own(job.assignment(), MANAGE).assignment();
-        return new RegradeRows(policy, tables.replayed(id)).of(grades.of(assignment), roll.of(assignment.classId()));
+        return new RegradeRows(policy, tables.replayed(id))
+                .of(grades.of(assignment), roll.of(assignment.classId()), job.lab().possible());
     }
 
     /// Puts the new results in force. Attempts that are begun from now on are at the new revision.

@@ -184,7 +184,11 @@ class RegradesTest {
             assertThat(sheet.points()).isEqualByComparingTo("50");
             assertThat(sheet.possible()).isEqualByComparingTo("70");
         });
+        assertThat(row(job, bos, left).difference()).isEqualByComparingTo("25.71");
         regrades.publish(job.id(), left, "Nobody could know.");
+        assertThat(room.gradebook.history(bos))
+                .extracting(AuditEntry::was, AuditEntry::became)
+                .contains(tuple("60 points of 120", "50 points of 70"));
         // 50 of 70, on the scale of the 120 that the assignment is worth
         assertThat(room.gradebook.rows(assignment.id()).get(1).points())
                 .hasValueSatisfying(points -> assertThat(points).isEqualByComparingTo("85.71"));

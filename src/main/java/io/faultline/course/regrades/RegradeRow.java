@@ -10,7 +10,7 @@ import java.util.Optional;
 /// What a regrade would do to one attempt.
 ///
 /// @param now        the sheet as it would be; empty while it is pending
-/// @param difference of the points, now less before; zero while it is pending
+/// @param difference now less before, both scaled to the new maximum of the assignment; zero while it is pending
 /// @param flipped    checks of which the machine says something else
 /// @param diverged   why the attempt could not be done again, if it could not
 /// @param byHand     people have marked or overridden something in it, which stays

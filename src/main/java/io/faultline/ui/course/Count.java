@@ -20,4 +20,9 @@ public final class Count {
     public static String points(BigDecimal points) {
         return points.signum() == 0 ? "0" : points.stripTrailingZeros().toPlainString();
     }
+
+    /// `12.5 of 20`.
+    public static String pointsOf(BigDecimal points, int maximum) {
+        return points(points) + " of " + maximum;
+    }
 }

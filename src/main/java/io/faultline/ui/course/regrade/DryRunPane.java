@@ -36,7 +36,7 @@ final class DryRunPane extends Section {
     private final MultiSelectComboBox<Check> excluded = checks("Exclude from grading");
     private final Figures<RegradeFilter> figures = new Figures<>("Filter", this::toggle);
     private final Paragraph would = new Paragraph();
-    private final RegradeGrid grid = new RegradeGrid();
+    private final RegradeGrid grid;
     private List<RegradeLine> lines = List.of();
     private RegradeFilter filter = RegradeFilter.ALL;
 
@@ -44,6 +44,7 @@ final class DryRunPane extends Section {
         this.regrades = regrades;
         this.job = job;
         this.lab = lab;
+        grid = new RegradeGrid(job.lab().possible());
         addClassName("dry-run");
         for (var one : RegradeFilter.values()) {
             figures.with(one, one.words(), one == RegradeFilter.DIVERGED);
@@ -99,9 +100,14 @@ final class DryRunPane extends Section {
         var pass = PassMark.of(lab);
         lines = regrades.rows(job.id(), policy()).stream()
                 .map(row -> RegradeLine.of(
-                        row, id -> lab.map(of -> CheckNames.of(of, id)).orElse(id), pass))
+                        row, id -> lab.map(of -> CheckNames.of(of, id)).orElse(id), pass, job.lab().possible()))
                 .toList();
-        would.setText("With revision " + job.lab().revision() + ": " + RegradeWords.would(lines));
+        String scale = job.before().possible() == job.lab().possible()
+                ? ""
+                : " The maximum changes from " + job.before().possible() + " to " + job.lab().possible()
+                        + " points, so grades are compared and kept as percentages.";
+        would.setText("With revision " + job.lab().revision() + ": " + RegradeWords.would(lines) + scale);
+        figures.say(RegradeFilter.ALL, lines.size() == 1 ? "attempt" : RegradeFilter.ALL.words());
         show();
     }
 

@@ -9,6 +9,7 @@ import com.vaadin.flow.data.provider.ListDataProvider;
 import com.vaadin.flow.data.renderer.ComponentRenderer;
 import com.vaadin.flow.data.renderer.LitRenderer;
 import com.vaadin.flow.function.ValueProvider;
+import io.faultline.course.grades.GradeSheet;
 import io.faultline.ui.course.Count;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -19,7 +20,8 @@ final class RegradeGrid extends Grid<RegradeLine> {
 
     private static final String DIFFERENCE = "<span class=\"difference ${item.way}\">${item.words}</span>";
 
-    RegradeGrid() {
+    /// @param maximum the points of the assignment after the regrade
+    RegradeGrid(int maximum) {
         addClassNames("desk-grid", "regrade-grid");
         addThemeVariants(GridVariant.NO_BORDER);
         setSelectionMode(SelectionMode.NONE);
@@ -32,11 +34,11 @@ final class RegradeGrid extends Grid<RegradeLine> {
                 .setFrozen(true)
                 .setRowHeader(true);
         figure("Attempt", line -> String.valueOf(line.attempt()), Comparator.comparing(RegradeLine::attempt));
-        figure("Old", line -> Count.points(line.before()), Comparator.comparing(RegradeLine::before));
+        figure("Old", line -> score(line.before()), Comparator.comparing(line -> line.before().percent()));
         figure(
                 "New",
-                line -> line.now().map(Count::points).orElse("pending"),
-                Comparator.comparing(line -> line.now().orElse(BigDecimal.ONE.negate())));
+                line -> line.now().map(RegradeGrid::score).orElse("pending"),
+                Comparator.comparing(line -> line.now().map(GradeSheet::percent).orElse(BigDecimal.ONE.negate())));
         addColumn(LitRenderer.<RegradeLine>of(DIFFERENCE)
                         .withProperty("words", RegradeLine::shownDifference)
                         .withProperty("way", line -> switch (line.difference().signum()) {
@@ -50,6 +52,10 @@ final class RegradeGrid extends Grid<RegradeLine> {
                 .setWidth("112px")
                 .setFlexGrow(0)
                 .setPartNameGenerator(_ -> "num");
+        figure(
+                "Published grade",
+                line -> Count.pointsOf(line.published(), maximum),
+                Comparator.comparing(RegradeLine::published));
         addColumn(line -> flips(line.flips()))
                 .setHeader("Changed checks")
                 .setComparator(line -> line.flips().size())
@@ -74,7 +80,7 @@ final class RegradeGrid extends Grid<RegradeLine> {
                 .setHeader(header)
                 .setComparator(order::compare)
                 .setTextAlign(ColumnTextAlign.END)
-                .setWidth("92px")
+                .setAutoWidth(true)
                 .setFlexGrow(0)
                 .setPartNameGenerator(_ -> "num");
     }
@@ -86,6 +92,10 @@ final class RegradeGrid extends Grid<RegradeLine> {
                 return line.id();
             }
         });
+    }
+
+    private static String score(GradeSheet sheet) {
+        return Count.pointsOf(sheet.points(), sheet.possible().intValue());
     }
 
     private static String flips(List<String> flips) {

@@ -7,6 +7,7 @@ import io.faultline.ui.course.Count;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// What a regrade would do to one attempt, as its line says it.
 ///
@@ -14,12 +15,14 @@ import java.util.Optional;
 /// @param difference what would change if it were applied whatever the policy says
 /// @param flips      checks of which the machine says something else, in words
 /// @param becomes    what happens when it is published
+/// @param published  the grade after publishing, on the scale of the assignment
 record RegradeLine(
         long id,
         String learner,
         int attempt,
-        BigDecimal before,
-        Optional<BigDecimal> now,
+        GradeSheet before,
+        Optional<GradeSheet> now,
+        BigDecimal published,
         BigDecimal difference,
         List<String> flips,
         Optional<String> diverged,
@@ -46,13 +49,15 @@ record RegradeLine(
     }
 
     /// @param name what a check is called
-    static RegradeLine of(RegradeRow row, java.util.function.UnaryOperator<String> name, PassMark pass) {
+    /// @param maximum the points of the assignment after the regrade
+    static RegradeLine of(RegradeRow row, UnaryOperator<String> name, PassMark pass, int maximum) {
         return new RegradeLine(
                 row.attempt().id().value(),
                 row.learner().person().name(),
                 row.attempt().number(),
-                row.before().points(),
-                row.now().map(GradeSheet::points),
+                row.before(),
+                row.now(),
+                row.now().filter(_ -> row.applies()).orElse(row.before()).pointsOf(maximum),
                 row.difference(),
                 row.flipped().stream()
                         .map(flip -> name.apply(flip.check()) + ": " + Count.points(flip.before()) + " to "

@@ -43,6 +43,12 @@ class RegradeLineTest {
     }
 
     @Test
+    void thePublishedGradeIsTheAppliedOrKeptOneOnTheNewScale() {
+        assertThat(UP.published()).isEqualByComparingTo("52");
+        assertThat(KEPT.published()).isEqualByComparingTo("60");
+    }
+
+    @Test
     void thePassLineIsCrossedOnlyByWhatIsApplied() {
         assertThat(UP.crosses()).isTrue();
         assertThat(KEPT.crosses()).isFalse();
@@ -83,7 +89,7 @@ class RegradeLineTest {
                 diverged,
                 false,
                 applies);
-        return RegradeLine.of(row, check -> "Check " + check, PassMark.of(60));
+        return RegradeLine.of(row, check -> "Check " + check, PassMark.of(60), 80);
     }
 
     private static GradeSheet sheet(int points) {
