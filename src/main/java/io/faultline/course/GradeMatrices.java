@@ -7,6 +7,7 @@ import io.faultline.course.assignments.Dates;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
+import io.faultline.course.exams.ExamSchedule;
 import io.faultline.course.grades.AttemptGrade;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.GradeCell.Status;
@@ -76,17 +77,26 @@ final class GradeMatrices {
             var learner = member.person().id();
             var own = attempts.getOrDefault(learner, List.of());
             var row = GradeRows.row(assignment, member, own, Optional.ofNullable(overrides.get(learner)));
-            if (row.points().isPresent()) {
-                cells.add(new GradeCell(awaitsGrading(row, own) ? Status.TO_GRADE : Status.GRADED, row.points()));
-            } else {
-                var allowance = Optional.ofNullable(allowances.get(learner));
-                var dates = own.isEmpty()
-                        ? schedule.beforeStart(learner, allowance).dates()
-                        : schedule.of(own.getLast().attempt(), allowance).dates();
-                cells.add(GradeCell.of(withoutGrade(member, !own.isEmpty(), isPastDeadline(courseClass, dates, now))));
-            }
+            cells.add(cell(courseClass, row, own, schedule, Optional.ofNullable(allowances.get(learner)), now));
         }
         return cells;
+    }
+
+    /// Returns the cell of one learner, given their row and all their attempts.
+    static GradeCell cell(
+            CourseClass courseClass,
+            GradeRow row,
+            List<AttemptGrade> own,
+            ExamSchedule schedule,
+            Optional<Allowance> allowance,
+            Instant now) {
+        if (row.points().isPresent()) {
+            return new GradeCell(awaitsGrading(row, own) ? Status.TO_GRADE : Status.GRADED, row.points());
+        }
+        var dates = own.isEmpty()
+                ? schedule.beforeStart(row.learner().person().id(), allowance).dates()
+                : schedule.of(own.getLast().attempt(), allowance).dates();
+        return GradeCell.of(withoutGrade(row.learner(), !own.isEmpty(), isPastDeadline(courseClass, dates, now)));
     }
 
     /// An ungraded answer also matters in an attempt that does not count yet, if it can make that attempt the best.

@@ -24,7 +24,6 @@ import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.LearnerOrder;
 import io.faultline.course.grades.MyGrade;
 import io.faultline.course.grades.ReleaseResult;
-import io.faultline.course.marks.GradeOverride;
 import io.faultline.course.marks.MarkingQueue;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.AssignmentTables;
@@ -182,11 +181,8 @@ public class Gradebook {
         }
         var whole = details.of(assignment, basis);
         return assignment.isReleased()
-                ? new MyGrade.Seen(
-                        whole.grade(),
-                        true,
-                        awards.of(assignment.id(), own.attempt().learner()).map(GradeOverride::points))
-                : new MyGrade.Seen(whole.withoutPeople().grade(), false, Optional.empty());
+                ? new MyGrade.Seen(whole.grade(), true)
+                : new MyGrade.Seen(whole.withoutPeople().grade(), false);
     }
 
     /// What was done to the grade of an attempt, and why; the first comes first. Its learner reads it once

@@ -116,7 +116,7 @@ final class Grades {
         return basis(assignment, List.of(attempt)).getFirst();
     }
 
-    private List<Basis> basis(Assignment assignment, List<AssignedAttempt> all) {
+    List<Basis> basis(Assignment assignment, List<AssignedAttempt> all) {
         var stands = new LinkedHashMap<AttemptId, Standing>();
         var given = new LinkedHashMap<AttemptId, List<ManualMark>>();
         var overrides = new LinkedHashMap<AttemptId, List<GradeOverride>>();

@@ -38,7 +38,12 @@ public record PassMark(int percent, Set<String> apart) {
     }
 
     public boolean passes(GradeSheet sheet) {
-        return sheet.without(apart).percent().compareTo(BigDecimal.valueOf(percent)) >= 0;
+        return percentOf(sheet).compareTo(BigDecimal.valueOf(percent)) >= 0;
+    }
+
+    /// Returns the percentage that is compared with the pass mark.
+    public BigDecimal percentOf(GradeSheet sheet) {
+        return sheet.without(apart).percent();
     }
 
     /// What counts for the pass of a learner, on the scale of the assignment; empty where there is no grade yet.

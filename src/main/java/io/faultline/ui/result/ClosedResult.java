@@ -6,8 +6,12 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Header;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.course.grades.AttemptReport;
+import io.faultline.course.grades.GradeRow;
+import io.faultline.ui.course.grades.ReadLab;
+import io.faultline.ui.course.grades.SheetTable;
 import io.faultline.ui.verdict.PurposeLabel;
-import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.CheckStanding;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Standing;
@@ -18,18 +22,18 @@ import java.util.Optional;
 final class ClosedResult extends Div {
 
     ClosedResult(
-            AttemptId attempt,
-            String title,
-            Purpose purpose,
+            Attempt attempt,
             String why,
             List<Standing> stands,
-            List<CheckStanding> checks) {
+            List<CheckStanding> checks,
+            Optional<AssignedResult> assigned) {
+        Purpose purpose = attempt.purpose();
+        String title = assigned.map(one -> one.report().assignment().title()).orElse(attempt.title());
         addClassName("result");
         Div words = new Div(new H1(title), new Paragraph(PurposeLabel.of(purpose) + "."), new Paragraph(why));
         words.addClassName("words");
-        stands.forEach(standing -> standing.handedIn()
-                .ifPresent(receipt -> words.add(new Paragraph("Submitted, receipt " + receipt.code() + "."))));
-        Anchor bench = new Anchor("/bench/" + attempt, "View archived lab");
+        attempt.handedIn().ifPresent(receipt -> words.add(new Paragraph("Submitted, receipt " + receipt.code() + ".")));
+        Anchor bench = new Anchor("/bench/" + attempt.id(), "View archived lab");
         bench.addClassNames("btn", "primary");
         Anchor back = new Anchor("/", "Back to labs");
         back.addClassName("btn");
@@ -39,18 +43,26 @@ final class ClosedResult extends Div {
         Header head = new Header(words);
         head.addClassName("result-head");
         add(head);
-        stands.forEach(standing -> head.add(score(standing)));
-        if (!checks.isEmpty()) {
-            Div rows = new Div(new StepRows(
-                    "Checks",
-                    "",
-                    Optional.empty(),
-                    checks.stream().map(check -> Row.kept(check, purpose)).toList()));
-            rows.addClassName("result-rows");
-            Div body = new Div(rows);
-            body.addClassName("result-body");
-            add(body);
+        Div rows = new Div();
+        rows.addClassName("result-rows");
+        Optional<AttemptReport> report = assigned.map(AssignedResult::report);
+        Optional<GradeRow> grade = report.flatMap(AttemptReport::alone);
+        if (grade.isPresent()) {
+            head.add(new GradeFigure(assigned.orElseThrow(), grade.get()));
+            var lab = new ReadLab(attempt.id(), Optional.empty(), attempt.variant(), attempt.startsAt());
+            rows.add(new SheetTable(grade.get().counting().orElseThrow().sheet(), lab, _ -> List.of()));
+        } else {
+            stands.forEach(standing -> head.add(score(standing)));
+            report.flatMap(GradeFigure::assignmentGrade).ifPresent(rows::add);
+            var kept = checks.stream().map(check -> Row.kept(check, purpose)).toList();
+            if (!kept.isEmpty()) {
+                rows.add(new StepRows("Checks", "", Optional.empty(), kept));
+            }
         }
+        assigned.flatMap(one -> one.history(Optional.empty())).ifPresent(rows::add);
+        Div body = new Div(rows);
+        body.addClassName("result-body");
+        add(body);
     }
 
     private static Div score(Standing standing) {

@@ -1,6 +1,7 @@
 package io.faultline.ui.result;
 
-import io.faultline.grading.Score;
+import io.faultline.course.grades.Deduction;
+import io.faultline.course.grades.GradeSheet;
 import io.faultline.grading.Sheet;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
@@ -9,6 +10,7 @@ import io.faultline.lab.Step;
 import io.faultline.lab.Variant;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Receipt;
@@ -21,6 +23,7 @@ import java.util.Optional;
 /// @param lab as it is read in this attempt
 /// @param own whoever looks is the one who did it
 /// @param purpose what it is for, which says what its owner may be told yet
+/// @param assigned empty for practice
 record Result(
         AttemptId attempt,
         Lab lab,
@@ -30,7 +33,39 @@ record Result(
         LocalTime startsAt,
         Optional<Receipt> receipt,
         boolean own,
-        Purpose purpose) {
+        Purpose purpose,
+        Optional<AssignedResult> assigned) {
+
+    static Result of(Attempt attempt, Lab lab, Sheet sheet, Optional<AssignedResult> assigned) {
+        return new Result(
+                attempt.id(),
+                lab,
+                attempt.mode(),
+                attempt.variant(),
+                sheet,
+                attempt.startsAt(),
+                attempt.handedIn(),
+                !attempt.isReadOnly(),
+                attempt.purpose(),
+                assigned);
+    }
+
+    String title() {
+        return assigned.map(one -> one.report().assignment().title()).orElse(lab.title());
+    }
+
+    /// Returns the gradebook's calculation, which takes precedence over the automatic result.
+    Optional<GradeSheet> graded() {
+        return assigned.flatMap(one -> one.report().sheet());
+    }
+
+    /// Returns whether a regrade has changed what hints and constraint violations cost.
+    boolean hasRegradedDeductions() {
+        return graded().map(GradeSheet::inputs)
+                .filter(inputs -> inputs.voided() != sheet.score().voided()
+                        || inputs.deductions().stream().mapToInt(Deduction::points).sum() != sheet.score().penalty())
+                .isPresent();
+    }
 
     /// Its owner may not be told yet what it came to.
     boolean withheld() {
@@ -67,14 +102,17 @@ record Result(
         return lab.checksOf(step).stream().map(check -> Row.of(this, check)).toList();
     }
 
+    /// Returns the rows of checks that only the revision of a regrade has.
+    List<Row> addedRows() {
+        return graded().stream()
+                .flatMap(grade -> grade.checks().stream())
+                .filter(line -> lab.check(line.result().check()).isEmpty())
+                .map(line -> Row.added(assigned.orElseThrow(), lab, line))
+                .toList();
+    }
+
     /// Of one step, before hints and house rules.
-    Score score(Step step) {
-        List<Row> rows = rows(step);
-        return new Score(
-                rows.stream().mapToInt(Row::points).sum(),
-                rows.stream().mapToInt(Row::possible).sum(),
-                rows.stream().mapToInt(Row::waiting).sum(),
-                0,
-                false);
+    StepScore score(Step step) {
+        return StepScore.of(rows(step));
     }
 }

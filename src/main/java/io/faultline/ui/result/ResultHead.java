@@ -12,7 +12,6 @@ import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Grade;
 import io.faultline.ui.verdict.Points;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,13 +21,21 @@ final class ResultHead extends Header {
 
     ResultHead(Result result, Component ways) {
         addClassName("result-head");
-        H1 title = new H1(result.lab().title());
+        H1 title = new H1(result.title());
         title.getElement().setAttribute("aria-describedby", SCORE);
         Div words = new Div(title, tags(result), standing(result), ways);
         words.addClassName("words");
-        Div score = result.telling().ticks() ? score(result) : later(result);
+        Div score = result.assigned()
+                .flatMap(assigned -> assigned.report().alone().<Div>map(row -> new GradeFigure(assigned, row)))
+                .orElseGet(() -> automatic(result));
         score.setId(SCORE);
         add(words, score);
+    }
+
+    private static Div automatic(Result result) {
+        Div score = result.telling().ticks() ? score(result) : later(result);
+        result.assigned().map(AssignedResult::report).flatMap(GradeFigure::assignmentGrade).ifPresent(score::add);
+        return score;
     }
 
     private static Div tags(Result result) {
@@ -65,7 +72,7 @@ final class ResultHead extends Header {
         int pass = Grade.needed(passing.possible(), result.lab().scoring());
         Div figure = figure(
                 result.isOver() ? "" : "So far", Integer.toString(score.earned()), "of " + Points.of(score.possible()));
-        Div told = new Div(figure, new ScoreBar(passing, OptionalInt.of(pass)));
+        Div told = new Div(figure, new ScoreBar(passing, pass));
         if (passing.possible() < score.possible()) {
             told.add(new Paragraph("Predictions do not count toward passing. Without them, you have " + passing.earned()
                     + " of " + passing.possible() + "."));
@@ -114,7 +121,7 @@ final class ResultHead extends Header {
         return told;
     }
 
-    private static Div figure(String above, String large, String beside) {
+    static Div figure(String above, String large, String beside) {
         Span number = new Span(large);
         number.addClassName("score-figure");
         Div figure = new Div(number, new Span(beside));

@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.lab.Step;
 import io.faultline.workbench.library.LearningPath;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -40,7 +41,17 @@ final class ResultPage extends Div {
                     new Checkbox("Show only lost points", change -> rows.setClassName("only-lost", change.getValue())));
         }
         sections.values().forEach(rows::add);
-        Aside side = new Aside(new Costs(result), new VariantCard(result));
+        List<Row> added = result.addedRows();
+        if (!added.isEmpty()) {
+            rows.add(new StepRows("Added by a regrade", StepScore.of(added).text(), Optional.empty(), added));
+        }
+        result.assigned().flatMap(one -> one.history(Optional.of(result.lab()))).ifPresent(rows::add);
+        Aside side = new Aside();
+        result.assigned().flatMap(AssignedResult::calculation).ifPresent(side::add);
+        if (!result.hasRegradedDeductions()) {
+            side.add(new Costs(result));
+        }
+        side.add(new VariantCard(result));
         side.getElement().setAttribute("aria-label", "Deductions and variant");
         Div body = new Div(rows, side);
         body.addClassName("result-body");

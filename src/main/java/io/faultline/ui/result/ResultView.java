@@ -8,14 +8,16 @@ import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.Route;
+import com.vaadin.flow.router.RouteAlias;
+import io.faultline.course.AttemptReports;
 import io.faultline.course.Rubrics;
-import io.faultline.course.assignments.EditedRubrics;
-import io.faultline.grading.Sheet;
 import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.ui.course.grades.AttemptLabs;
 import io.faultline.ui.shell.AssignedLabs;
 import io.faultline.ui.shell.Later;
+import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.PageGuard;
 import io.faultline.ui.shell.Wish;
@@ -29,6 +31,7 @@ import io.faultline.workbench.model.Closed;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Task;
 import jakarta.annotation.security.RolesAllowed;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +40,7 @@ import java.util.stream.Stream;
 
 /// What came of an attempt at a lab, for whoever did it and for an instructor who may look at it.
 @Route(value = "result/:attempt", layout = MainLayout.class)
+@RouteAlias(value = "result/:attempt/grade", layout = MainLayout.class)
 @RolesAllowed({"LEARNER", "INSTRUCTOR"})
 class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
     private final Workbench workbench;
@@ -44,15 +48,22 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
     private final Labs labs;
     private final Rubrics rubrics;
     private final AssignedLabs assignedLabs;
+    private final AttemptReports reports;
+    private final AttemptLabs attemptLabs;
+    private final InstantSource clock;
     private String title = "Result";
     private long visits;
 
-    ResultView(Workbench workbench, Rubrics rubrics, Standings standings, Labs labs, AssignedLabs assignedLabs) {
+    ResultView(Workbench workbench, Rubrics rubrics, Standings standings, Labs labs, AssignedLabs assignedLabs,
+            AttemptReports reports, AttemptLabs attemptLabs, InstantSource clock) {
         this.workbench = workbench;
         this.standings = standings;
         this.labs = labs;
         this.rubrics = rubrics;
         this.assignedLabs = assignedLabs;
+        this.reports = reports;
+        this.attemptLabs = attemptLabs;
+        this.clock = clock;
         addClassName("result-screen");
     }
 
@@ -81,14 +92,15 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         long visit = visits;
         // The services need the caller's identity, which the thread that shows the page does not have.
         String labId = attempt.lab().map(Lab::id).orElse("");
-        EditedRubrics edited = rubrics.ofAttempt(attempt.id());
+        Optional<Lab> lab = attempt.lab().map(rubrics.ofAttempt(attempt.id())::applyTo);
+        Optional<AssignedResult> grade = assignedResult(attempt);
         LearningPath path = labs.path();
         Optional<LearningPath.Item> next = path.next(labId, submittedLabs());
         boolean assigned = assignedLabs.open().contains(labId)
                 && path.items().stream().anyMatch(item -> item.lab().id().equals(labId));
         Later.show(ui, attempt.look(), view -> {
             if (visit == visits) {
-                view.sheet().flatMap(sheet -> result(attempt, sheet, edited)).ifPresent(result -> {
+                view.sheet().flatMap(sheet -> lab.map(played -> Result.of(attempt, played, sheet, grade))).ifPresent(result -> {
                     removeAll();
                     add(new ResultPage(result, () -> startAgain(attempt), next, assigned));
                 });
@@ -96,20 +108,13 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         });
     }
 
-    private static Optional<Result> result(Attempt attempt, Sheet sheet, EditedRubrics edited) {
-        return attempt.lab()
-                .map(edited::applyTo)
-                .map(lab -> new Result(
-                        attempt.id(),
-                        lab,
-                        attempt.mode(),
-                        attempt.variant(),
-                        sheet,
-                        attempt.startsAt(),
-                        attempt.handedIn(),
-                        !attempt.isReadOnly(),
-                        attempt.purpose()));
+    private Optional<AssignedResult> assignedResult(Attempt attempt) {
+        return reports.find(attempt.id())
+                .map(report -> new AssignedResult(
+                        report, attemptLabs.of(report.assignment().lab()), LocalTimes.ofBrowser(), clock.instant()));
     }
+
+
 
     private Set<String> submittedLabs() {
         return workbench.mine().stream()
@@ -140,12 +145,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         boolean withheld = attempt.purpose() == Purpose.WITHHELD && !attempt.isReadOnly();
         List<AttemptId> one = withheld ? List.of() : List.of(attempt.id());
         return new ClosedResult(
-                attempt.id(),
-                attempt.title(),
-                attempt.purpose(),
-                closed.why(),
-                standings.of(one),
-                standings.checks(one));
+                attempt, closed.why(), standings.of(one), standings.checks(one), assignedResult(attempt));
     }
 
     @Override

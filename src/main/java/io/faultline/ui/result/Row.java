@@ -1,16 +1,22 @@
 package io.faultline.ui.result;
 
+import io.faultline.advisor.Scenario;
+import io.faultline.course.grades.CheckLine;
+import io.faultline.course.grades.CheckResult;
 import io.faultline.grading.Answered;
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
 import io.faultline.lab.RubricItem;
+import io.faultline.lab.Situation;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.TaskWords;
 import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.model.CheckStanding;
 import io.faultline.workbench.model.Purpose;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +31,7 @@ import java.util.Optional;
 /// @param rubric   what a person looks for; empty while that may not be told
 /// @param practice no instructor grades it
 /// @param submitted its points can no longer change by the learner's work
+/// @param grade    what counts in place of the automatic points; empty for practice
 record Row(
         String title,
         CheckState state,
@@ -38,14 +45,17 @@ record Row(
         Optional<Asked> question,
         List<RubricItem> rubric,
         boolean practice,
-        boolean submitted) {
+        boolean submitted,
+        Optional<CheckGrade> grade) {
 
     /// A question, and its answer.
     /// @param tries how many answers were submitted
-    record Asked(Question question, Answered answered, int tries) {
-        static Asked of(Result result, Question question, Answered answered) {
+    /// @param scenario what its step is about, if anything
+    record Asked(Question question, Answered answered, int tries, Optional<Scenario> scenario) {
+        static Asked of(Result result, Check check, Question question, Answered answered) {
             int allowed = result.lab().scoring().rules().tries(question, result.mode());
-            return new Asked(question, answered, allowed - answered.triesLeft());
+            var scenario = result.lab().situation(result.variant(), check).map(Situation::scenario);
+            return new Asked(question, answered, allowed - answered.triesLeft(), scenario);
         }
     }
 
@@ -54,7 +64,7 @@ record Row(
         Verdict verdict = result.sheet().verdict(check.id()).orElse(nothing(check));
         boolean done = result.sheet().done().contains(check.step());
         SimTime at = result.sheet().isCarried(verdict) ? null : verdict.at();
-        return new Row(
+        Row automatic = new Row(
                 TaskWords.html(result.lab(), check),
                 telling.ticks() ? CheckState.of(verdict.state()) : done ? CheckState.DONE : CheckState.OPEN,
                 telling.ticks(),
@@ -68,28 +78,84 @@ record Row(
                         : Optional.empty(),
                 check.question()
                         .flatMap(asked ->
-                                result.sheet().answer(check.id()).map(answered -> Asked.of(result, asked, answered))),
+                                result.sheet().answer(check.id()).map(answered -> Asked.of(result, check, asked, answered))),
                 result.tellsRubric() ? check.rubric() : List.of(),
                 result.isPractice(),
-                result.isOver());
+                result.isOver(),
+                Optional.empty());
+        return result.graded()
+                .map(sheet -> sheet.check(check.id())
+                        .map(line -> automatic.graded(result, line))
+                        .orElseGet(automatic::excluded))
+                .orElse(automatic);
+    }
+
+    private Row graded(Result result, CheckLine line) {
+        CheckResult stored = line.result();
+        boolean regraded =
+                CheckState.of(stored.state()) != state || stored.points() != points || stored.possible() != possible;
+        CheckGrade counted = result.assigned().orElseThrow().grade(line, result.lab(), regraded);
+        boolean waitedForGrader = line.isByHand() && stored.state() == Verdict.State.WAITING;
+        return new Row(
+                title,
+                counted.state(),
+                true,
+                stored.points(),
+                stored.possible(),
+                waitedForGrader ? "" : regraded ? stored.seen() : seen,
+                why,
+                read,
+                regraded ? stored.at().filter(_ -> result.lab().hasFabric()).map(result::at) : moment,
+                question,
+                line.isByHand() ? List.of() : rubric,
+                false,
+                true,
+                Optional.of(counted));
+    }
+
+    private Row excluded() {
+        return brief(title, CheckState.DONE, 0, 0, "Excluded from the grade by a regrade.", false, Optional.empty());
+    }
+
+    /// Returns the row of a check that a regrade added.
+    static Row added(AssignedResult assigned, Lab played, CheckLine line) {
+        CheckResult stored = line.result();
+        CheckGrade grade = assigned.grade(line, played, false);
+        String title = TaskWords.escaped(assigned.checkName(stored.check(), Optional.empty()));
+        return brief(title, grade.state(), stored.points(), stored.possible(), stored.seen(), false, Optional.of(grade));
     }
 
     /// Of an attempt whose lab is no longer played.
     static Row kept(CheckStanding standing, Purpose purpose) {
-        return new Row(
+        return brief(
                 TaskWords.escaped(standing.check().replace('-', ' ')),
                 CheckState.of(standing.state()),
-                true,
                 standing.points(),
                 standing.possible(),
                 standing.seen(),
-                "",
-                "",
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
                 purpose == Purpose.PRACTICE,
-                true);
+                Optional.empty());
+    }
+
+    private static Row brief(
+            String title,
+            CheckState state,
+            int points,
+            int possible,
+            String seen,
+            boolean practice,
+            Optional<CheckGrade> grade) {
+        return new Row(
+                title, state, true, points, possible, seen, "", "", Optional.empty(), Optional.empty(), List.of(),
+                practice, true, grade);
+    }
+
+    BigDecimal counted() {
+        return grade.map(one -> one.line().counts()).orElse(BigDecimal.valueOf(points));
+    }
+
+    boolean isRegraded() {
+        return grade.filter(CheckGrade::regraded).isPresent();
     }
 
     private static Verdict nothing(Check check) {
@@ -105,11 +171,11 @@ record Row(
         return TaskWords.plain(title);
     }
 
-    /// Returns the points that are lost for good, as far as they may be shown.
+    /// Returns the points that are lost for good, as far as they may be shown; a fraction is rounded up.
     int lost() {
         return switch (state) {
-            case FAILED, PARTLY -> told ? possible - points : 0;
-            case OPEN -> told && submitted ? possible - points : 0;
+            case FAILED, PARTLY -> told ? possible - counted().intValue() : 0;
+            case OPEN -> told && submitted ? possible - counted().intValue() : 0;
             case PASSED, DONE, WAITING, NOT_GRADABLE, NOT_MODELLED -> 0;
         };
     }

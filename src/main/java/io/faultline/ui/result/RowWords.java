@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.lab.Question;
+import io.faultline.ui.course.marking.RecordAnswer;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.ReadMore;
 import io.faultline.ui.verdict.Said;
@@ -29,9 +30,14 @@ final class RowWords extends Div {
                 .ifPresent(asked -> answer(row, asked.question(), asked));
         row.question()
                 .filter(asked -> lost && row.told() && row.state() == CheckState.PARTLY && asked.tries() > 1)
+                .filter(_ -> row.grade().filter(grade -> grade.line().isByHand()).isEmpty())
                 .ifPresent(asked -> add(labeled(
                         "Points lost",
                         "This was answer " + asked.tries() + ". Each wrong answer before it lowers the points.")));
+        if (row.isRegraded()) {
+            say("row-seen", "A regrade changed the automatic result of this check.");
+        }
+        row.grade().flatMap(CheckGrade::feedback).ifPresent(this::add);
         if (row.isFromEarlierTry()) {
             say("row-seen", "This answer is from an earlier try.");
         }
@@ -63,15 +69,18 @@ final class RowWords extends Div {
     }
 
     private void answer(Row row, Question question, Row.Asked asked) {
+        // After a regrade, the expected answer of the earlier revision may be the mistake that was corrected.
+        boolean showsTruth = row.told() && !row.isRegraded();
         switch (question.kind()) {
-            case NUMBER -> add(new Said(question, asked.answered(), row.told()));
+            case NUMBER -> add(new Said(question, asked.answered(), showsTruth));
             case CHOICE -> {
                 if (question.isPrediction() || row.seen().isEmpty()) {
-                    add(new Said(question, asked.answered(), row.told()));
+                    add(new Said(question, asked.answered(), showsTruth));
                 }
             }
             case TEXT -> {
-                say("row-text", asked.answered().given());
+                String given = asked.answered().given();
+                RecordAnswer.of(given, asked.scenario()).ifPresentOrElse(this::add, () -> say("row-text", given));
                 if (!row.rubric().isEmpty()) {
                     add(new Rubric(row.rubric(), row.practice()));
                 }

@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.ui.course.Count;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +37,7 @@ final class StepRows extends Section {
         sign.add(new Span(row.isSelfAssessed() ? "Self-assessment" : row.state().word()));
         Div state = new Div(sign);
         state.addClassName("row-state");
-        Span points = new Span((row.isCounted() ? row.points() : "–") + " of " + row.possible());
+        Span points = new Span((row.isCounted() ? Count.points(row.counted()) : "–") + " of " + row.possible());
         points.addClassNames("row-points", "num");
         Div time = new Div();
         time.addClassName("row-time");

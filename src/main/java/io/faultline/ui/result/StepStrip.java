@@ -5,11 +5,9 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Score;
 import io.faultline.lab.Step;
 import io.faultline.ui.verdict.CheckState;
 import java.util.Map;
-import java.util.OptionalInt;
 
 /// The steps side by side, as wide as they are worth; each leads to its rows.
 final class StepStrip extends OrderedList {
@@ -25,7 +23,7 @@ final class StepStrip extends OrderedList {
     }
 
     private static ListItem item(Result result, Step step, int number, Component section) {
-        Score score = result.score(step);
+        StepScore score = result.score(step);
         Span title = new Span(number + " " + step.title());
         title.addClassName("strip-title");
         Span points = new Span(worth(result, step, score));
@@ -33,16 +31,16 @@ final class StepStrip extends OrderedList {
         NativeButton button = new NativeButton("", click -> section.getElement().executeJs("""
                 this.scrollIntoView({block: 'start', behavior: 'smooth'});
                 this.focus({preventScroll: true})"""));
-        button.add(state(result, step).glyph(), title, points, new ScoreBar(score, OptionalInt.empty()));
+        button.add(state(result, step).glyph(), title, points, new ScoreBar(score.earned().doubleValue(), score.waiting(), score.possible()));
         button.getElement().setAttribute("title", step.title());
         ListItem item = new ListItem(button);
         item.getStyle().set("--worth", Integer.toString(Math.max(1, score.possible())));
         return item;
     }
 
-    static String worth(Result result, Step step, Score score) {
+    static String worth(Result result, Step step, StepScore score) {
         if (result.telling().ticks()) {
-            return score.earned() + " of " + score.possible();
+            return score.text();
         }
         return result.sheet().done().contains(step.id()) ? "done" : "open";
     }
@@ -51,8 +49,6 @@ final class StepStrip extends OrderedList {
         if (!result.telling().ticks()) {
             return result.sheet().done().contains(step.id()) ? CheckState.DONE : CheckState.OPEN;
         }
-        return CheckState.of(result.lab().checksOf(step).stream()
-                .flatMap(check -> result.sheet().verdict(check.id()).stream())
-                .toList());
+        return CheckState.combine(result.rows(step).stream().map(Row::state).toList());
     }
 }

@@ -17,6 +17,7 @@ import io.faultline.account.Person;
 import io.faultline.database.DemoFolder;
 import io.faultline.ui.shell.signin.AccountView;
 import java.util.Optional;
+import java.util.Set;
 
 /// The bar across the top and the page below it. A page scrolls; the bench fills the window and scrolls inside.
 @AnonymousAllowed
@@ -102,9 +103,10 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
     private static Anchor identity(Person person) {
         var name = new Span(person.name());
         name.addClassName("who");
-        var role = new Span(person.isInstructor() ? "instructor" : "learner");
+        // Owner, instructor and assistant are roles in one class, whose pages show them.
+        var role = new Span(person.isInstructor() ? "staff" : "learner");
         role.addClassName("role");
-        role.setVisible(!person.isGuest() && !role.getText().equals(person.name()));
+        role.setVisible(!person.isGuest() && !Set.of("instructor", role.getText()).contains(person.name()));
         var both = new Anchor("/" + AccountView.ROUTE, name, role);
         both.setTitle("Account");
         both.addClassName("identity");

@@ -72,8 +72,11 @@ public enum CheckState {
 
     /// Of a task with these checks: one that failed fails it, and all must hold.
     public static CheckState of(List<Verdict> verdicts) {
-        List<CheckState> states =
-                verdicts.stream().map(verdict -> of(verdict.state())).toList();
+        return combine(verdicts.stream().map(verdict -> of(verdict.state())).toList());
+    }
+
+    /// Returns the state of a task or step whose checks have these states.
+    public static CheckState combine(List<CheckState> states) {
         for (CheckState decides : List.of(FAILED, OPEN, WAITING, PARTLY)) {
             if (states.contains(decides)) {
                 return decides;

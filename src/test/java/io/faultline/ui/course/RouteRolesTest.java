@@ -7,6 +7,7 @@ import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.HasElement;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.router.QueryParameters;
+import com.vaadin.flow.router.RouteBaseData;
 import com.vaadin.flow.router.RouteConfiguration;
 import com.vaadin.flow.router.RouteData;
 import io.faultline.Application;
@@ -41,6 +42,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,7 +95,14 @@ class RouteRolesTest extends SpringBrowserlessTest {
     void everyRouteOpensForExactlyTheVisitorsInTheTable() throws IOException {
         createClass();
         var actual = new TreeMap<String, String>();
+        var routes = new ArrayList<RouteBaseData<?>>();
         for (RouteData route : RouteConfiguration.forApplicationScope().getAvailableRoutes()) {
+            routes.add(route);
+            if (route.getTemplate().startsWith("result/")) {
+                routes.addAll(route.getRouteAliases());
+            }
+        }
+        for (RouteBaseData<?> route : routes) {
             String template = PARAMETER.matcher(route.getTemplate()).replaceAll(":$1");
             var marks = new StringBuilder();
             visitors.forEach((letter, visitor) -> marks.append(opens(route, visitor) ? letter : '-'));
@@ -106,7 +115,7 @@ class RouteRolesTest extends SpringBrowserlessTest {
                         .toList());
     }
 
-    private boolean opens(RouteData route, Optional<Person> visitor) {
+    private boolean opens(RouteBaseData<?> route, Optional<Person> visitor) {
         actAs(visitor);
         String path = PARAMETER
                 .matcher(route.getTemplate())

@@ -97,7 +97,8 @@ class ResultPageTest {
                 LocalTime.of(10, 0),
                 Optional.empty(),
                 false,
-                Purpose.GIVEN);
+                Purpose.GIVEN,
+                Optional.empty());
         assertThat(Row.of(seen, exam.check("paused-first")).points()).isEqualTo(10);
         assertThat(text(seen)).contains("Read-only", "Back to classes");
     }
@@ -239,6 +240,7 @@ class ResultPageTest {
                 LocalTime.of(10, 0),
                 receipt,
                 true,
-                purpose);
+                purpose,
+                Optional.empty());
     }
 }

@@ -43,7 +43,12 @@ public final class SheetTable extends NativeTable {
         getHead().add(heads());
         var body = addBody();
         sheet.checks().forEach(line -> body.add(row(line, acts.apply(line))));
-        var foot = addBody();
+        addSteps(this, sheet);
+    }
+
+    /// Appends the steps from the sum of the checks to the grade.
+    public static void addSteps(NativeTable table, GradeSheet sheet) {
+        var foot = table.addBody();
         foot.addClassName("sheet-steps");
         sheet.lines().forEach(line -> foot.add(step(line.words(), line.by(), signed(line.amount()))));
         foot.add(total(sheet));
@@ -120,7 +125,7 @@ public final class SheetTable extends NativeTable {
                         + ". The manual score still applies.");
     }
 
-    private static String by(GradeOverride one) {
+    public static String by(GradeOverride one) {
         return one.grader() + " overrode the score with " + Count.points(one.points()) + ": “" + one.reason() + "”";
     }
 

@@ -10,6 +10,7 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.shared.Registration;
 import io.faultline.account.Role;
 import io.faultline.course.Assignments;
+import io.faultline.course.AttemptReports;
 import io.faultline.course.Attendance;
 import io.faultline.course.Courses;
 import io.faultline.course.classes.CourseClass;
@@ -33,6 +34,7 @@ class LiveView extends Div implements BeforeEnterObserver {
     private final Courses courses;
     private final Assignments assignments;
     private final Attendance attendance;
+    private final SubmittedGrades grades;
     private final LabMinutes minutes;
     private final InstantSource clock;
     private @Nullable LivePane shown;
@@ -43,12 +45,14 @@ class LiveView extends Div implements BeforeEnterObserver {
             Courses courses,
             Assignments assignments,
             Attendance attendance,
+            AttemptReports reports,
             LabMinutes minutes,
             InstantSource clock) {
         this.desk = desk;
         this.courses = courses;
         this.assignments = assignments;
         this.attendance = attendance;
+        this.grades = new SubmittedGrades(reports);
         this.minutes = minutes;
         this.clock = clock;
         addClassName("live");
@@ -82,12 +86,13 @@ class LiveView extends Div implements BeforeEnterObserver {
         var presences = pane.watched()
                 .map(assignment -> attendance.at(assignment.id()))
                 .orElseGet(() -> attendance.of(pane.shownClass().id()));
-        pane.show(Room.of(
+        var room = Room.of(
                 courses.roster(pane.shownClass().id()),
                 presences,
                 minutes::of,
                 choice.order() == LiveChoice.Order.BY_NAME ? Room.BY_NAME : Room.STUCK_FIRST,
-                clock.instant()));
+                clock.instant());
+        pane.show(grades.applyTo(room, pane.shownClass().id(), clock.instant()));
     }
 
     @Override

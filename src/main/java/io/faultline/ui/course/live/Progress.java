@@ -1,7 +1,9 @@
 package io.faultline.ui.course.live;
 
 import io.faultline.course.assignments.Presence;
+import io.faultline.course.grades.GradeRow;
 import io.faultline.workbench.model.Standing;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import java.util.Optional;
 /// @param idle  since a check last changed, counted only while they are in front of it: a lunch break is no
 ///     trouble
 /// @param usual minutes that this lab takes for a step
-record Progress(int done, int steps, String step, int points, int possible, Duration idle, Duration usual) {
+record Progress(int done, int steps, String step, BigDecimal points, int possible, Duration idle, Duration usual) {
 
     /// So many times the usual length of a step.
     private static final int PATIENCE = 2;
@@ -29,10 +31,14 @@ record Progress(int done, int steps, String step, int points, int possible, Dura
                 standing.stepsDone(),
                 standing.steps(),
                 standing.step(),
-                standing.earned(),
+                BigDecimal.valueOf(standing.earned()),
                 standing.possible(),
                 Duration.ofMinutes(Math.max(0, Duration.between(since, now).toMinutes())),
                 usual);
+    }
+
+    Progress withGrade(GradeRow row) {
+        return new Progress(done, steps, step, row.points().orElse(points), row.possible(), idle, usual);
     }
 
     boolean isDone() {

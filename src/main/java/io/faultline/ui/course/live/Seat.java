@@ -2,6 +2,7 @@ package io.faultline.ui.course.live;
 
 import io.faultline.account.Person;
 import io.faultline.course.assignments.Presence;
+import io.faultline.course.grades.GradeRow;
 import io.faultline.ui.shell.Ago;
 import io.faultline.workbench.model.AttemptId;
 import java.time.Duration;
@@ -39,6 +40,10 @@ record Seat(
                             progress.map(one -> state == State.HERE || state == State.STUCK ? one : still(one)));
                 })
                 .orElseGet(() -> new Seat(who, State.NEVER, Optional.empty(), "", "Not started", Optional.empty()));
+    }
+
+    Seat withGrade(GradeRow row) {
+        return new Seat(who, state, attempt, doing, says, progress.map(one -> one.withGrade(row)));
     }
 
     boolean isHere() {

@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H4;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.ui.course.Count;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import java.util.Locale;
@@ -60,7 +61,7 @@ final class SeatCard extends Article {
         points.setVisible(seat.progress().isPresent());
         seat.progress().ifPresent(progress -> {
             bricks.show(progress.done(), progress.steps());
-            points.setText(progress.points() + " of " + progress.possible());
+            points.setText(Count.pointsOf(progress.points(), progress.possible()));
         });
     }
 

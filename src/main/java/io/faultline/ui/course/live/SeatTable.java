@@ -6,6 +6,7 @@ import com.vaadin.flow.component.grid.GridVariant;
 import com.vaadin.flow.data.provider.ListDataProvider;
 import com.vaadin.flow.data.renderer.LitRenderer;
 import io.faultline.account.PersonId;
+import io.faultline.ui.course.Count;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,10 +49,10 @@ final class SeatTable extends Grid<Seat> {
                 .setFlexGrow(0);
         addColumn(SeatCard::doing).setHeader("Current activity").setFlexGrow(3);
         addColumn(seat -> seat.progress()
-                        .map(progress -> progress.points() + " of " + progress.possible())
+                        .map(progress -> Count.pointsOf(progress.points(), progress.possible()))
                         .orElse(""))
                 .setHeader("Points")
-                .setWidth("110px")
+                .setWidth("140px")
                 .setFlexGrow(0)
                 .setTextAlign(ColumnTextAlign.END)
                 .setPartNameGenerator(_ -> "num");

@@ -29,6 +29,12 @@ final class NameMask implements UnaryOperator<String> {
     private final boolean blind;
     private final Optional<Pattern> name;
 
+    /// Creates a mask that hides nothing.
+    NameMask() {
+        blind = false;
+        name = Optional.empty();
+    }
+
     NameMask(MarkingQueue.Item item) {
         blind = item.learner().isEmpty();
         name = Optional.of(SubmittedRecord.decidedBy(item.answer()))

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// A decision record for grading: the learner's choice, words and changed facts, and the generated text folded.
-final class RecordAnswer extends Div {
+public final class RecordAnswer extends Div {
 
     private final NameMask mask;
 
@@ -39,6 +39,11 @@ final class RecordAnswer extends Div {
         var full = new NativeDetails("Full record", new RecordMarkdown(record.markdown(), mask));
         full.addClassName("record-fold");
         add(full);
+    }
+
+    /// Shows an answer as its grader sees it, with names; returns nothing if it is not a decision record.
+    public static Optional<RecordAnswer> of(String answer, Optional<Scenario> assigned) {
+        return SubmittedRecord.parse(answer).map(record -> new RecordAnswer(record, answer, assigned, new NameMask()));
     }
 
     private static Optional<Scenario> scenario(SubmittedRecord record) {

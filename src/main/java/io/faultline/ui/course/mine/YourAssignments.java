@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.course.assignments.MyAssignment;
+import io.faultline.course.grades.ReportCard;
 import io.faultline.ui.shell.LocalTimes;
 import java.time.Instant;
 import java.util.List;
@@ -21,10 +22,13 @@ final class YourAssignments extends Section {
         getElement().setAttribute("aria-labelledby", "assignments");
         var zone = new Span("Times in " + times.zoneWords(now));
         zone.addClassNames("dim", "xs");
+        List<ReportCard.Entry> grades = mine.stream().anyMatch(MyAssignment::released)
+                ? services.reportCards().mine().stream().flatMap(card -> card.entries().stream()).toList()
+                : List.of();
         var list = new UnorderedList();
         mine.stream()
                 .sorted(MineOrder.nextFirst(now))
-                .forEach(given -> list.add(new ListItem(new YourCard(given, services, times, now))));
+                .forEach(given -> list.add(new ListItem(new YourCard(given, grades, services, times, now))));
         add(new Header(title, zone), list);
     }
 }

@@ -11,7 +11,8 @@ import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
 import io.faultline.course.assignments.StartResult;
-import io.faultline.course.grades.MyGrade;
+import io.faultline.course.grades.GradeCell;
+import io.faultline.course.grades.ReportCard;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.DateLine;
@@ -26,24 +27,24 @@ import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.Receipt;
-import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 
 /// One assignment of a learner: until when, how it stands, and the one thing to do next.
 final class YourCard extends Article {
 
     private final MyAssignment given;
+    private final Optional<ReportCard.Entry> entry;
     private final MineServices services;
     private final LocalTimes times;
     private final Instant now;
     private final Told told = new Told();
 
-    YourCard(MyAssignment given, MineServices services, LocalTimes times, Instant now) {
+    YourCard(MyAssignment given, List<ReportCard.Entry> grades, MineServices services, LocalTimes times, Instant now) {
         this.given = given;
+        this.entry = grades.stream().filter(one -> one.column().assignment().id().equals(given.id())).findFirst();
         this.services = services;
         this.times = times;
         this.now = now;
@@ -77,11 +78,11 @@ final class YourCard extends Article {
     private Div standing() {
         var standing = new Div();
         standing.addClassName("your-standing");
-        var grade = given.released() ? grade() : Optional.<BigDecimal>empty();
+        var grade = entry.flatMap(ReportCard.Entry::cell).flatMap(GradeCell::points);
         if (grade.isPresent()) {
             var figure = new Span(Count.points(grade.get()));
             figure.addClassName("count");
-            var words = new Span("points, released");
+            var words = new Span("of " + entry.orElseThrow().column().maximum() + " points, released");
             words.addClassNames("dim", "s");
             standing.add(figure, words);
         } else {
@@ -134,9 +135,14 @@ final class YourCard extends Article {
                             acts.add(why);
                         });
         MineState.lastHandedIn(given).ifPresent(attempt -> {
+            var counting = entry.stream()
+                    .flatMap(one -> one.submissions().stream())
+                    .filter(ReportCard.SubmittedAttempt::counts)
+                    .map(ReportCard.SubmittedAttempt::id)
+                    .findFirst();
             var sheet = new Anchor(
-                    "/result/" + attempt.id() + "/grade",
-                    given.released() ? "View grade and feedback" : "View provisional score");
+                    "/result/" + counting.orElse(attempt.id()),
+                    given.released() ? "View grade and feedback" : "View result");
             sheet.addClassName("btn");
             sheet.getElement().setAttribute("aria-label", sheet.getText() + ": " + given.title());
             acts.add(sheet);
@@ -185,17 +191,7 @@ final class YourCard extends Article {
         }
     }
 
-    /// The best of what is seen; a grade that a person set goes before.
-    private Optional<BigDecimal> grade() {
-        return given.tried().stream()
-                .filter(attempt -> attempt.handedIn().isPresent())
-                .map(attempt -> services.gradebook().mine(attempt.id()))
-                .map(grade -> grade instanceof MyGrade.Seen seen
-                        ? seen.award().orElse(seen.grade().sheet().points())
-                        : null)
-                .filter(Objects::nonNull)
-                .max(Comparator.naturalOrder());
-    }
+
 
     private Optional<Receipt> receipt(MyAttempt attempt) {
         return services.workbench().mine().stream()

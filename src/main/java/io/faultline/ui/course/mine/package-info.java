@@ -1,5 +1,5 @@
-/// The learner's side of assignments: what is due, on the first page, and the grade with its reasons. Start at
-/// [YourAssignments] and [GradeView].
+/// The learner's side of assignments: what is due, on the first page, and the released grades. Start at
+/// [YourAssignments] and [MyGradesView].
 @NullMarked
 package io.faultline.ui.course.mine;
 

@@ -42,6 +42,15 @@ class HistoryListTest {
     }
 
     @Test
+    void generatedLabIdsAreLeftOut() {
+        String stored = "Lab: %s r1, exam, opens 2026-11-25T21:44:36Z";
+        assertThat(words(AuditKind.ASSIGNMENT_CREATED, "", "", stored.formatted("own-93ea2526c1b6059d5afc")))
+                .contains("Lab (revision 1), exam mode");
+        assertThat(words(AuditKind.ASSIGNMENT_CREATED, "", "", stored.formatted("one-host-too-many")))
+                .contains("Lab (lab ID one-host-too-many, revision 1)");
+    }
+
+    @Test
     void aRedactedEntrySaysSoInsteadOfShowingItsValues() {
         assertThat(words(AuditKind.MARK_GIVEN, "moved", "[deleted]", "[deleted]"))
                 .isEqualTo("Ines scored a check (Move SQL01) (details deleted)");
