@@ -6,6 +6,7 @@ import io.faultline.workbench.Givens;
 import io.faultline.workbench.model.AttemptId;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -31,6 +32,16 @@ final class GivenAttempts implements Givens {
                 .param("ids", attempts.stream().map(AttemptId::value).toArray(Long[]::new))
                 .query((row, number) -> new AttemptId(row.getLong("attempt_id")))
                 .list());
+    }
+
+    @Override
+    public Optional<String> findTitle(AttemptId attempt) {
+        return sql.sql("""
+                        select a.title from assigned_attempt t join assignment a on a.id = t.assignment_id
+                        where t.attempt_id = ? and a.taken_back_at is null""")
+                .param(attempt.value())
+                .query(String.class)
+                .optional();
     }
 
     @Override

@@ -44,6 +44,7 @@ public final class Attempt {
     private final Optional<Closed> closed;
     private final Optional<String> otherOwner;
     private final Purpose purpose;
+    private final String title;
     private final Optional<DisclosedAttempt> disclosed;
 
     Attempt(
@@ -53,6 +54,18 @@ public final class Attempt {
             Optional<Closed> closed,
             Optional<String> otherOwner,
             Purpose purpose) {
+        this(attempts, opening, beginning, closed, otherOwner, purpose, opening.title());
+    }
+
+    Attempt(
+            OpenAttempts attempts,
+            Opening opening,
+            Optional<Beginning> beginning,
+            Optional<Closed> closed,
+            Optional<String> otherOwner,
+            Purpose purpose,
+            String title) {
+        this.title = title;
         this.purpose = purpose;
         this.attempts = attempts;
         this.opening = opening;
@@ -77,8 +90,9 @@ public final class Attempt {
         return opening.task();
     }
 
+    /// Returns the title of the assignment, or else that of the lab or sandbox.
     public String title() {
-        return opening.title();
+        return title;
     }
 
     public Purpose purpose() {

@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import io.faultline.workbench.model.AttemptId;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 
 /// What is known elsewhere of attempts that somebody was given to do. `course` answers; this room asks through
@@ -28,6 +29,11 @@ public interface Givens {
         @Override
         public void replace(AttemptId current, AttemptId retry) {}
     };
+
+    /// Returns the title of the assignment that an attempt counts for.
+    default Optional<String> findTitle(AttemptId attempt) {
+        return Optional.empty();
+    }
 
     /// Those of these that are no practice.
     Set<AttemptId> of(Collection<AttemptId> attempts);

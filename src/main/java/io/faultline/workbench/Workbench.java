@@ -254,7 +254,9 @@ public class Workbench {
                         .filter(stored -> stored.closure().isPresent()) // otherwise it is being deleted
                         .map(this::closed)
                         .orElseThrow(Workbench::notYours));
-        return new Attempt(attempts, opening, live.map(LiveAttempt::beginning), closed, otherOwner, purpose(opening));
+        String title = givens.findTitle(currentTry(opening)).orElse(opening.title());
+        return new Attempt(
+                attempts, opening, live.map(LiveAttempt::beginning), closed, otherOwner, purpose(opening), title);
     }
 
     /// The caller's own attempts, the one last seen first.

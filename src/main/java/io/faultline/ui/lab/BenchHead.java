@@ -84,10 +84,12 @@ final class BenchHead extends Div implements Pane {
 
     private void show(Lab of, Sheet sheet) {
         Telling telling = Telling.of(attempt, sheet.handedIn());
-        String told = told(of, sheet, telling);
+        // The grade of a submitted assignment can differ from these points; the result page has it.
+        boolean graded = sheet.handedIn() && attempt.purpose() != Purpose.PRACTICE;
+        String told = graded ? "" : told(of, sheet, telling);
         if (!told.equals(points.getText())) {
             points.setText(told);
-            points.setVisible(true);
+            points.setVisible(!graded);
         }
         result.setVisible(sheet.handedIn());
         handIn.ifPresent(button -> {
