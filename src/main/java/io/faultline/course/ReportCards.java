@@ -78,7 +78,10 @@ public class ReportCards {
 
     private ReportCard card(CourseClass courseClass, Member learner) {
         var allowances = assignments.allowances(learner.person().id());
-        var entries = GradeMatrix.Column.of(assignments.of(courseClass.id())).stream()
+        var given = assignments.of(learner.person().id()).stream()
+                .filter(assignment -> assignment.classId().equals(courseClass.id()))
+                .toList();
+        var entries = GradeMatrix.Column.of(given).stream()
                 .map(column -> entry(
                         courseClass, column, learner, Optional.ofNullable(allowances.get(column.assignment().id()))))
                 .toList();

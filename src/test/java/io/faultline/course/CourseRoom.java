@@ -34,6 +34,7 @@ import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.Wiring;
 import io.faultline.workbench.BenchRoom;
+import io.faultline.workbench.Givens;
 import io.faultline.workbench.model.AttemptId;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -90,10 +91,14 @@ public final class CourseRoom {
     }
 
     public CourseRoom(LabLibrary library, AccountRoom accounts) {
+        this(library, accounts, Givens.NONE);
+    }
+
+    CourseRoom(LabLibrary library, AccountRoom accounts, Givens givens) {
         this.accounts = accounts;
         wiring = accounts.wiring();
         tables = wiring.get(CourseTables.class);
-        bench = new BenchRoom(accounts, new ClassOversight(tables), library);
+        bench = new BenchRoom(accounts, new ClassOversight(tables), library, givens);
         wiring.with(bench.labs, bench.standings, bench.regrader, bench.collector, bench.workbench, bench.drafts);
         wiring.with(bench.eviction);
         background = new ArrayList<>();

@@ -72,6 +72,13 @@ final class TaughtLab {
         return lab();
     }
 
+    /// The second revision with a maximum of 140 points instead of 120.
+    Lab enlarged() {
+        revised();
+        draft.with("lab.yaml", "points: 50\n    now", "points: 70\n    now");
+        return lab();
+    }
+
     /// The same on another fabric, where nothing goes as it went.
     Lab elsewhere() {
         draft.with("lab.yaml", "revision: 1", "revision: 3")

@@ -99,6 +99,10 @@ class AxeIT extends Journey {
     void theBenchHasNoneWhileThingsMoveAndBreak() {
         JoinIT.join(page, "Axel Bench");
         check("/ of a learner");
+        open("/grades");
+        page.getByText("You have no assignments.").or(page.locator(".my-grades table")).waitFor();
+        check("/grades");
+        open("/");
         JoinIT.button(page, "Open the sandbox").click();
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
         page.locator("fabric-map").getByText("HV04").first().waitFor();

@@ -147,7 +147,26 @@ class DeskIT extends Journey {
                 .click();
         assertThat(sheet(learner)).containsText(points);
         assertThat(learner.getByText("It was close.").first()).isVisible();
-        picture("learner-grade", learner);
+        learner.navigate(learner.url() + "/grade");
+        assertThat(learner.locator(".figure-line")).containsText(points.replace(" of", "of"));
+        assertThat(learner.locator("h1")).hasText("Move, and say why");
+        assertThat(learner.locator(".grader-feedback").last()).containsText("And the price?");
+        checkAtBothWidths(learner, "learner-grade");
+        learner.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("My grades")).click();
+        assertThat(learner.locator(".my-grades table")).containsText(points);
+        checkAtBothWidths(learner, "my-grades");
+        page.navigate(server.url() + "/teach/1");
+        assertThat(page.locator(".seat[data-state=handed_in]")).containsText(points);
+        assertThat(page.getByText("My grades")).hasCount(0);
+    }
+
+    private void checkAtBothWidths(Page learner, String name) {
+        for (int width : List.of(390, 1440)) {
+            learner.setViewportSize(width, 900);
+            assertThat(learner.locator("html")).hasJSProperty("scrollWidth", width);
+        }
+        picture(name, learner);
+        unsound.addAll(Axe.serious(learner, name));
     }
 
     private void export(FaultlineServer server) {

@@ -98,9 +98,7 @@ class RouteRolesTest extends SpringBrowserlessTest {
         var routes = new ArrayList<RouteBaseData<?>>();
         for (RouteData route : RouteConfiguration.forApplicationScope().getAvailableRoutes()) {
             routes.add(route);
-            if (route.getTemplate().startsWith("result/")) {
-                routes.addAll(route.getRouteAliases());
-            }
+            routes.addAll(route.getRouteAliases());
         }
         for (RouteBaseData<?> route : routes) {
             String template = PARAMETER.matcher(route.getTemplate()).replaceAll(":$1");

@@ -31,6 +31,7 @@ import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.SeedKind;
+import io.faultline.course.assignments.StartResult;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.course.grades.GradeMatrix;
@@ -40,9 +41,9 @@ import io.faultline.course.roster.RosterResult;
 import io.faultline.course.store.StaffTable;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.Desk;
-import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.field.FigureField;
-import io.faultline.ui.shell.MainLayout;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.Workbench;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ import org.springframework.security.core.context.SecurityContextHolder;
 @SpringBootTest(
         classes = Application.class,
         properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
-@ViewPackages(classes = {DeskLayout.class, MainLayout.class})
+@ViewPackages(packages = "io.faultline.ui")
 @Tag("long")
 class GradesViewTest extends SpringBrowserlessTest {
 
@@ -198,11 +199,50 @@ class GradesViewTest extends SpringBrowserlessTest {
                 .contains("Export…", "Audit log");
     }
 
+    @Test
+    void anOpenExamClosesTheResultAndTheGradeButNotTheReceipt() {
+        var homework = beans.getBean(Assignments.class).of(courseClass.id()).getFirst();
+        var timed = assign("Final", Mode.EXAM);
+        SecurityContextHolder.getContext()
+                .setAuthentication(new UsernamePasswordAuthenticationToken(
+                        new Person(zed, "Ann Zed", Role.LEARNER),
+                        "",
+                        List.of(new SimpleGrantedAuthority("ROLE_LEARNER"))));
+        Attempt submitted = start(homework);
+        assertThat(submitted.title()).isEqualTo("Homework");
+        String receipt = submitted.handIn().join().code();
+        assertThat(page("grades")).contains("10.00%", "10 of 100", receipt).doesNotContain("40 of 100");
+
+        Attempt sitting = start(timed);
+        for (String path : List.of("result/" + submitted.id(), "grades", "result/" + submitted.id() + "/grade")) {
+            assertThat(page(path))
+                    .contains("until you submit the exam “Final”", receipt)
+                    .doesNotContain("10.00%", "of 100", "On paper.");
+        }
+        String examReceipt = sitting.handIn().join().code();
+        assertThat(page("grades")).contains("10.00%", "10 of 100", examReceipt);
+    }
+
+    private Attempt start(Assignment assignment) {
+        var started = (StartResult.At) beans.getBean(Assignments.class).start(assignment.id());
+        return beans.getBean(Workbench.class).enter(started.attempt());
+    }
+
+    private static String page(String path) {
+        UI.getCurrent().navigate(path);
+        var shown = UI.getCurrent().getInternals().getActiveRouterTargetsChain().getFirst();
+        return shown.getElement().getTextRecursively();
+    }
+
     private Assignment assign(String title) {
+        return assign(title, Mode.ASSISTED);
+    }
+
+    private Assignment assign(String title, Mode mode) {
         var plan = new AssignmentPlan(
                 CourseRoom.LAB,
                 title,
-                Mode.ASSISTED,
+                mode,
                 Dates.from(Instant.EPOCH),
                 AttemptRule.ONCE,
                 new LateRule.NotAccepted(),

@@ -1,0 +1,25 @@
+package io.faultline.ui.course.live;
+
+import com.vaadin.flow.component.html.Span;
+import io.faultline.course.Attendance;
+import io.faultline.course.CourseRoom;
+import io.faultline.course.assignments.Assignment;
+import io.faultline.testing.Screens;
+import java.time.Instant;
+import java.util.List;
+
+/// Renders the cards of Live without a server.
+public final class LiveTexts {
+
+    private LiveTexts() {}
+
+    /// Returns the points on each learner's card, in the order of their names.
+    public static List<String> points(CourseRoom room, Assignment assignment) {
+        Instant now = room.accounts.clock.instant();
+        var presences = room.get(Attendance.class).at(assignment.id());
+        var seats = Room.of(room.courses.roster(assignment.classId()), presences, _ -> 0, Room.BY_NAME, now);
+        return room.get(SubmittedGrades.class).applyTo(seats, assignment.classId(), now).seats().stream()
+                .map(seat -> Screens.all(new SeatCard(seat), Span.class).getLast().getText())
+                .toList();
+    }
+}
