@@ -105,7 +105,13 @@ class OneGradeTest {
                 assertThat(live.get(work.learner))
                         .as("Live")
                         .isEqualTo(text(expected.grade(work.learner).orElseThrow(), expected));
-                checkResult(ResultTexts.of(room, new AttemptId(work.id)), expected, work);
+                String page = ResultTexts.of(room, new AttemptId(work.id));
+                checkResult(page, expected, work);
+                assertThat(page.contains("Excluded from the grade")).isEqualTo(work.revision.drain == 0);
+                if (work.revision == ExpectedGrades.Revision.FIRST) {
+                    assertThat(page).doesNotContain("A regrade changed");
+                }
+                work.moveOverride.ifPresent(points -> assertThat(page).contains(plain(points) + " of 40"));
             }
         });
     }

@@ -151,17 +151,17 @@ class DeskIT extends Journey {
         assertThat(learner.locator(".figure-line")).containsText(points.replace(" of", "of"));
         assertThat(learner.locator("h1")).hasText("Move, and say why");
         assertThat(learner.locator(".grader-feedback").last()).containsText("And the price?");
-        checkAtBothWidths(learner, "learner-grade");
+        checkLayoutAndAccessibility(learner, "learner-grade");
         learner.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("My grades")).click();
         assertThat(learner.locator(".my-grades table")).containsText(points);
-        checkAtBothWidths(learner, "my-grades");
+        checkLayoutAndAccessibility(learner, "my-grades");
         page.navigate(server.url() + "/teach/1");
         assertThat(page.locator(".seat[data-state=handed_in]")).containsText(points);
         assertThat(page.getByText("My grades")).hasCount(0);
     }
 
-    private void checkAtBothWidths(Page learner, String name) {
-        for (int width : List.of(390, 1440)) {
+    private void checkLayoutAndAccessibility(Page learner, String name) {
+        for (int width : List.of(390, 920, 1440)) {
             learner.setViewportSize(width, 900);
             assertThat(learner.locator("html")).hasJSProperty("scrollWidth", width);
         }

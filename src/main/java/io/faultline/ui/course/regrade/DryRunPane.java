@@ -105,7 +105,7 @@ final class DryRunPane extends Section {
         String scale = job.before().possible() == job.lab().possible()
                 ? ""
                 : " The maximum changes from " + job.before().possible() + " to " + job.lab().possible()
-                        + " points, so grades are compared and kept as percentages.";
+                        + " points, so grades are compared on the new scale.";
         would.setText("With revision " + job.lab().revision() + ": " + RegradeWords.would(lines) + scale);
         figures.say(RegradeFilter.ALL, lines.size() == 1 ? "attempt" : RegradeFilter.ALL.words());
         show();

@@ -80,7 +80,7 @@ final class RegradeGrid extends Grid<RegradeLine> {
                 .setHeader(header)
                 .setComparator(order::compare)
                 .setTextAlign(ColumnTextAlign.END)
-                .setAutoWidth(true)
+                .setWidth(header.equals("Attempt") ? "92px" : "140px")
                 .setFlexGrow(0)
                 .setPartNameGenerator(_ -> "num");
     }
