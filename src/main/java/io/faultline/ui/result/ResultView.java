@@ -29,6 +29,7 @@ import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Closed;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Task;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
@@ -76,7 +77,15 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
             event.rerouteToError(NotFoundException.class);
             return;
         }
-        Attempt attempt = workbench.enter(id.get());
+        try {
+            enter(event, workbench.enter(id.get()));
+        } catch (RestrictedException closed) {
+            title = "Not available";
+            add(receiptOnly(id.get(), closed));
+        }
+    }
+
+    private void enter(BeforeEnterEvent event, Attempt attempt) {
         title = attempt.title();
         PageGuard.closeWhen(event.getUI(), workbench, attempt::withheldBy);
         if (attempt.task() instanceof Task.FreeBench) {
@@ -114,7 +123,14 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
                         report, attemptLabs.of(report.assignment().lab()), LocalTimes.ofBrowser(), clock.instant()));
     }
 
-
+    private ReceiptOnlyResult receiptOnly(AttemptId id, RestrictedException closed) {
+        String reason = String.valueOf(closed.getMessage());
+        return workbench.mine().stream()
+                .filter(row -> row.id().equals(id))
+                .findFirst()
+                .flatMap(row -> row.handedIn().map(receipt -> new ReceiptOnlyResult(row, receipt, reason)))
+                .orElseThrow(() -> closed);
+    }
 
     private Set<String> submittedLabs() {
         return workbench.mine().stream()
