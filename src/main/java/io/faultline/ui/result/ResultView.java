@@ -29,7 +29,6 @@ import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Closed;
 import io.faultline.workbench.model.Purpose;
-import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Task;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
@@ -77,15 +76,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
             event.rerouteToError(NotFoundException.class);
             return;
         }
-        try {
-            enter(event, workbench.enter(id.get()));
-        } catch (RestrictedException closed) {
-            title = "Not available";
-            add(receiptOnly(id.get(), closed));
-        }
-    }
-
-    private void enter(BeforeEnterEvent event, Attempt attempt) {
+        Attempt attempt = workbench.enter(id.get());
         title = attempt.title();
         PageGuard.closeWhen(event.getUI(), workbench, attempt::withheldBy);
         if (attempt.task() instanceof Task.FreeBench) {
@@ -123,14 +114,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
                         report, attemptLabs.of(report.assignment().lab()), LocalTimes.ofBrowser(), clock.instant()));
     }
 
-    private ReceiptOnlyResult receiptOnly(AttemptId id, RestrictedException closed) {
-        String reason = String.valueOf(closed.getMessage());
-        return workbench.mine().stream()
-                .filter(row -> row.id().equals(id))
-                .findFirst()
-                .flatMap(row -> row.handedIn().map(receipt -> new ReceiptOnlyResult(row, receipt, reason)))
-                .orElseThrow(() -> closed);
-    }
+
 
     private Set<String> submittedLabs() {
         return workbench.mine().stream()
