@@ -1,5 +1,8 @@
 package io.faultline.workbench;
 
+import io.faultline.workbench.live.LiveAttempt;
+import java.util.Optional;
+import io.faultline.workbench.live.Surroundings;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForSignedIn;
 import io.faultline.workbench.model.AttemptId;
@@ -11,16 +14,20 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 
-/// What the caller is typing at the questions of an attempt of theirs and has not given yet. A draft is no answer:
-/// nobody judges it, the journal knows nothing of it, and nobody else sees it. A text survives whatever ends the page.
+/// What the caller is typing at the questions of an attempt of theirs and has not given yet. It survives whatever
+/// ends the page, and becomes an answer only if the attempt is submitted automatically.
 @Service
 public class Drafts {
     private static final int LONGEST = 20_000;
 
     private final JdbcClient sql;
     private final CurrentPerson current;
+    private final OpenAttempts attempts;
+    private final Surroundings around;
 
-    Drafts(JdbcClient sql, CurrentPerson current) {
+    Drafts(JdbcClient sql, CurrentPerson current, OpenAttempts attempts, Surroundings around) {
+        this.attempts = attempts;
+        this.around = around;
         this.sql = sql;
         this.current = current;
     }
@@ -41,12 +48,29 @@ public class Drafts {
         return drafts;
     }
 
-    /// Keeps what stands in the field now; an empty text forgets it. What is not the caller's stays as it is.
+    /// Keeps what stands in the field now; an empty text forgets it. What is not the caller's stays as it is,
+    /// and so does an attempt that accepts no work now.
     @ForSignedIn
     public void keep(AttemptId attempt, String check, String typed) {
         if (StorableText.problem(check, AttemptTables.LONGEST_ID).isPresent()) {
             return; // no lab has such a check
         }
+        Optional<LiveAttempt> live = attempts.inMemory(attempt);
+        if (live.isPresent()) {
+            live.get().presence().gate().admitDraft(() -> store(attempt, check, typed));
+        } else if (acceptsWork(attempt)) {
+            store(attempt, check, typed);
+        }
+    }
+
+    private boolean acceptsWork(AttemptId attempt) {
+        return around.attempts()
+                .find(attempt)
+                .filter(opening -> attempts.monitor().policy().accessTo(opening).refusal().isEmpty())
+                .isPresent();
+    }
+
+    private void store(AttemptId attempt, String check, String typed) {
         if (typed.isEmpty()) {
             on("delete from answer_draft", attempt, check).update();
             return;

@@ -80,7 +80,7 @@ public final class BenchRoom {
         eviction = new AttemptEviction(attempts);
         collector = new Collector(attempts);
         workbench = new Workbench(attempts, around, accounts.current, oversight, givens, accounts.accounts);
-        drafts = new Drafts(accounts.database.sql(), accounts.current);
+        drafts = new Drafts(accounts.database.sql(), accounts.current, attempts, around);
     }
 
     /// As when the server goes down: every attempt leaves its last mark and its last view.

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 class DraftsTest {
     private final AccountRoom room = new AccountRoom();
-    private final Drafts drafts = new Drafts(room.database.sql(), room.current);
+    private final BenchRoom bench = new BenchRoom(room, new Nobody(), LabLibrary.shipped());
+    private final Drafts drafts = bench.drafts;
     private final Admission zoe = enrol("Zoë");
     private final AttemptId attempt = attempt();
 
@@ -58,8 +59,7 @@ class DraftsTest {
 
     private AttemptId attempt() {
         room.actAs(zoe);
-        return new BenchRoom(room, new Nobody(), LabLibrary.shipped())
-                .workbench.open(new Task.FreeBench("four-nodes-san"));
+        return bench.workbench.open(new Task.FreeBench("four-nodes-san"));
     }
 
     private Admission enrol(String name) {

@@ -1,5 +1,6 @@
 package io.faultline.workbench.live;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.Wall;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Optional;
 public final class AccessGate {
 
     private final Wall wall;
+    private final AtomicInteger draftWrites = new AtomicInteger();
     private volatile AttemptAccess access = AttemptAccess.UNRESTRICTED;
 
     AccessGate(Wall wall) {
@@ -25,6 +27,22 @@ public final class AccessGate {
         boolean changed = !next.equals(access);
         access = next;
         return changed;
+    }
+
+    /// Stores a draft if the gate is open. Automatic submission waits for it, even if the deadline passes meanwhile.
+    public void admitDraft(Runnable store) {
+        draftWrites.incrementAndGet();
+        try {
+            if (refusal().isEmpty()) {
+                store.run();
+            }
+        } finally {
+            draftWrites.decrementAndGet();
+        }
+    }
+
+    boolean isStoringDraft() {
+        return draftWrites.get() > 0;
     }
 
     Optional<String> refusal() {

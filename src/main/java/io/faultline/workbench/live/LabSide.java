@@ -1,5 +1,6 @@
 package io.faultline.workbench.live;
 
+import java.util.Map;
 import io.faultline.lab.Allow;
 import io.faultline.rehearsal.Play;
 import io.faultline.workbench.model.Beginning;
@@ -22,6 +23,7 @@ final class LabSide {
     private final Wall wall;
     private final AccessGate gate;
     private final Optional<Allow> allow;
+    private final Optional<Play> play;
     private final SheetKeeper sheets;
     private @Nullable Receipt receipt;
     private long keptAt = -1;
@@ -32,6 +34,7 @@ final class LabSide {
         this.given = given;
         this.wall = wall;
         this.allow = beginning.play().map(Play::lab).map(lab -> lab.allow());
+        this.play = beginning.play();
         this.sheets = new SheetKeeper(beginning.play());
         this.receipt = opening.handedIn().orElse(null);
     }
@@ -62,14 +65,18 @@ final class LabSide {
         return !run.isReadOnly() && gate.refusal().isEmpty();
     }
 
-    HandedIn handIn(Run run) {
+    /// @param drafts by check; they were received in time, so they pass the closed gate
+    HandedIn handIn(Run run, Map<String, String> drafts) {
         Receipt known = receipt;
         if (known != null) {
             return new HandedIn(known, List.of());
         }
+        List<Write> writes = new ArrayList<>();
+        play.flatMap(of -> run.sheet().map(sheet -> DraftAnswers.select(of.lab(), sheet, drafts)))
+                .orElse(List.of())
+                .forEach(answer -> writes.add(given.say(run, JournalLine.Kind.ANSWER, answer)));
         Receipt fresh = run.receipt(opening.id(), given.count(), wall.instant());
         receipt = fresh;
-        List<Write> writes = new ArrayList<>();
         writes.add(given.say(run, JournalLine.Kind.HAND_IN, fresh.code()));
         writes.add(new Write.HandIn(opening.id(), fresh));
         sheets.changes(opening.id(), run, fresh.at()).ifPresent(writes::add);
