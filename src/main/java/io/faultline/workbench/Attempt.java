@@ -151,9 +151,7 @@ public final class Attempt {
         if (isReadOnly()) {
             return Optional.empty();
         }
-        return purpose == Purpose.PRACTICE
-                ? restrictions.ofPractice(task())
-                : restrictions.ofAssignment(task(), mode());
+        return restrictions.ofAttempt(opening, purpose != Purpose.PRACTICE);
     }
 
     /// Runs the command of a menu or form. It does not wait for the prompt, block or ask for confirmation.

@@ -202,7 +202,9 @@ public class Workbench {
     /// Returns whether the caller may start a new try from this one.
     @ForSignedIn
     public boolean canRetry(AttemptId id) {
-        return mayBeSeen(id).owner().equals(current.require().id())
+        Opening opening = mayBeSeen(id);
+        return opening.owner().equals(current.require().id())
+                && practiceRefusal(opening).isEmpty()
                 && retries.refusal(around.attempts().retries().triesOf(id)).isEmpty();
     }
 
@@ -216,6 +218,7 @@ public class Workbench {
         if (!source.owner().equals(current.require().id())) {
             throw notYours();
         }
+        RestrictedException.throwIf(practiceRefusal(source));
         return retries.start(source, point);
     }
 
@@ -292,7 +295,13 @@ public class Workbench {
         if (!opening.owner().equals(current.require().id()) || opening.closure().isEmpty()) {
             throw notYours();
         }
+        RestrictedException.throwIf(practiceRefusal(opening));
         return Continuation.of(opening, around);
+    }
+
+    /// A finished practice attempt can be visible while its lab is withheld, but nothing may start from it.
+    private Optional<String> practiceRefusal(Opening opening) {
+        return restrictions().ofPractice(opening.task()).filter(_ -> purpose(opening) == Purpose.PRACTICE);
     }
 
     /// Returns the caller, who is about to create an attempt.
@@ -320,7 +329,7 @@ public class Workbench {
             AttemptAccess access =
                     policy.accessTo(around.attempts().find(currentTry(found)).orElse(found));
             if (access.state() == AttemptAccess.State.WITHHELD) {
-                throw new RestrictedException(access.reason());
+                throw new RestrictedException(access.reason(), found.handedIn());
             }
         }
         return found;

@@ -1,5 +1,7 @@
 package io.faultline.workbench.live;
 
+import io.faultline.workbench.model.AttemptAccess;
+import java.util.Map;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
@@ -151,7 +153,11 @@ public final class LiveAttempt {
     }
 
     public CompletableFuture<Void> answer(String check, String value) {
-        return say(JournalLine.Kind.ANSWER, id(check) + "=" + StorableText.clean(value, LONGEST_ANSWER));
+        String text = StorableText.clean(value, LONGEST_ANSWER);
+        if (beginning.play().filter(play -> DraftAnswers.canReplaceAnswer(play.lab(), check)).isPresent()) {
+            around.writeIfPossible(() -> around.attempts().drafts().supersede(opening.id(), check, text));
+        }
+        return say(JournalLine.Kind.ANSWER, id(check) + "=" + text);
     }
 
     public CompletableFuture<Void> hint(String step, int number) {
@@ -175,20 +181,29 @@ public final class LiveAttempt {
     }
 
     public CompletableFuture<Receipt> handIn() {
-        return handIn(ownerClaim());
+        return presence.gate().current().state() == AttemptAccess.State.TIME_UP
+                ? handInWithDrafts(ownerClaim())
+                : handIn(ownerClaim(), Map.of());
     }
 
     /// Submits it at its deadline. This fails while another server holds it, which then does the same.
+    /// It also fails while a draft is being stored; the attempt then stays due.
     public CompletableFuture<Receipt> collect() {
-        return handIn(Claim.IF_FREE);
+        return presence.gate().isStoringDraft()
+                ? CompletableFuture.failedFuture(new IllegalStateException("A draft is still being stored."))
+                : handInWithDrafts(Claim.IF_FREE);
     }
 
-    private CompletableFuture<Receipt> handIn(Claim claim) {
+    private CompletableFuture<Receipt> handInWithDrafts(Claim claim) {
+        return handIn(claim, around.attempts().drafts().findAll(opening.id()));
+    }
+
+    private CompletableFuture<Receipt> handIn(Claim claim, Map<String, String> drafts) {
         return runner.stopping(() -> runner.write(claim, (turns, result) -> {
             if (turns.run().isReplaced() && !turns.run().isHandedIn()) {
                 result.completeExceptionally(new IllegalStateException(Notices.REPLACED));
             } else {
-                turns.handIn(result::complete);
+                turns.handIn(drafts, result::complete);
             }
         }));
     }

@@ -1,5 +1,6 @@
 package io.faultline.workbench.live;
 
+import java.util.Map;
 import io.faultline.console.ConsoleOptions;
 import io.faultline.console.ScriptHost;
 import io.faultline.kernel.SimTime;
@@ -128,10 +129,10 @@ public final class Turns implements AttemptRole {
         write(lab.say(run, kind, text), committed);
     }
 
-    void handIn(Consumer<Receipt> committed) {
+    void handIn(Map<String, String> drafts, Consumer<Receipt> committed) {
         act();
         input.clearQueue();
-        LabSide.HandedIn handedIn = lab.handIn(run);
+        LabSide.HandedIn handedIn = lab.handIn(run, drafts);
         write(handedIn.writes(), () -> committed.accept(handedIn.receipt()));
         if (pacer.pace().running()) {
             setPace(pacer.pace().paused(), Mark.Why.PACE, () -> {});

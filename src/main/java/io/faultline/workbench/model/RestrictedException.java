@@ -8,8 +8,20 @@ public final class RestrictedException extends AccessDeniedException {
 
     private static final long serialVersionUID = 1L;
 
+    private final transient Optional<Receipt> receipt;
+
     public RestrictedException(String reason) {
+        this(reason, Optional.empty());
+    }
+
+    public RestrictedException(String reason, Optional<Receipt> receipt) {
         super(reason);
+        this.receipt = receipt;
+    }
+
+    /// Returns the receipt of the caller's own attempt that was refused. A receipt is never withheld.
+    public Optional<Receipt> receipt() {
+        return receipt;
     }
 
     /// Throws if there is a reason to.

@@ -1,35 +1,52 @@
 package io.faultline.workbench.model;
 
-import io.faultline.lab.Mode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// What exams currently keep from one person, each with the reason to show.
 ///
 /// @param withheldLabs the labs that may not be practiced, by ID
-/// @param examLabs the withheld labs of the exams that the person is sitting, by ID
+/// @param reviewable finished attempts at withheld labs that may be viewed, because the graded work is submitted
+/// @param openExams the exams that the person is sitting
 public record Restrictions(
         Map<String, String> withheldLabs,
-        Map<String, String> examLabs,
+        Set<AttemptId> reviewable,
+        List<OpenExam> openExams,
         Optional<String> advisor,
         Optional<String> sandbox) {
 
-    public static final Restrictions NONE = new Restrictions(Map.of(), Map.of(), Optional.empty(), Optional.empty());
+    public static final Restrictions NONE =
+            new Restrictions(Map.of(), Set.of(), List.of(), Optional.empty(), Optional.empty());
 
     public Restrictions {
         withheldLabs = Map.copyOf(withheldLabs);
-        examLabs = Map.copyOf(examLabs);
+        reviewable = Set.copyOf(reviewable);
+        openExams = List.copyOf(openExams);
     }
 
     /// Returns why a lab or sandbox cannot be used for practice, if so.
     public Optional<String> ofPractice(Task task) {
-        return task instanceof Task.OfLab(var lab) ? Optional.ofNullable(withheldLabs.get(lab)) : sandbox;
+        return task instanceof Task.OfLab(var lab)
+                ? Optional.ofNullable(withheldLabs.get(lab)).or(() -> duringExam(lab))
+                : sandbox;
     }
 
-    /// Returns why an assignment cannot be opened, if so: in any other mode, it would help with the running exam.
-    public Optional<String> ofAssignment(Task task, Mode mode) {
-        return mode != Mode.EXAM && task instanceof Task.OfLab(var lab)
-                ? Optional.ofNullable(examLabs.get(lab))
-                : Optional.empty();
+    /// Returns why an open exam closes the results of a lab, and new attempts at it, if so.
+    public Optional<String> duringExam(String lab) {
+        return openExams.stream().flatMap(exam -> exam.closes(lab).stream()).findFirst();
+    }
+
+    /// Returns why the person cannot see one of their attempts, if so. Open exams never close each other.
+    public Optional<String> ofAttempt(Opening attempt, boolean assigned) {
+        if (openExams.stream().anyMatch(exam -> exam.attempt().equals(attempt.id()))) {
+            return Optional.empty();
+        }
+        if (attempt.task() instanceof Task.OfLab(var lab)) {
+            boolean exempt = assigned || reviewable.contains(attempt.id());
+            return duringExam(lab).or(() -> exempt ? Optional.empty() : ofPractice(attempt.task()));
+        }
+        return sandbox;
     }
 }

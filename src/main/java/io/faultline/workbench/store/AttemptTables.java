@@ -93,6 +93,10 @@ public final class AttemptTables {
         return new RetryTable(sql);
     }
 
+    public DraftTable drafts() {
+        return new DraftTable(sql);
+    }
+
     public AttemptDeletion deletion() {
         return new AttemptDeletion(sql);
     }
