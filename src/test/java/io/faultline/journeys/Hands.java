@@ -172,7 +172,7 @@ final class Hands {
         Locator give = card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(GIVE));
         act(give);
         Locator stillAsked = card.locator(".question-note:not([hidden])")
-                .filter(new Locator.FilterOptions().setHasText(exactly(asked)));
+                .filter(new Locator.FilterOptions().setHasText(Pattern.compile("^Saving|^Unsaved|" + exactly(asked))));
         assertThat(stillAsked).hasCount(0);
     }
 

@@ -1,5 +1,7 @@
 package io.faultline.ui.lab;
 
+import java.util.function.Consumer;
+import io.faultline.ui.shell.Later;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.lab.Step;
@@ -86,11 +88,12 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
         last().ifPresent(glance -> panes.forEach(pane -> pane.show(glance)));
     }
 
+
+
     @Override
-    public void answer(String check, String value) {
-        if (!isReadOnly()) {
-            attempt().answer(check, value);
-        }
+    public void answer(String check, String value, Consumer<Boolean> stored) {
+        var result = attempt().answer(check, value).handle((_, failure) -> failure == null);
+        getUI().ifPresentOrElse(ui -> Later.show(ui, result, stored), () -> result.thenAccept(stored));
     }
 
     @Override

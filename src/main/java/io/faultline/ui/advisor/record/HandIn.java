@@ -1,5 +1,7 @@
 package io.faultline.ui.advisor.record;
 
+import io.faultline.ui.shell.Later;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
@@ -48,12 +50,19 @@ final class HandIn extends Div {
             } else if (attempt.access().refusal().isPresent()) {
                 refusal = attempt.access().refusal();
             }
+            said.setText(refusal.orElse("Saving…"));
+            back.setVisible(false);
             if (refusal.isEmpty()) {
-                attempt.answer(DecisionLab.RECORD, markdown.orElseThrow());
+                var stored = attempt.answer(DecisionLab.RECORD, markdown.orElseThrow())
+                        .handle((_, failure) -> failure == null);
+                Later.show(UI.getCurrent(), stored, saved -> {
+                    said.setText(
+                            saved
+                                    ? "The record is saved as your answer. Submit the assignment when you are done."
+                                    : "The record could not be stored. Try again.");
+                    back.setVisible(saved);
+                });
             }
-            said.setText(
-                    refusal.orElse("The record is saved as your answer. Submit the assignment when you are done."));
-            back.setVisible(refusal.isEmpty());
         });
         return Pieces.div("offer", take, said, back);
     }

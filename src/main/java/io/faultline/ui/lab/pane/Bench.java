@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.pane;
 
+import java.util.function.Consumer;
 import com.vaadin.flow.component.Component;
 import io.faultline.fabric.VmId;
 import io.faultline.lab.Step;
@@ -23,8 +24,8 @@ public interface Bench {
     /// Puts a line into the command line, to be read, changed and sent.
     void copy(String line);
 
-    /// Answers a question of the lab.
-    void answer(String check, String value);
+    /// Answers a question of the lab, and then reports on the page's thread whether the answer is stored.
+    void answer(String check, String value, Consumer<Boolean> stored);
 
     /// Passes a check that an upgrade has made impossible.
     void pass(String check);

@@ -42,7 +42,9 @@ final class QuestionCard extends Div {
     private final NativeButton give = new NativeButton();
     private final Div said = new Div();
     private final Paragraph note = new Paragraph();
+    private final AnswerSaving saving = new AnswerSaving();
     private @Nullable QuestionState shown;
+    private boolean showsFeedback;
     private boolean gave;
 
     QuestionCard(Check check, Question question, MarkingRules rules, Bench bench, LocalTime startsAt) {
@@ -61,7 +63,7 @@ final class QuestionCard extends Div {
         locked.addClassNames("question-locked", "num");
         Div head = new Div(lock, ask, locked);
         head.addClassName("question-head");
-        field = AnswerField.of(question, "ask-" + check.id(), this::give, typed -> bench.keepDraft(check.id(), typed));
+        field = AnswerField.of(question, "ask-" + check.id(), this::give, this::edited);
         field.resume(bench.draft(check.id()));
         give.addClassNames("btn", "small");
         give.addClickListener(click -> give());
@@ -76,7 +78,12 @@ final class QuestionCard extends Div {
         if (!bench.isReadOnly()) {
             field.take().ifPresent(value -> {
                 gave = true;
-                bench.answer(check.id(), value);
+                saving.sent();
+                showNote();
+                bench.answer(check.id(), value, stored -> {
+                    saving.completed(stored);
+                    showAnswer();
+                });
             });
         }
     }
@@ -103,22 +110,42 @@ final class QuestionCard extends Div {
             getElement().executeJs(ANSWERED, over);
         }
         shown = now;
+        showsFeedback = telling.ticks();
         setClassName("over", over);
         setClassName("again", now.phase() == QuestionState.Phase.AGAIN && telling.ticks());
         lock.setVisible(!now.lockLabel().isEmpty());
         locked.setText(now.lockLabel());
         form.setVisible(!over);
-        field.show(now.answered().given());
-        if (field.isGiven()) {
-            bench.keepDraft(check.id(), "");
-        }
         give.setText(verb(now.phase()));
         said.removeAll();
         if (over && now.answered().isGiven()) {
             said.add(new Said(question, now.answered(), now.judged()));
         }
-        note.setText(now.note());
-        note.setVisible(!now.note().isEmpty());
+        showAnswer();
+    }
+
+    private void edited(String typed) {
+        showNote();
+        bench.keepDraft(check.id(), typed);
+    }
+
+    /// The field and its draft stay as they are until the answer is stored.
+    private void showAnswer() {
+        if (shown != null && saving.isConfirmed()) {
+            field.show(shown.answered().given());
+            if (field.isGiven()) {
+                bench.keepDraft(check.id(), "");
+            }
+        }
+        showNote();
+    }
+
+    private void showNote() {
+        String text = shown == null ? "" : saving.note(question, shown, !field.isGiven(), showsFeedback);
+        if (!text.equals(note.getText())) {
+            note.setText(text);
+        }
+        note.setVisible(!text.isEmpty());
     }
 
     private String verb(QuestionState.Phase phase) {

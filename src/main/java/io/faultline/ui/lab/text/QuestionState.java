@@ -116,7 +116,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
                 + (telling.ticks() ? "Points per try: " + worth + "." : "Each try is worth fewer points.");
     }
 
-    private static String until(Question question) {
+    static String until(Question question) {
         return question.kind() == Question.Kind.TEXT
                 ? "In an assignment, your instructor grades this answer. You can change it until you submit the lab."
                 : "You can change your prediction until the event happens.";

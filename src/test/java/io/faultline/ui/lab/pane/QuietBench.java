@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.pane;
 
+import java.util.function.Consumer;
 import io.faultline.fabric.VmId;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.time.ExpectedReturns;
@@ -16,6 +17,7 @@ public final class QuietBench implements Bench {
     public final List<String> copied = new ArrayList<>();
     public final List<String> answered = new ArrayList<>();
     public final Map<String, String> drafts = new TreeMap<>();
+    public Consumer<Consumer<Boolean>> commit = stored -> stored.accept(true);
     public Optional<String> locked = Optional.empty();
     public Optional<Thing> selected = Optional.empty();
 
@@ -29,9 +31,12 @@ public final class QuietBench implements Bench {
         copied.add(line);
     }
 
+
+
     @Override
-    public void answer(String check, String value) {
+    public void answer(String check, String value, Consumer<Boolean> stored) {
         answered.add(check + "=" + value);
+        commit.accept(stored);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.faultline.ui.lab.text;
 
+import java.util.ArrayList;
+import java.util.function.Consumer;
+import com.vaadin.flow.component.html.Paragraph;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.html.NativeButton;
@@ -187,6 +190,32 @@ class QuestionCardTest {
         QuestionCard card = shown("essay");
         played.answer("essay", "Long enough to be read elsewhere.");
         show(card);
+        assertThat(bench.drafts).containsEntry("essay", "");
+    }
+
+    @Test
+    void aTextIsCalledSavedOnlyWhenTheFieldHoldsWhatIsStored() {
+        played.throughThePause().answer("guess", "200").settle().answer("why", "hope");
+        played.answer("essay", "The first sentence.");
+        String longer = "The first sentence. And another.";
+        bench.drafts.put("essay", longer);
+        List<Consumer<Boolean>> commits = new ArrayList<>();
+        bench.commit = commits::add;
+        QuestionCard card = shown("essay");
+        Paragraph note = Screens.all(card, Paragraph.class).getLast();
+        assertThat(note.getText()).startsWith("Unsaved changes.");
+
+        Screens.click(button(card));
+        played.answer("essay", longer);
+        show(card);
+        assertThat(note.getText()).startsWith("Saving…");
+        commits.getLast().accept(false);
+        assertThat(note.getText()).contains("could not be stored");
+        assertThat(bench.drafts).containsEntry("essay", longer);
+
+        Screens.click(button(card));
+        commits.getLast().accept(true);
+        assertThat(note.getText()).startsWith("Saved");
         assertThat(bench.drafts).containsEntry("essay", "");
     }
 
