@@ -1,5 +1,6 @@
 package io.faultline.ui.exam;
 
+import com.vaadin.flow.component.ClientCallable;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
@@ -19,24 +20,44 @@ import org.jspecify.annotations.Nullable;
 /// Shows the remaining time of an attempt, or why it accepts nothing. The browser counts down from the duration
 /// that it was sent, so its own clock may be wrong. Screen readers hear the two warnings and each change of state,
 /// but not the seconds.
+///
+/// A message can arrive late, so the browser asks for the time again: until it gets a prompt answer, and every 30 s
+/// in the last hour. Asking all the time would keep an idle session signed in.
 public final class ExamBanner extends Div {
 
     private static final Duration SHOWN_IN_EXAM = Duration.ofHours(100);
     private static final Duration SHOWN_OTHERWISE = Duration.ofMinutes(15);
+    private static final String CONNECTION_LOST = "Connection lost. If the server is down, this time is given back. "
+            + "If only your connection is down, your time keeps running: tell your supervisor.";
     private static final String COUNT_DOWN = """
-            const [time, warning, left, running, shownBelow] = [$0, $1, $2, $3, $4];
+            const [time, warning, left, running, shownBelow, lostText] = [$0, $1, $2, $3, $4, $5];
             clearInterval(this.ticker);
-            const end = Date.now() + left;
+            let end = Date.now() + left;
+            let millis = left;
+            let syncAt = Date.now() + 2000;
+            let synced = false;
+            const sync = () => {
+              const sent = Date.now();
+              syncAt = sent + 30000;
+              this.$server.remainingMillis().then(remaining => {
+                synced = remaining >= 0 && Date.now() - sent < 2000;
+                if (synced) end = sent + remaining;
+              }, () => {});
+            };
             const two = number => String(number).padStart(2, '0');
             const show = () => {
               if (!this.isConnected) clearInterval(this.ticker);
-              const millis = running ? Math.max(0, end - Date.now()) : left;
+              const offline = ['reconnecting', 'connection-lost'].includes(window.Vaadin?.connectionState?.state);
+              const lost = running && offline && lostText !== '' && millis <= shownBelow;
+              if (running && !lost) millis = Math.max(0, end - Date.now());
+              const due = Date.now() >= syncAt && millis <= shownBelow && (!synced || millis < 3600000);
+              if (running && due && !offline && this.isConnected) sync();
               const s = Math.ceil(millis / 1000);
               const minutes = s < 3600 ? Math.floor(s / 60) : Math.floor(s / 3600) + ':' + two(Math.floor(s / 60) % 60);
               time.textContent = left < 0 || millis > shownBelow ? '' : 'Time left: ' + minutes + ':' + two(s % 60);
-              const text = !running || s > 300 || s === 0 ? ''
-                : (s > 60 ? 'Less than 5 minutes' : 'Less than 1 minute') + ' left. Save your answers now. '
-                  + 'The attempt is submitted automatically.';
+              const text = lost ? lostText : !running || s > 300 || s === 0 ? ''
+                : (s > 60 ? 'Less than 5 minutes' : 'Less than 1 minute') + ' left. '
+                  + 'The attempt is submitted automatically, with the text that you have typed.';
               if (warning.textContent !== text) warning.textContent = text;
               this.toggleAttribute('data-warning', text !== '');
             };
@@ -97,8 +118,15 @@ public final class ExamBanner extends Div {
                             warning.getElement(),
                             (double) remaining.map(Duration::toMillis).orElse(-1L),
                             access.endsAt().isPresent(),
-                            (double) (attempt.mode() == Mode.EXAM ? SHOWN_IN_EXAM : SHOWN_OTHERWISE).toMillis());
+                            (double) (attempt.mode() == Mode.EXAM ? SHOWN_IN_EXAM : SHOWN_OTHERWISE).toMillis(),
+                            attempt.mode() == Mode.EXAM ? CONNECTION_LOST : "");
         }
+    }
+
+    /// Returns the time left, or -1 without a deadline.
+    @ClientCallable
+    double remainingMillis() {
+        return (double) attempt.access().remaining(clock.instant()).map(Duration::toMillis).orElse(-1L);
     }
 
     /// Returns whether the learner's exam is paused.
