@@ -1,5 +1,7 @@
 package io.faultline.course;
 
+import io.faultline.course.assignments.Allowance;
+import java.util.function.Function;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
@@ -104,7 +106,7 @@ public class Exams {
         return problem;
     }
 
-    /// Returns the assignments of a class that currently withhold their lab.
+    /// Returns the assignments of a class that are set to withhold their lab and are not released.
     @ForInstructors
     public List<Assignment> withholding(ClassId id) {
         return assignments.of(teaching.own(id, ClassPermission.VIEW).id()).stream()
@@ -167,7 +169,10 @@ public class Exams {
     public ExamStatus status(AssignmentId id) {
         var assignment = teaching.own(id, ClassPermission.VIEW).assignment();
         var schedule = schedules.of(assignment);
-        var started = attempts.of(id).stream().map(AssignedAttempt::learner).collect(Collectors.toSet());
+        boolean classOpen = teaching.own(assignment.classId(), ClassPermission.VIEW).isOpen();
+        var started = attempts.of(id).stream().collect(Collectors.toMap(AssignedAttempt::learner, _ -> 1, Integer::sum));
+        var allowances =
+                assignments.allowances(id).stream().collect(Collectors.toMap(Allowance::learner, Function.identity()));
         var open = attempts.unsubmitted(id);
         var access = schedules.accessTo(open);
         Map<PersonId, AttemptAccess> byLearner = new HashMap<>();
@@ -179,12 +184,19 @@ public class Exams {
                 .sorted(LearnerOrder.SURNAME.comparing(Person::name))
                 .map(person -> {
                     var current = Optional.ofNullable(byLearner.get(person.id()));
+                    var allowance = Optional.ofNullable(allowances.get(person.id()));
+                    int used = started.getOrDefault(person.id(), 0);
+                    boolean canStart = classOpen && schedule.canStart(person.id(), allowance, used);
                     return new ExamStatus.Learner(
                             person,
-                            progress(current, started.contains(person.id())),
+                            progress(current, used > 0),
                             schedule.isPaused(Optional.of(person.id())),
                             schedule.extraPercent(person.id()),
-                            current.flatMap(one -> one.remaining(now)));
+                            current.flatMap(one -> one.remaining(now)),
+                            canStart,
+                            canStart && schedule.hasMakeUp(person.id())
+                                    ? schedule.beforeStart(person.id(), allowance).dates().closesAt()
+                                    : Optional.empty());
                 })
                 .toList();
         return new ExamStatus(schedule.isPaused(Optional.empty()), learners);

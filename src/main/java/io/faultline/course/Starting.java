@@ -1,5 +1,7 @@
 package io.faultline.course;
 
+import io.faultline.course.exams.ExamSchedule;
+import io.faultline.course.exams.MakeUpTable;
 import io.faultline.account.CurrentPerson;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Allowance;
@@ -7,9 +9,7 @@ import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.ClassState;
-import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.ExamConditions;
-import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
 import io.faultline.course.assignments.StartResult;
@@ -30,7 +30,6 @@ import io.faultline.workbench.model.Receipt;
 import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +51,7 @@ final class Starting {
     private final Workbench workbench;
     private final ExamSchedules schedules;
     private final ExamTables exams;
+    private final MakeUpTable makeUps;
     private final TransactionOperations transactions;
     private final CurrentPerson current;
     private final RandomGenerator random;
@@ -68,6 +68,7 @@ final class Starting {
             Workbench workbench,
             ExamSchedules schedules,
             ExamTables exams,
+            MakeUpTable makeUps,
             TransactionOperations transactions,
             CurrentPerson current,
             RandomGenerator random,
@@ -78,6 +79,7 @@ final class Starting {
         this.workbench = workbench;
         this.schedules = schedules;
         this.exams = exams;
+        this.makeUps = makeUps;
         this.transactions = transactions;
         this.current = current;
         this.random = random;
@@ -111,9 +113,11 @@ final class Starting {
         if (given.mode() != Mode.EXAM) {
             return mine.with(mine.dates(), state, ExamConditions.NONE);
         }
-        var timing = timing(given, allowance);
+        var learner = current.require().id();
+        var schedule = schedules.of(given, learner);
+        var timing = timing(given, schedule, allowance);
         var settings = exams.settings(given);
-        return mine.with(
+        return mine.withRule(schedule.attempts(learner, allowance, tried.size())).with(
                 timing.dates(),
                 state,
                 new ExamConditions(
@@ -121,7 +125,9 @@ final class Starting {
                         mine.open().flatMap(_ -> timing.access().remaining(clock.instant())),
                         timing.isPaused(),
                         settings.closeAdvisor(),
-                        settings.closeSandbox()));
+                        settings.closeSandbox(),
+                        settings.closeOtherAttempts(),
+                        schedule.isEndedByRelease(learner)));
     }
 
     /// A deleted class is refused as if its assignments did not exist.
@@ -133,9 +139,8 @@ final class Starting {
     }
 
     /// Returns the deadlines of the caller's unsubmitted attempt, or else of their next one.
-    private LearnerTiming timing(Assignment given, Optional<Allowance> allowance) {
+    private LearnerTiming timing(Assignment given, ExamSchedule schedule, Optional<Allowance> allowance) {
         var learner = current.require().id();
-        var schedule = schedules.of(given, learner);
         return attempts.unsubmitted(given.id(), learner)
                 .map(open -> schedule.of(open, allowance))
                 .orElseGet(() -> schedule.beforeStart(learner, allowance));
@@ -172,17 +177,21 @@ final class Starting {
         if (courseClass.isArchived()) {
             return new StartResult.Unavailable(ExamPolicy.ARCHIVED);
         }
-        RestrictedException.throwIf(
-                workbench.restrictions().ofAssignment(new Task.OfLab(given.lab().id()), given.mode()));
+        // Read first, so that an exam that another server starts in between is not refused because of itself.
+        var closedByExam = workbench.restrictions().duringExam(given.lab().id());
+        if (given.mode() != Mode.EXAM || attempts.unsubmitted(given.id(), learner).isEmpty()) {
+            RestrictedException.throwIf(closedByExam);
+        }
         var allowance = assignments.allowance(given.id(), learner);
-        var timing = timing(given, allowance);
+        var schedule = schedules.of(given, learner);
+        var timing = timing(given, schedule, allowance);
         var dates = timing.dates();
         var now = clock.instant();
         if (now.isBefore(dates.opensAt())) {
             return new StartResult.NotYet(dates.opensAt());
         }
-        var end = end(given, dates);
-        if (end.filter(time -> !now.isBefore(time)).isPresent()) {
+        var end = timing.closedSince();
+        if (end.isPresent()) {
             return new StartResult.Closed(end.get());
         }
         // In this order, an attempt that another server starts in between is not taken for a lost one.
@@ -201,12 +210,15 @@ final class Starting {
         if (closed.isPresent()) {
             return new StartResult.Closed(closed.get());
         }
+        if (schedule.isEndedByRelease(learner)) {
+            return new StartResult.Unavailable(ExamConditions.RELEASED);
+        }
         if (timing.isPaused()) {
             return new StartResult.Unavailable("Your supervisor has paused the exam. Start it when it is resumed.");
         }
-        var rule = given.attemptsFor(allowance);
+        var rule = schedule.attempts(learner, allowance, all.size());
         int number = all.size() + 1;
-        return rule.allows(number) ? open(given, number) : new StartResult.NoneLeft(rule.most());
+        return rule.allows(number) ? open(given, number, schedule.hasMakeUp(learner)) : new StartResult.NoneLeft(rule.most());
     }
 
     private static boolean isLost(AssignedAttempt attempt, List<MyAttempt> tried) {
@@ -228,14 +240,9 @@ final class Starting {
         }));
     }
 
-    /// Where nothing late counts, nothing is begun that could only be late.
-    private static Optional<Instant> end(Assignment given, Dates dates) {
-        return given.late() instanceof LateRule.NotAccepted && dates.dueAt().isPresent()
-                ? dates.dueAt()
-                : dates.closesAt();
-    }
 
-    private StartResult open(Assignment given, int number) {
+
+    private StartResult open(Assignment given, int number, boolean makeUp) {
         var learner = current.require().id();
         var secret = courses.secret(courses.courseOf(given.classId()), random);
         long seed = Seeds.seed(secret, given.seeds(), given.id(), learner, number);
@@ -244,8 +251,12 @@ final class Starting {
                     new Task.OfLab(given.lab().id()),
                     new Terms(given.mode(), seed, given.lab().hash()),
                     added -> {
-                        attempts.add(new AssignedAttempt(added, given.id(), learner, number, clock.instant()));
+                        var assigned = new AssignedAttempt(added, given.id(), learner, number, clock.instant());
+                        attempts.add(assigned);
                         exams.applyLimit(added);
+                        if (makeUp) {
+                            makeUps.start(assigned);
+                        }
                     });
             return new StartResult.At(attempt, number, true);
         } catch (ProblemException unreadable) {

@@ -26,7 +26,7 @@ import java.util.Optional;
 /// A class with one learner and an exam of 60 minutes that opens now, is due in two hours and closes in three.
 final class ExamClass {
 
-    static final ExamSettings HOUR = new ExamSettings(Optional.of(60), true, false, false);
+    static final ExamSettings HOUR = new ExamSettings(Optional.of(60), true, false, false, true);
     static final Task LAB = new Task.OfLab(CourseRoom.LAB);
 
     final CourseRoom room = new CourseRoom().started();

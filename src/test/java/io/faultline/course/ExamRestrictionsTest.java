@@ -1,5 +1,7 @@
 package io.faultline.course;
 
+import io.faultline.course.assignments.ClassCopyPlan;
+import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -71,6 +73,8 @@ class ExamRestrictionsTest {
         room.assignmentTables.release(exam.id(), Optional.of(school.opens));
         assertThat(workbench.restrictions()).isEqualTo(Restrictions.NONE);
         room.accounts.actAs(school.zoe);
+        assertRestricted(() -> workbench.enter(earlier.id()), "until you submit");
+        room.bench.handIn(school.start(exam, school.zoe).id());
         school.tick();
         assertThat(workbench.enter(earlier.id()).look()).isCompleted();
     }
@@ -80,7 +84,7 @@ class ExamRestrictionsTest {
         var homework = school.assign(Mode.GUIDED, new LateRule.PerDay(10));
         assertThat(school.exams.withholding(homework.classId())).isEmpty();
         assertThat(school.exams.configure(homework.id(), ExamClass.HOUR)).isPresent();
-        school.exams.configure(homework.id(), ExamSettings.defaults(Mode.EXAM));
+        school.exams.configure(homework.id(), new ExamSettings(Optional.empty(), true, false, false, false));
         room.courses.createClass(room.theClass().course(), "Other");
         var other = room.courses.classes().stream()
                 .filter(one -> one.name().equals("Other"))
@@ -98,7 +102,7 @@ class ExamRestrictionsTest {
     @Test
     void theAdvisorTheSandboxAndHomeworkOfTheLabAreClosedOnlyWhileSitting() {
         var homework = school.assign(Mode.GUIDED, new LateRule.PerDay(10));
-        var exam = school.exam(new ExamSettings(Optional.empty(), true, true, true));
+        var exam = school.exam(new ExamSettings(Optional.empty(), true, true, true, false));
         var work = school.start(homework, school.zoe);
         var sandbox = workbench.enter(workbench.open(SANDBOX));
         var workshops = new WorkshopServicesFixture(room.accounts, workbench);
@@ -127,8 +131,68 @@ class ExamRestrictionsTest {
     }
 
     @Test
+    void aNewExamClosesOtherLabsAndExamsUnlessThatIsTurnedOff() {
+        Task otherLab = new Task.OfLab("one-host-too-many");
+        var practice = workbench.enter(workbench.open(otherLab));
+        var exam = school.assign(Mode.EXAM, new LateRule.PerDay(10));
+        var second = school.assign(Mode.EXAM, new LateRule.PerDay(10));
+        var sitting = school.start(exam, school.zoe);
+        school.tick();
+
+        assertRestricted(() -> workbench.enter(practice.id()), "until you submit the exam “Final”");
+        assertRestricted(() -> workbench.open(otherLab), "until you submit");
+        assertThat(practice.withheldBy(workbench.restrictions())).isPresent();
+        assertThat(practice.step()).isCompletedExceptionally();
+        assertThat(room.assignments.start(second.id())).isInstanceOf(StartResult.Unavailable.class);
+        assertThat(school.start(exam, school.zoe).id()).isEqualTo(sitting.id());
+        assertThat(sitting.withheldBy(workbench.restrictions())).isEmpty();
+
+        room.atTheDesk();
+        school.exams.configure(exam.id(), new ExamSettings(Optional.empty(), false, false, false, false));
+        school.exams.configure(second.id(), school.exams.settings(exam.id()));
+        room.accounts.actAs(school.zoe);
+        assertThat(workbench.enter(practice.id()).access().refusal()).isEmpty();
+        assertRestricted(() -> workbench.open(ExamClass.LAB), "results of this lab are closed");
+    }
+
+    @Test
+    void submittedPracticeOpensAfterTheExamButCannotBeRetriedAndAlwaysShowsItsReceipt() {
+        var submitted = workbench.open(ExamClass.LAB);
+        var receipt = room.bench.handIn(submitted);
+        var unfinished = workbench.open(ExamClass.LAB);
+        var exam = school.exam(ExamClass.HOUR);
+        room.accounts.actAs(school.zoe);
+        assertThatThrownBy(() -> workbench.enter(submitted))
+                .isInstanceOfSatisfying(
+                        RestrictedException.class, refused -> assertThat(refused.receipt()).contains(receipt));
+
+        room.bench.handIn(school.start(exam, school.zoe).id());
+        school.tick();
+
+        assertThat(workbench.enter(submitted).look()).isCompleted();
+        assertThat(workbench.canRetry(submitted)).isFalse();
+        assertRestricted(() -> workbench.retry(submitted, new RetryPoint.Start()), "grades of “Final”");
+        assertRestricted(() -> workbench.enter(unfinished), "grades of “Final”");
+        school.start(exam, school.zoe);
+        assertRestricted(() -> workbench.enter(submitted), "until you submit");
+    }
+
+    @Test
+    void aCopiedClassWithholdsNothingBeforeItsFirstAssignmentOpens() {
+        var exam = school.exam(ExamClass.HOUR);
+        room.gradebook.release(exam.id());
+        room.get(ClassLifecycle.class).copy(exam.classId(), new ClassCopyPlan("Next", 98, ZoneOffset.UTC, false));
+        room.accounts.actAsNobody();
+
+        school.pass(98 * 24 * 60 - 1);
+        assertThat(workbench.restrictions()).isEqualTo(Restrictions.NONE);
+        school.pass(1);
+        assertThat(workbench.restrictions().ofPractice(ExamClass.LAB)).isPresent();
+    }
+
+    @Test
     void aScenarioCannotCloseTheAdvisor() {
-        assertThat(new ExamSettings(Optional.empty(), true, true, false).problem("decide-53dd38ba", Mode.EXAM))
+        assertThat(new ExamSettings(Optional.empty(), true, true, false, false).problem("decide-53dd38ba", Mode.EXAM))
                 .contains("Learners need the advisor to answer a scenario, so it cannot be closed.");
     }
 
@@ -163,7 +227,7 @@ class ExamRestrictionsTest {
 
     @Test
     void aCopyKeepsTheSettings() {
-        var settings = new ExamSettings(Optional.of(45), false, true, true);
+        var settings = new ExamSettings(Optional.of(45), false, true, true, false);
         var source = school.exam(settings);
         var copy = school.assign(Mode.EXAM, new LateRule.PerDay(10));
 

@@ -16,11 +16,10 @@ public record AttemptRule(int most, List<Double> factors) {
 
     private static final int MOST = 1_000;
 
-    /// What suits a lab: any number for practice, and for an exam as many as its author gave a worth.
+    /// Returns the default: any number for practice, and one for an exam. Further attempts that the instructor
+    /// allows have the lab's credit.
     public static AttemptRule usual(Lab lab, Mode mode) {
-        return mode == Mode.EXAM
-                ? new AttemptRule(lab.scoring().exam().size(), lab.scoring().exam())
-                : ANY_NUMBER;
+        return mode == Mode.EXAM ? new AttemptRule(1, lab.scoring().exam()) : ANY_NUMBER;
     }
 
     public AttemptRule {

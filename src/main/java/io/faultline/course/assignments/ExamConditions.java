@@ -8,13 +8,19 @@ import java.util.Optional;
 /// @param timeLimit for one attempt, including the learner's extra time
 /// @param remaining the time left in the open attempt, if it has a deadline
 /// @param paused whether a supervisor has paused the exam for this learner
+/// @param endedByRelease whether the grades are released and the learner has no make-up to start
 public record ExamConditions(
         Optional<Duration> timeLimit,
         Optional<Duration> remaining,
         boolean paused,
         boolean closesAdvisor,
-        boolean closesSandbox) {
+        boolean closesSandbox,
+        boolean closesOtherAttempts,
+        boolean endedByRelease) {
+
+    public static final String RELEASED =
+            "The grades are released. A new attempt needs a make-up from your instructor.";
 
     public static final ExamConditions NONE =
-            new ExamConditions(Optional.empty(), Optional.empty(), false, false, false);
+            new ExamConditions(Optional.empty(), Optional.empty(), false, false, false, false, false);
 }

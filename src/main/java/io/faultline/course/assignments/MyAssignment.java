@@ -50,6 +50,11 @@ public record MyAssignment(
                 id, className, title, lab, mode, shifted, rule, late, tried, released, state, conditions);
     }
 
+    public MyAssignment withRule(AttemptRule attempts) {
+        return new MyAssignment(
+                id, className, title, lab, mode, dates, attempts, late, tried, released, classState, exam);
+    }
+
     /// The attempt that is neither handed in nor lost.
     public Optional<MyAttempt> open() {
         return tried.stream().filter(attempt -> attempt.handedIn().isEmpty()).findFirst();

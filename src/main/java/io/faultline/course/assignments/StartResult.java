@@ -15,7 +15,7 @@ public sealed interface StartResult {
 
     record Closed(Instant since) implements StartResult {}
 
-    /// The exam is paused, the class is archived, or a running exam withholds the lab.
+    /// The exam is paused or released, the class is archived, or a running exam withholds the lab.
     record Unavailable(String why) implements StartResult {}
 
     record NoneLeft(int attempts) implements StartResult {}

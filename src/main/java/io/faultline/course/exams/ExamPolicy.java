@@ -1,5 +1,6 @@
 package io.faultline.course.exams;
 
+import java.time.InstantSource;
 import io.faultline.account.PersonId;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.store.AssignedAttempts;
@@ -32,10 +33,10 @@ public final class ExamPolicy implements AttemptPolicy {
     private final ExamSchedules schedules;
     private final RestrictionQuery restrictions;
 
-    ExamPolicy(JdbcClient sql, ExamSchedules schedules) {
+    ExamPolicy(JdbcClient sql, ExamSchedules schedules, InstantSource clock) {
         this.sql = sql;
         this.schedules = schedules;
-        this.restrictions = new RestrictionQuery(sql);
+        this.restrictions = new RestrictionQuery(sql, clock);
     }
 
     @Override
@@ -57,9 +58,7 @@ public final class ExamPolicy implements AttemptPolicy {
         for (Opening opening : attempts) {
             var ofOwner = byOwner.getOrDefault(opening.owner(), Restrictions.NONE);
             Assigned one = assigned.get(opening.id());
-            var withheld = one == null
-                    ? ofOwner.ofPractice(opening.task())
-                    : ofOwner.ofAssignment(opening.task(), opening.mode());
+            var withheld = ofOwner.ofAttempt(opening, one != null);
             if (withheld.isPresent()) {
                 access.put(opening.id(), AttemptAccess.refused(AttemptAccess.State.WITHHELD, withheld.get()));
             } else if (one != null && !one.submitted()) {

@@ -1,5 +1,8 @@
 package io.faultline.course.exams;
 
+import io.faultline.course.assignments.AttemptRule;
+import io.faultline.course.assignments.Dates;
+import io.faultline.lab.Mode;
 import io.faultline.account.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.AssignedAttempt;
@@ -21,6 +24,7 @@ public final class ExamSchedule {
     private final Map<PersonId, Integer> extraPercent;
     private final Map<AttemptId, TimeLimit> attemptLimits;
     private final Map<Optional<PersonId>, List<ExamTables.Pause>> pauses;
+    private final MakeUpDates makeUps;
     private final Stoppages downtime;
     private final Instant now;
 
@@ -30,6 +34,7 @@ public final class ExamSchedule {
             Map<PersonId, Integer> extraPercent,
             Map<AttemptId, TimeLimit> attemptLimits,
             List<ExamTables.Pause> pauses,
+            MakeUpDates makeUps,
             Stoppages downtime,
             Instant now) {
         this.assignment = assignment;
@@ -37,6 +42,7 @@ public final class ExamSchedule {
         this.extraPercent = extraPercent;
         this.attemptLimits = attemptLimits;
         this.pauses = pauses.stream().collect(Collectors.groupingBy(ExamTables.Pause::learner));
+        this.makeUps = makeUps;
         this.downtime = downtime;
         this.now = now;
     }
@@ -45,7 +51,7 @@ public final class ExamSchedule {
     public LearnerTiming of(AssignedAttempt attempt, Optional<Allowance> allowance) {
         return timing(
                 attempt.learner(),
-                allowance,
+                makeUps.started().getOrDefault(attempt.id(), assignment.datesFor(allowance)),
                 Optional.ofNullable(attemptLimits.get(attempt.id())),
                 Optional.of(attempt.openedAt()));
     }
@@ -53,7 +59,33 @@ public final class ExamSchedule {
     /// Returns the deadlines of a learner who has no open attempt.
     public LearnerTiming beforeStart(PersonId learner, Optional<Allowance> allowance) {
         var limit = limitMinutes.map(minutes -> new TimeLimit(minutes, extraPercent(learner)));
-        return timing(learner, allowance, limit, Optional.empty());
+        Dates dates = makeUps.granted().getOrDefault(learner, assignment.datesFor(allowance));
+        return timing(learner, dates, limit, Optional.empty());
+    }
+
+    /// Returns whether a learner has a make-up that they have not started. It may have expired.
+    public boolean hasMakeUp(PersonId learner) {
+        return makeUps.granted().containsKey(learner);
+    }
+
+    /// Returns whether the release of the grades keeps a learner from starting an attempt.
+    public boolean isEndedByRelease(PersonId learner) {
+        return assignment.mode() == Mode.EXAM && assignment.isReleased() && !hasMakeUp(learner);
+    }
+
+    /// Returns the attempts of a learner who has started `used` of them. A make-up is exactly one more.
+    public AttemptRule attempts(PersonId learner, Optional<Allowance> allowance, int used) {
+        return hasMakeUp(learner)
+                ? new AttemptRule(
+                        Math.min(used + 1, Allowance.MOST_ATTEMPTS), assignment.attempts().factors())
+                : assignment.attemptsFor(allowance);
+    }
+
+    /// Returns whether the release, the dates and the number of attempts let a learner start one, now or later.
+    public boolean canStart(PersonId learner, Optional<Allowance> allowance, int used) {
+        return !isEndedByRelease(learner)
+                && attempts(learner, allowance, used).allows(used + 1)
+                && beforeStart(learner, allowance).closedSince().isEmpty();
     }
 
     public int extraPercent(PersonId learner) {
@@ -67,9 +99,9 @@ public final class ExamSchedule {
     }
 
     private LearnerTiming timing(
-            PersonId learner, Optional<Allowance> allowance, Optional<TimeLimit> limit, Optional<Instant> begun) {
+            PersonId learner, Dates dates, Optional<TimeLimit> limit, Optional<Instant> begun) {
         var own = new ArrayList<>(pauses.getOrDefault(Optional.<PersonId>empty(), List.of()));
         own.addAll(pauses.getOrDefault(Optional.of(learner), List.of()));
-        return new LearnerTiming(assignment.datesFor(allowance), assignment.late(), limit, begun, own, downtime, now);
+        return new LearnerTiming(dates, assignment.late(), limit, begun, own, downtime, now);
     }
 }

@@ -25,12 +25,14 @@ import org.springframework.util.function.SingletonSupplier;
 public final class ExamSchedules {
 
     private final ExamTables tables;
+    private final MakeUpTable makeUps;
     private final ServerHeartbeat heartbeat;
     private final AssignmentTables assignments;
     private final InstantSource clock;
 
-    ExamSchedules(ExamTables tables, ServerHeartbeat heartbeat, AssignmentTables assignments, InstantSource clock) {
+    ExamSchedules(ExamTables tables, MakeUpTable makeUps, ServerHeartbeat heartbeat, AssignmentTables assignments, InstantSource clock) {
         this.tables = tables;
+        this.makeUps = makeUps;
         this.heartbeat = heartbeat;
         this.assignments = assignments;
         this.clock = clock;
@@ -55,7 +57,7 @@ public final class ExamSchedules {
             Assignment assignment, Optional<PersonId> learner, Instant now, Supplier<Stoppages> downtime) {
         if (assignment.mode() != Mode.EXAM) {
             return new ExamSchedule(
-                    assignment, Optional.empty(), Map.of(), Map.of(), List.of(), new Stoppages(List.of()), now);
+                    assignment, Optional.empty(), Map.of(), Map.of(), List.of(), MakeUpDates.NONE, new Stoppages(List.of()), now);
         }
         return new ExamSchedule(
                 assignment,
@@ -63,6 +65,7 @@ public final class ExamSchedules {
                 tables.extraTime(assignment.classId()),
                 tables.attemptLimits(assignment.id(), learner),
                 tables.pauses(assignment.id()),
+                makeUps.read(assignment),
                 downtime.get(),
                 now);
     }

@@ -10,20 +10,22 @@ import java.util.Optional;
 /// @param withholdLab whether the class and all guests cannot practice the lab until the grades are released
 /// @param closeAdvisor whether the advisor and workshops are closed to a learner who has an open attempt
 /// @param closeSandbox the same for the sandbox
+/// @param closeOtherAttempts the same for attempts and results of other labs; those of the exam's lab always are
 public record ExamSettings(
-        Optional<Integer> limitMinutes, boolean withholdLab, boolean closeAdvisor, boolean closeSandbox) {
+        Optional<Integer> limitMinutes, boolean withholdLab, boolean closeAdvisor, boolean closeSandbox,
+        boolean closeOtherAttempts) {
 
     public static final int MAX_MINUTES = 24 * 60;
     public static final int MAX_EXTRA_PERCENT = 300;
 
     public static ExamSettings defaults(Mode mode) {
-        return new ExamSettings(Optional.empty(), mode == Mode.EXAM, false, false);
+        return new ExamSettings(Optional.empty(), mode == Mode.EXAM, false, false, mode == Mode.EXAM);
     }
 
     /// Returns why an assignment of this lab and mode cannot have these settings, if so.
     public Optional<String> problem(String lab, Mode mode) {
-        if (mode != Mode.EXAM && (limitMinutes.isPresent() || closeAdvisor || closeSandbox)) {
-            return Optional.of("Only an exam can have a time limit or close the advisor and the sandbox.");
+        if (mode != Mode.EXAM && (limitMinutes.isPresent() || closeAdvisor || closeSandbox || closeOtherAttempts)) {
+            return Optional.of("Only an exam can have a time limit or close other attempts, the advisor and the sandbox.");
         }
         if (closeAdvisor && DecisionLab.is(lab)) {
             return Optional.of("Learners need the advisor to answer a scenario, so it cannot be closed.");
@@ -38,6 +40,7 @@ public record ExamSettings(
         return limitMinutes.map(minutes -> "time limit " + minutes + " min").orElse("no time limit")
                 + (withholdLab ? ", lab withheld" : ", lab open for practice")
                 + (closeAdvisor ? ", advisor closed" : "")
-                + (closeSandbox ? ", sandbox closed" : "");
+                + (closeSandbox ? ", sandbox closed" : "")
+                + (closeOtherAttempts ? ", other attempts closed" : "");
     }
 }

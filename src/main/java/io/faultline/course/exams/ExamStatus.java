@@ -1,5 +1,6 @@
 package io.faultline.course.exams;
 
+import java.time.Instant;
 import io.faultline.account.Person;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,9 @@ public record ExamStatus(boolean paused, List<Learner> learners) {
     ///
     /// @param paused whether this learner has a pause of their own
     /// @param remaining the time left in an open attempt that has a deadline
+    /// @param canStart whether the learner could start another attempt, now or later
+    /// @param makeUpCloses the end of a make-up that can still be started
     public record Learner(
-            Person person, Progress progress, boolean paused, int extraPercent, Optional<Duration> remaining) {}
+            Person person, Progress progress, boolean paused, int extraPercent, Optional<Duration> remaining,
+            boolean canStart, Optional<Instant> makeUpCloses) {}
 }

@@ -40,14 +40,16 @@ public final class ExamTables implements ClassCopier {
 
     public ExamSettings settings(Assignment assignment) {
         return sql.sql("""
-                        select limit_minutes, withhold_lab, close_advisor, close_sandbox from exam_settings
-                        where assignment_id = :id""")
+                        select limit_minutes, withhold_lab, close_advisor, close_sandbox,
+                            close_other_attempts
+                        from exam_settings where assignment_id = :id""")
                 .param("id", assignment.id().value())
                 .query((row, _) -> new ExamSettings(
                         Optional.ofNullable(row.getObject("limit_minutes", Integer.class)),
                         row.getBoolean("withhold_lab"),
                         row.getBoolean("close_advisor"),
-                        row.getBoolean("close_sandbox")))
+                        row.getBoolean("close_sandbox"),
+                        row.getBoolean("close_other_attempts")))
                 .optional()
                 .orElseGet(() -> ExamSettings.defaults(assignment.mode()));
     }
@@ -59,13 +61,15 @@ public final class ExamTables implements ClassCopier {
                 .update();
         sql.sql("""
                         insert into exam_settings
-                          (assignment_id, limit_minutes, withhold_lab, close_advisor, close_sandbox)
-                        values (:id, :minutes, :withhold, :advisor, :sandbox)""")
+                          (assignment_id, limit_minutes, withhold_lab, close_advisor, close_sandbox,
+                            close_other_attempts)
+                        values (:id, :minutes, :withhold, :advisor, :sandbox, :others)""")
                 .param("id", id.value())
                 .param("minutes", settings.limitMinutes().orElse(null))
                 .param("withhold", settings.withholdLab())
                 .param("advisor", settings.closeAdvisor())
                 .param("sandbox", settings.closeSandbox())
+                .param("others", settings.closeOtherAttempts())
                 .update();
         sql.sql(UPDATE_LIMITS + "and t.assignment_id = ?").param(id.value()).update();
     }
@@ -155,13 +159,21 @@ public final class ExamTables implements ClassCopier {
         return ended > 0;
     }
 
+    /// Marks the copy, so that it withholds no lab before its first assignment opens.
+    @Override
+    public void copyClass(ClassId source, ClassId copy) {
+        sql.sql("update course_class set copied = true where id = ?").param(copy.value()).update();
+    }
+
     /// Copies the settings. Extra time and pauses belong to learners, who are not copied.
     @Override
     public void copyAssignments(Map<AssignmentId, AssignmentId> copies) {
         copies.forEach((source, copy) -> sql.sql("""
                         insert into exam_settings
-                          (assignment_id, limit_minutes, withhold_lab, close_advisor, close_sandbox)
-                        select cast(:copy as bigint), limit_minutes, withhold_lab, close_advisor, close_sandbox
+                          (assignment_id, limit_minutes, withhold_lab, close_advisor, close_sandbox,
+                            close_other_attempts)
+                        select cast(:copy as bigint), limit_minutes, withhold_lab, close_advisor, close_sandbox,
+                            close_other_attempts
                         from exam_settings where assignment_id = :source""")
                 .param("copy", copy.value())
                 .param("source", source.value())

@@ -76,6 +76,13 @@ public final class LearnerTiming {
                 unshifted.closesAt().map(stoppages::postpone));
     }
 
+    /// Returns since when nothing can be started, if so. Where late work earns nothing, that is the due date.
+    public Optional<Instant> closedSince() {
+        Dates dates = dates();
+        var end = late instanceof LateRule.NotAccepted ? dates.dueAt().or(dates::closesAt) : dates.closesAt();
+        return end.filter(time -> !now.isBefore(time));
+    }
+
     /// Returns the time for one attempt, including extra time.
     public Optional<Duration> timeLimit() {
         return limit.map(TimeLimit::total);

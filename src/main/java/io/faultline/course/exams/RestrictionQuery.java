@@ -1,8 +1,13 @@
 package io.faultline.course.exams;
 
+import java.util.ArrayList;
+import io.faultline.workbench.model.AttemptId;
+import java.util.stream.Collectors;
+import java.time.InstantSource;
+import io.faultline.workbench.model.OpenExam;
+import java.time.ZoneOffset;
 import io.faultline.account.PersonId;
 import io.faultline.course.store.Chunks;
-import io.faultline.lab.Mode;
 import io.faultline.workbench.model.Restrictions;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,100 +23,139 @@ final class RestrictionQuery {
 
     private static final String FOR_GUESTS =
             "This lab is reserved for graded work. Guests cannot open it until the grades are released.";
-    private static final String CURRENT_ASSIGNMENTS = """
+    private static final String SOURCES = """
+            select a.id, a.class_id, a.lab_id, a.title, s.close_advisor, s.close_sandbox,
+                (a.removed_at is null and coalesce(s.close_other_attempts, true)) as close_others,
+                (a.released_at is null and coalesce(s.withhold_lab, true)
+                    and (not c.copied or exists (select 1 from assignment b
+                        where b.class_id = c.id and b.taken_back_at is null and b.opens_at <= :now))) as withholds
             from assignment a join course_class c on c.id = a.class_id
-            left join exam_settings s on s.assignment_id = a.id
+                left join exam_settings s on s.assignment_id = a.id
             where a.taken_back_at is null and c.archived_at is null and c.deleted_at is null
-            """;
+                and (a.mode = 'EXAM' or (s.withhold_lab and a.released_at is null))
+            order by a.id""";
 
-    /// An assignment that restricts something.
+    /// An assignment that can restrict something.
     private record Source(
             long id,
             long classId,
             String lab,
             String title,
-            boolean exam,
             boolean withholds,
+            boolean others,
             boolean advisor,
             boolean sandbox) {}
 
-    private final JdbcClient sql;
+    /// An attempt with its assignment, which is 0 for practice.
+    private record OwnedAttempt(long owner, AttemptId id, String lab, long assignment) {}
 
-    RestrictionQuery(JdbcClient sql) {
+    private final JdbcClient sql;
+    private final InstantSource clock;
+
+    RestrictionQuery(JdbcClient sql, InstantSource clock) {
         this.sql = sql;
+        this.clock = clock;
     }
 
-    /// Needs a single query while no assignment restricts anything.
+    /// Needs a single query while there is no exam and no withheld lab.
     Map<PersonId, Restrictions> of(Collection<PersonId> people) {
         List<Source> sources = people.isEmpty() ? List.of() : sources();
         Map<PersonId, Restrictions> restrictions = new HashMap<>();
         if (!sources.isEmpty()) {
+            List<String> withheld =
+                    sources.stream().filter(Source::withholds).map(Source::lab).distinct().toList();
             for (var ids : Chunks.of(people.stream().map(PersonId::value).toList())) {
                 var guests = pairs("select id, id from person where role = 'GUEST' and id = any(:ids)", ids);
                 var classes = pairs("select person_id, class_id from enrolment where person_id = any(:ids)", ids);
-                // Practice in Exam mode gives 0, which is no assignment. A join would read all past attempts.
-                var sitting = pairs("""
-                        select p.owner_id, coalesce((select t.assignment_id from assigned_attempt t
-                            where t.attempt_id = p.id and t.collected_at is null), 0)
-                        from attempt p
-                        where p.owner_id = any(:ids) and p.mode = 'EXAM' and p.handed_in_at is null""", ids);
+                var open = attempts("p.mode = 'EXAM' and p.handed_in_at is null", ids, withheld);
+                Map<Long, List<OwnedAttempt>> finished = withheld.isEmpty()
+                        ? Map.of()
+                        : attempts("p.lab_id in (:labs) and (p.handed_in_at is not null or p.replaced)", ids, withheld);
                 ids.forEach(id -> restrictions.put(
                         new PersonId(id),
                         of(
                                 sources,
                                 guests.containsKey(id),
                                 classes.getOrDefault(id, Set.of()),
-                                sitting.getOrDefault(id, Set.of()))));
+                                open.getOrDefault(id, List.of()),
+                                finished.getOrDefault(id, List.of()))));
             }
         }
         return restrictions;
     }
 
     Restrictions ofGuests() {
-        return of(sources(), true, Set.of(), Set.of());
+        return of(sources(), true, Set.of(), List.of(), List.of());
     }
 
-    private static Restrictions of(List<Source> sources, boolean guest, Set<Long> classes, Set<Long> openAssignments) {
+    private static Restrictions of(
+            List<Source> sources,
+            boolean guest,
+            Set<Long> classes,
+            List<OwnedAttempt> open,
+            List<OwnedAttempt> finished) {
         Map<String, String> withheld = new HashMap<>();
-        Map<String, String> examLabs = new HashMap<>();
+        Set<String> notSubmitted = new HashSet<>();
+        List<OpenExam> exams = new ArrayList<>();
         Optional<String> advisor = Optional.empty();
         Optional<String> sandbox = Optional.empty();
         for (Source source : sources) {
-            if (source.withholds() && guest) {
-                withheld.put(source.lab(), FOR_GUESTS);
-            } else if (source.withholds() && classes.contains(source.classId())) {
+            if (source.withholds() && (guest || classes.contains(source.classId()))) {
                 withheld.putIfAbsent(
                         source.lab(),
-                        "This lab is not available for practice until the grades of “" + source.title()
-                                + "” are released.");
-            }
-            if (source.exam() && openAssignments.contains(source.id())) {
-                String until = " closed until you submit the exam “" + source.title() + "”.";
-                if (source.withholds()) {
-                    examLabs.put(source.lab(), "Other assignments of this lab are" + until);
+                        guest
+                                ? FOR_GUESTS
+                                : "This lab is not available for practice until the grades of “" + source.title()
+                                        + "” are released.");
+                if (finished.stream().noneMatch(attempt -> attempt.assignment() == source.id())) {
+                    notSubmitted.add(source.lab());
                 }
-                advisor = source.advisor() ? Optional.of("The advisor and workshops are" + until) : advisor;
-                sandbox = source.sandbox() ? Optional.of("The sandbox is" + until) : sandbox;
+            }
+            for (OwnedAttempt attempt : open) {
+                if (attempt.assignment() == source.id()) {
+                    exams.add(new OpenExam(attempt.id(), source.lab(), source.title(), source.others()));
+                    String until = " closed until you submit the exam “" + source.title() + "”.";
+                    advisor = source.advisor() ? Optional.of("The advisor and workshops are" + until) : advisor;
+                    sandbox = source.sandbox() ? Optional.of("The sandbox is" + until) : sandbox;
+                }
             }
         }
-        return new Restrictions(withheld, examLabs, advisor, sandbox);
+        Set<AttemptId> reviewable = finished.stream()
+                .filter(attempt -> withheld.containsKey(attempt.lab()) && !notSubmitted.contains(attempt.lab()))
+                .map(OwnedAttempt::id)
+                .collect(Collectors.toSet());
+        return new Restrictions(withheld, reviewable, exams, advisor, sandbox);
     }
 
     private List<Source> sources() {
-        String withholds = "(a.released_at is null and coalesce(s.withhold_lab, a.mode = 'EXAM'))";
-        return sql.sql("select a.id, a.class_id, a.lab_id, a.title, a.mode, s.close_advisor, s.close_sandbox, "
-                        + withholds + " as withholds " + CURRENT_ASSIGNMENTS + "and (" + withholds
-                        + " or s.close_advisor or s.close_sandbox) order by a.id")
+        return sql.sql(SOURCES)
+                .param("now", clock.instant().atOffset(ZoneOffset.UTC))
                 .query((row, _) -> new Source(
                         row.getLong("id"),
                         row.getLong("class_id"),
                         row.getString("lab_id"),
                         row.getString("title"),
-                        Mode.EXAM.name().equals(row.getString("mode")),
                         row.getBoolean("withholds"),
+                        row.getBoolean("close_others"),
                         row.getBoolean("close_advisor"),
                         row.getBoolean("close_sandbox")))
                 .list();
+    }
+
+    /// Returns attempts by owner. A join in place of the subquery would read all past attempts.
+    private Map<Long, List<OwnedAttempt>> attempts(String condition, List<Long> owners, List<String> labs) {
+        String query = """
+                select p.owner_id, p.id, p.lab_id, coalesce((select t.assignment_id from assigned_attempt t
+                    where t.attempt_id = p.id and (t.collected_at is null or p.handed_in_at is not null)), 0)
+                from attempt p where p.owner_id = any(:ids) and
+                """ + condition;
+        List<OwnedAttempt> attempts = sql.sql(query)
+                .param("ids", owners.toArray(Long[]::new))
+                .param("labs", labs)
+                .query((row, _) -> new OwnedAttempt(
+                        row.getLong(1), new AttemptId(row.getLong(2)), row.getString(3), row.getLong(4)))
+                .list();
+        return attempts.stream().collect(Collectors.groupingBy(OwnedAttempt::owner));
     }
 
     /// Groups the second column of a query by its first.

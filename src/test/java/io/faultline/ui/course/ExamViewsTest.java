@@ -1,5 +1,6 @@
 package io.faultline.ui.course;
 
+import com.vaadin.flow.component.checkbox.Checkbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.browserless.SpringBrowserlessTest;
@@ -79,6 +80,11 @@ class ExamViewsTest extends SpringBrowserlessTest {
         assertThat(find(Span.class).all())
                 .extracting(Span::getText)
                 .contains("This lab is also assigned as “Homework”.");
+        test(find(Checkbox.class)
+                        .withCondition(box -> "Anyone with the class code can join".equals(box.getLabel()))
+                        .single())
+                .click();
+        assertThat(courses.classes()).anyMatch(each -> each.id().equals(one.id()) && each.rosterOnly());
         field("Time limit").setValue("0");
         click("Create assignment");
         assertThat(assignments.of(one.id())).hasSize(1);
@@ -86,7 +92,8 @@ class ExamViewsTest extends SpringBrowserlessTest {
         click("Create assignment");
 
         var exam = assignments.of(one.id()).getLast();
-        assertThat(exams.settings(exam.id())).isEqualTo(new ExamSettings(Optional.of(45), true, false, false));
+        assertThat(exam.attempts().most()).isEqualTo(1);
+        assertThat(exams.settings(exam.id())).isEqualTo(new ExamSettings(Optional.of(45), true, false, false, true));
         open(Desk.path(one, "exam", exam.id()));
         click("Pause exam");
         assertThat(exams.status(exam.id()).paused()).isTrue();

@@ -1,5 +1,6 @@
 package io.faultline.ui.course.assignments;
 
+import io.faultline.course.assignments.AttemptRule;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H4;
@@ -139,7 +140,7 @@ final class AssignmentForm extends Div {
     private void suit(Mode now) {
         if (now != null) {
             preferredMode = Optional.of(now);
-            lab().ifPresent(chosen -> attempts.usual(now, chosen.scoring()));
+            lab().ifPresent(chosen -> attempts.set(AttemptRule.usual(chosen, now)));
             lab().ifPresent(chosen -> restrictions.suit(chosen.id(), now));
         }
     }

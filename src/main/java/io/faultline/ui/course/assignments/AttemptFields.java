@@ -2,8 +2,6 @@ package io.faultline.ui.course.assignments;
 
 import com.vaadin.flow.component.html.Div;
 import io.faultline.course.assignments.AttemptRule;
-import io.faultline.lab.Mode;
-import io.faultline.lab.Scoring;
 import io.faultline.ui.field.FigureField;
 import io.faultline.ui.field.FiguresField;
 import io.faultline.ui.field.FormField;
@@ -32,10 +30,7 @@ final class AttemptFields extends Div {
         add(most, worth);
     }
 
-    /// Proposes the lab's attempts for an exam, and unlimited attempts for practice.
-    void usual(Mode mode, Scoring scoring) {
-        set(mode == Mode.EXAM ? new AttemptRule(scoring.exam().size(), scoring.exam()) : AttemptRule.ANY_NUMBER);
-    }
+
 
     /// Shows the rule in the fields that the instructor has not edited.
     void set(AttemptRule rule) {

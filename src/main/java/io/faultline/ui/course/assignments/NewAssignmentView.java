@@ -1,5 +1,6 @@
 package io.faultline.ui.course.assignments;
 
+import io.faultline.ui.course.exam.OutsideAccess;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
@@ -52,14 +53,16 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
     private final Desk desk;
     private final Assignments assignments;
     private final Exams exams;
+    private final OutsideAccess outside;
     private final Labs labs;
     private final Preview preview;
     private final InstantSource clock;
     private final Told told = new Told();
 
     NewAssignmentView(
-            Desk desk, Assignments assignments, Exams exams, Labs labs, Preview preview, InstantSource clock) {
+            Desk desk, Assignments assignments, Exams exams, OutsideAccess outside, Labs labs, Preview preview, InstantSource clock) {
         this.exams = exams;
+        this.outside = outside;
         this.desk = desk;
         this.assignments = assignments;
         this.labs = labs;
@@ -101,7 +104,7 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
     }
 
     private AssignmentForm form(CourseClass one, List<Lab> offered) {
-        var restrictions = new ExamFields(assignments.of(one.id()), exams.withholding(one.id()));
+        var restrictions = new ExamFields(assignments.of(one.id()), exams.withholding(one.id()), outside.createPane(one));
         return new AssignmentForm(offered, restrictions, LocalTimes.ofBrowser(), clock.instant());
     }
 

@@ -19,9 +19,13 @@ public final class ExamFields extends Div {
 
     private final FigureField limit = new FigureField("Time limit", 1, ExamSettings.MAX_MINUTES).in("min");
     private final Checkbox withhold = new Checkbox("Withhold the lab from practice until grades are released");
+    private final Checkbox otherAttempts = new Checkbox(
+            "Close the learner's other attempts and results during the exam",
+            ExamSettings.defaults(Mode.EXAM).closeOtherAttempts());
     private final Checkbox advisor = new Checkbox("Close the advisor and workshops during the exam");
     private final Checkbox sandbox = new Checkbox("Close the sandbox during the exam");
     private final Told overlap = new Told();
+    private final Div outsideAccess;
     private final List<Assignment> others;
     private final List<Assignment> withholding;
     private String lab = "";
@@ -32,17 +36,20 @@ public final class ExamFields extends Div {
     ///
     /// @param others the other assignments of the class
     /// @param withholding the assignments of the class that withhold their lab
-    public ExamFields(List<Assignment> others, List<Assignment> withholding) {
+    /// @param outsideAccess from [OutsideAccess]; shown only for an exam
+    public ExamFields(List<Assignment> others, List<Assignment> withholding, Div outsideAccess) {
+        this.outsideAccess = outsideAccess;
         this.others = others;
         this.withholding = withholding;
         addClassName("exam-fields");
         limit.setHelperText("Per attempt, from when the learner starts. Leave blank for no limit.");
-        withhold.setHelperText("Applies at once, to this class and to all guests");
+        withhold.setHelperText("Applies to this class and to all guests: at once, or in a copied class when its term starts");
+        otherAttempts.setHelperText("Those of this lab are always closed");
         withhold.addValueChangeListener(change -> {
             withholdEdited |= change.isFromClient();
             warn();
         });
-        add(limit, withhold, advisor, sandbox, overlap);
+        add(limit, withhold, otherAttempts, advisor, sandbox, overlap, outsideAccess);
     }
 
     /// Shows the fields that apply to a lab and mode, and proposes whether to withhold the lab.
@@ -50,6 +57,8 @@ public final class ExamFields extends Div {
         lab = labId;
         exam = mode == Mode.EXAM;
         limit.setVisible(exam);
+        otherAttempts.setVisible(exam);
+        outsideAccess.setVisible(exam);
         advisor.setVisible(exam);
         sandbox.setVisible(exam);
         boolean scenario = DecisionLab.is(labId);
@@ -64,13 +73,14 @@ public final class ExamFields extends Div {
     void set(ExamSettings settings) {
         limit.show(settings.limitMinutes().map(BigDecimal::valueOf));
         withhold.setValue(settings.withholdLab());
+        otherAttempts.setValue(settings.closeOtherAttempts());
         advisor.setValue(settings.closeAdvisor());
         sandbox.setValue(settings.closeSandbox());
     }
 
     void setReadOnly() {
         limit.setReadOnly(true);
-        List.of(withhold, advisor, sandbox).forEach(box -> box.setReadOnly(true));
+        List.of(withhold, otherAttempts, advisor, sandbox).forEach(box -> box.setReadOnly(true));
     }
 
     public List<FormField> fields() {
@@ -82,7 +92,8 @@ public final class ExamFields extends Div {
                 limit.read().filter(_ -> exam).map(BigDecimal::intValueExact),
                 withhold.getValue(),
                 exam && advisor.isEnabled() && advisor.getValue(),
-                exam && sandbox.getValue());
+                exam && sandbox.getValue(),
+                exam && otherAttempts.getValue());
     }
 
     private void warn() {

@@ -1,5 +1,7 @@
 package io.faultline.ui.course.exam;
 
+import io.faultline.course.classes.CourseClass;
+import io.faultline.course.MakeUpExams;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.DetachEvent;
 import com.vaadin.flow.component.html.Anchor;
@@ -40,14 +42,18 @@ class ExamView extends Div implements BeforeEnterObserver, HasDynamicTitle {
 
     private final Desk desk;
     private final Exams exams;
+    private final MakeUpExams makeUps;
+    private final OutsideAccess outside;
     private final Assignments assignments;
     private String title = "Exam";
     private @Nullable SupervisionPane supervision;
     private @Nullable Registration polling;
 
-    ExamView(Desk desk, Exams exams, Assignments assignments) {
+    ExamView(Desk desk, Exams exams, MakeUpExams makeUps, OutsideAccess outside, Assignments assignments) {
         this.desk = desk;
         this.exams = exams;
+        this.makeUps = makeUps;
+        this.outside = outside;
         this.assignments = assignments;
         addClassNames("page", "exam-page");
     }
@@ -64,18 +70,19 @@ class ExamView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         var head = new Div(back, new H3(given.title()));
         head.addClassName("page-head");
         boolean manages = desk.allows(one, ClassPermission.MANAGE);
-        add(head, settings(given, manages));
+        add(head);
         if (given.mode() == Mode.EXAM) {
-            supervision = new SupervisionPane(exams, given, desk.allows(one, ClassPermission.SUPERVISE), manages);
+            supervision = new SupervisionPane(exams, makeUps, given, desk.allows(one, ClassPermission.SUPERVISE), manages);
             add(supervision);
         }
+        add(settings(one, given, manages));
     }
 
-    private Section settings(Assignment given, boolean manages) {
+    private Section settings(CourseClass one, Assignment given, boolean manages) {
         var others = assignments.of(given.classId()).stream()
                 .filter(other -> !other.id().equals(given.id()))
                 .toList();
-        var fields = new ExamFields(others, exams.withholding(given.classId()));
+        var fields = new ExamFields(others, exams.withholding(given.classId()), outside.createPane(one));
         fields.suit(given.lab().id(), given.mode());
         fields.set(exams.settings(given.id()));
         var body = new Div(fields);

@@ -1,5 +1,6 @@
 package io.faultline.ui.course.exam;
 
+import io.faultline.ui.shell.LocalTimes;
 import com.vaadin.flow.component.HasText;
 import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.NativeButton;
@@ -41,14 +42,16 @@ final class LearnerRow extends NativeTableRow {
             name.setText(who);
             selected.setLabel(who);
         }
-        update(
-                status,
-                switch (learner.progress()) {
+        String progress = switch (learner.progress()) {
                     case NOT_STARTED -> paused ? "Not started, paused" : "Not started";
                     case IN_PROGRESS -> paused || examPaused ? "Paused" : "In progress";
                     case TIME_UP -> "Time is up";
                     case SUBMITTED -> paused ? "Submitted, paused" : "Submitted";
-                });
+        };
+        String makeUp = learner.makeUpCloses()
+                .map(closes -> ", make-up until " + LocalTimes.ofBrowser().inFull(closes))
+                .orElse("");
+        update(status, progress + makeUp);
         boolean working = learner.progress() == ExamStatus.Progress.IN_PROGRESS;
         update(remaining, learner.remaining().map(GivenWords::exactTime).orElse(working ? "No limit" : ""));
         update(extra, learner.extraPercent() == 0 ? "" : "+" + learner.extraPercent() + "%");

@@ -1,5 +1,6 @@
 package io.faultline.ui.course.exam;
 
+import io.faultline.course.MakeUpExams;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H4;
 import com.vaadin.flow.component.html.NativeButton;
@@ -42,7 +43,7 @@ final class SupervisionPane extends Section {
     private final NativeButton pause = new NativeButton();
     private boolean paused;
 
-    SupervisionPane(Exams exams, Assignment given, boolean supervises, boolean manages) {
+    SupervisionPane(Exams exams, MakeUpExams makeUps, Assignment given, boolean supervises, boolean manages) {
         this.exams = exams;
         this.given = given;
         this.supervises = supervises;
@@ -61,7 +62,11 @@ final class SupervisionPane extends Section {
         if (manages) {
             addExtraTimeFields();
         }
-        add(head, pausedNote, empty, extraTime, told, table);
+        add(head, pausedNote, empty, extraTime);
+        if (manages && given.isReleased()) {
+            add(new MakeUpControls(makeUps, given, this));
+        }
+        add(told, table);
         refresh();
     }
 
@@ -76,11 +81,15 @@ final class SupervisionPane extends Section {
         extraTime.addClassName("extra-time");
     }
 
-    private void setExtraTime(FigureField percent) {
-        var selected = rows.entrySet().stream()
+    List<PersonId> selected() {
+        return rows.entrySet().stream()
                 .filter(row -> row.getValue().isSelected())
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    private void setExtraTime(FigureField percent) {
+        var selected = selected();
         var problem = FormField.faults(percent)
                 .or(() -> exams.setExtraTime(
                         given.classId(), selected, percent.read().orElseThrow().intValueExact()));
@@ -95,7 +104,7 @@ final class SupervisionPane extends Section {
         report(exams.setPaused(given.id(), learner, pausing));
     }
 
-    private void report(Optional<String> problem) {
+    void report(Optional<String> problem) {
         problem.ifPresentOrElse(why -> told.refuse("Nothing was changed.", why), told::hush);
         refresh();
     }

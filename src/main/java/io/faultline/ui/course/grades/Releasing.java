@@ -1,5 +1,7 @@
 package io.faultline.ui.course.grades;
 
+import io.faultline.course.exams.ExamStatus;
+import io.faultline.course.Exams;
 import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.grades.GradeRow;
@@ -18,10 +20,10 @@ final class Releasing {
 
     private Releasing() {}
 
-    static void ask(Gradebook gradebook, Assignment given, List<GradeRow> rows) {
+    static void ask(Gradebook gradebook, Exams exams, Assignment given, List<GradeRow> rows) {
         new Question(
                         "Release the grades for “" + given.title() + "”?",
-                        words(rows),
+                        words(rows) + (given.mode() == Mode.EXAM ? examWords(exams.status(given.id())) : ""),
                         "Cancel",
                         "Release grades",
                         () -> told(gradebook.release(given.id())))
@@ -60,6 +62,22 @@ final class Releasing {
         }
         return words.append(" Learner names will be shown in the grading queue.")
                 .toString();
+    }
+
+    /// Says whom the release stops, and who can finish.
+    private static String examWords(ExamStatus status) {
+        long couldStart = status.learners().stream().filter(ExamStatus.Learner::canStart).count();
+        long sitting = status.learners().stream()
+                .filter(learner -> learner.progress() == ExamStatus.Progress.IN_PROGRESS)
+                .count();
+        return " Releasing ends new attempts at this exam."
+                + (couldStart == 0
+                        ? ""
+                        : " " + Count.learners(couldStart) + " could still start one, and will need a make-up.")
+                + (sitting == 0
+                        ? ""
+                        : " " + Count.of(sitting, "attempt is", "attempts are")
+                                + " in progress and can be finished while others see the correct answers.");
     }
 
     private static String hidden(Assignment given, List<GradeRow> rows) {

@@ -53,7 +53,8 @@ final class CopyClassDialog extends Dialog {
         name.setAutofocus(true);
         firstDay.setVisible(originalFirstDay.isPresent());
         originalFirstDay.ifPresent(day -> firstDay.setHelperText("In this class: "
-                + FormField.writing().shown(day) + ". All dates move by the same number of days and keep their time."));
+                + FormField.writing().shown(day) + ". All dates move by the same number of days and keep their time."
+                + " The copy withholds no lab before its first assignment opens."));
         firstDay.addValueChangeListener(_ -> showPreview());
         withStaff.setVisible(access.allows(ClassPermission.ADMINISTER));
         withStaff.setValue(withStaff.isVisible());

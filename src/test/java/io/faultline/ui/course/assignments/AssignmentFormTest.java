@@ -1,5 +1,6 @@
 package io.faultline.ui.course.assignments;
 
+import com.vaadin.flow.component.html.Div;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.radiobutton.RadioButtonGroup;
@@ -26,20 +27,20 @@ class AssignmentFormTest {
         Lab second = lab(folder.resolve("b"), "scoring: { exam: [1.0, 0.5, 0.25] }");
         Lab withoutExam = lab(folder.resolve("c"), "modes: [guided]");
         var form = new AssignmentForm(
-                List.of(first), new ExamFields(List.of(), List.of()), new LocalTimes(ZoneOffset.UTC), Instant.EPOCH);
+                List.of(first), new ExamFields(List.of(), List.of(), new Div()), new LocalTimes(ZoneOffset.UTC), Instant.EPOCH);
         chooseExam(form);
-        assertThat(rule(form)).isEqualTo(new AttemptRule(2, List.of(1.0, 0.8)));
+        assertThat(rule(form)).isEqualTo(new AttemptRule(1, List.of(1.0, 0.8)));
 
-        field(form, "Attempts").setValue("1");
+        field(form, "Attempts").setValue("2");
         form.offer(List.of(second));
-        assertThat(rule(form)).isEqualTo(new AttemptRule(1, List.of(1.0, 0.5, 0.25)));
+        assertThat(rule(form)).isEqualTo(new AttemptRule(2, List.of(1.0, 0.5, 0.25)));
 
         field(form, "Credit per attempt (%)").setValue("90");
         form.offer(List.of(withoutExam));
         assertThat(form.mode()).isEqualTo(Mode.GUIDED);
         form.offer(List.of(first));
         assertThat(form.mode()).isEqualTo(Mode.EXAM);
-        assertThat(rule(form)).isEqualTo(new AttemptRule(1, List.of(0.9)));
+        assertThat(rule(form)).isEqualTo(new AttemptRule(2, List.of(0.9)));
     }
 
     private static Lab lab(Path folder, String setting) {

@@ -1,0 +1,14 @@
+package io.faultline.course.exams;
+
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.course.assignments.Dates;
+import java.util.Map;
+import io.faultline.account.PersonId;
+
+/// The dates of the make-ups of one exam, which replace its own dates and any exception.
+///
+/// @param granted those that have not been started, including expired ones
+record MakeUpDates(Map<PersonId, Dates> granted, Map<AttemptId, Dates> started) {
+
+    static final MakeUpDates NONE = new MakeUpDates(Map.of(), Map.of());
+}
