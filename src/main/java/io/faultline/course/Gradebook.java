@@ -1,5 +1,6 @@
 package io.faultline.course;
 
+import io.faultline.course.exams.ExamPolicy;
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
 
@@ -52,6 +53,7 @@ public class Gradebook {
     private final AssignedAttempts attempts;
     private final ClassRoll roll;
     private final Labs labs;
+    private final ExamPolicy exams;
     private final Audit audit;
     private final CurrentPerson current;
     private final InstantSource clock;
@@ -66,6 +68,7 @@ public class Gradebook {
             AssignedAttempts attempts,
             ClassRoll roll,
             Labs labs,
+            ExamPolicy exams,
             Audit audit,
             CurrentPerson current,
             InstantSource clock) {
@@ -78,6 +81,7 @@ public class Gradebook {
         this.attempts = attempts;
         this.roll = roll;
         this.labs = labs;
+        this.exams = exams;
         this.audit = audit;
         this.current = current;
         this.clock = clock;
@@ -176,6 +180,10 @@ public class Gradebook {
         if (assignment.mode() == Mode.EXAM && !assignment.isReleased()) {
             return new MyGrade.NotYet("The grades of this exam have not been released yet.");
         }
+        var closed = closedByExam(own);
+        if (closed.isPresent()) {
+            return new MyGrade.NotYet(closed.get());
+        }
         var basis = grades.of(assignment, own.attempt());
         if (basis.standing().handedIn().isEmpty() && !assignment.isReleased()) {
             return new MyGrade.NotYet("Your attempt is graded when you submit it.");
@@ -195,12 +203,16 @@ public class Gradebook {
     public List<AuditEntry> history(AttemptId id) {
         boolean instructor = current.require().isInstructor();
         var own = instructor ? teaching.own(id, VIEW) : mineOnly(id);
-        if (!instructor && !own.assignment().isReleased()) {
+        if (!instructor && (!own.assignment().isReleased() || closedByExam(own).isPresent())) {
             return List.of();
         }
         return audit.about(own).stream()
                 .filter(entry -> instructor || entry.what().concernsLearner())
                 .toList();
+    }
+
+    private Optional<String> closedByExam(Teaching.OwnAttempt own) {
+        return exams.restrictionsOf(own.attempt().learner()).duringExam(own.assignment().lab().id());
     }
 
     private Teaching.OwnAttempt mineOnly(AttemptId id) {

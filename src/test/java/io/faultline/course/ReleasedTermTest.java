@@ -1,5 +1,10 @@
 package io.faultline.course;
 
+import io.faultline.course.exams.ExamPolicy;
+import io.faultline.course.exams.ExamSettings;
+import java.util.Optional;
+import io.faultline.workbench.model.RestrictedException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.AccountRoom;
@@ -56,8 +61,27 @@ class ReleasedTermTest {
             assertStandings(room);
             assertGrades(room);
             assertOnlyAttemptNineIsCollected(room);
+            assertPracticeOpensAfterTheExam(room);
         } finally {
             accounts.actAsNobody();
+            source.dispose();
+        }
+    }
+
+    @Test
+    void aClassThatAnEarlierReleaseCopiedWithholdsNothingBeforeItsTerm(@TempDir Path folder) throws IOException {
+        Files.copy(Path.of("src/test/resources/released/d2f01924/data/term.mv.db"), folder.resolve("faultline.mv.db"));
+        var source = JdbcConnectionPool.create("jdbc:h2:file:" + folder.resolve("faultline"), "sa", "");
+        try {
+            Flyway.configure().dataSource(source).load().migrate();
+            var accounts = new AccountRoom(new Database(source));
+            var policy = accounts.wiring().get(ExamPolicy.class);
+
+            accounts.clock.set(Instant.parse("2027-04-04T00:00:00Z"));
+            assertThat(policy.restrictionsOfGuests().withheldLabs()).isEmpty();
+            accounts.clock.set(Instant.parse("2027-04-07T00:00:00Z"));
+            assertThat(policy.restrictionsOfGuests().withheldLabs()).containsKey("one-host-too-many");
+        } finally {
             source.dispose();
         }
     }
@@ -108,6 +132,24 @@ class ReleasedTermTest {
         assertThat(standing(room, 9).handedIn()).isPresent();
         assertThat(List.of(2, 3, 5, 8))
                 .allMatch(id -> standing(room, id).handedIn().isEmpty());
+    }
+
+    private static void assertPracticeOpensAfterTheExam(CourseRoom room) {
+        assertThat(room.get(Exams.class).settings(new AssignmentId(4)))
+                .isEqualTo(new ExamSettings(Optional.empty(), true, false, false, false));
+        var owner = room.accounts.accounts.signInLearner(
+                theClass(room).scope(), "=A1+1", "sigh-prefer-drama-annex", ADDRESS);
+        room.accounts.actAs(((SignInResult.SignedIn) owner).admission());
+        var workbench = room.bench.workbench;
+        assertThatThrownBy(() -> workbench.enter(new AttemptId(6)))
+                .isInstanceOfSatisfying(
+                        RestrictedException.class,
+                        refused -> assertThat(refused.receipt().map(Receipt::code)).contains("JPMX-2PXC"));
+        assertThat(workbench.tries(new AttemptId(3))).as("another lab").hasSize(1);
+
+        room.bench.handIn(new AttemptId(5));
+
+        assertThat(workbench.enter(new AttemptId(6)).look()).isCompleted();
     }
 
     private static CourseClass theClass(CourseRoom room) {

@@ -134,9 +134,12 @@ public final class SchoolDay {
         var exam = room.assign(taught.plan(Mode.EXAM, room));
         var learner = room.learners(name("Examinee")).getFirst().id();
         var exams = room.get(Exams.class);
-        exams.configure(exam.id(), new ExamSettings(Optional.of(60), false, true, true));
+        exams.configure(exam.id(), new ExamSettings(Optional.of(60), false, true, true, true));
         exams.setExtraTime(exam.classId(), List.of(learner), 25);
         exams.setPaused(exam.id(), Optional.of(learner), true);
+        room.gradebook.release(exam.id());
+        room.get(MakeUpExams.class).grant(exam.id(), List.of(learner), 24, name("Missed the exam"));
+        room.gradebook.takeBackRelease(exam.id(), "Too early");
         room.get(ServerHeartbeat.class).beat();
         room.accounts.clock.pass(Duration.ofMinutes(1));
         room.get(ServerHeartbeat.class).beat();

@@ -54,6 +54,8 @@ public enum AuditKind {
     EXAM_PAUSED("paused an exam"),
     EXAM_RESUMED("resumed an exam"),
     EXTRA_TIME_CHANGED("changed a learner's extra time"),
+    MAKE_UP_GRANTED("granted a make-up exam"),
+    MAKE_UP_REVOKED("revoked a make-up exam"),
     LAB_PUBLISHED("published a lab"),
     LAB_UNPUBLISHED("unpublished a lab"),
     PLATFORM_LINKED("linked a learning platform"),
@@ -90,6 +92,8 @@ public enum AuditKind {
                     EXAM_SETTINGS_CHANGED,
                     EXAM_PAUSED,
                     EXAM_RESUMED,
+                    MAKE_UP_GRANTED,
+                    MAKE_UP_REVOKED,
                     EXTRA_TIME_CHANGED -> true;
             case LEARNER_ENROLLED,
                     LEARNER_JOINED,

@@ -18,6 +18,7 @@ record PersonReference(String table, String column, List<String> key, String lab
             ATTEMPTS,
             WORKSHOPS,
             of("exam_extra_time", "learner_id", "Extra time for exams", "class_id"),
+            of("exam_make_up", "learner_id", "Make-up exams", "assignment_id"),
             of("exam_pause", "learner_id", "", "id"),
             of("lti_score", "learner_id", "", "id"),
             of("assignment_allowance", "learner_id", "Exceptions", "assignment_id"),

@@ -121,7 +121,7 @@ public final class AssignedAttempts {
                         from assigned_attempt t join assignment a on a.id = t.assignment_id
                         join attempt p on p.id = t.attempt_id
                         where t.collected_at is null and p.handed_in_at is null and a.taken_back_at is null
-                          and (a.closes_at <= :now or t.limit_minutes is not null)
+                          and (coalesce(t.make_up_closes_at, a.closes_at) <= :now or t.limit_minutes is not null)
                         order by t.attempt_id""")
                 .param("now", now.atOffset(ZoneOffset.UTC))
                 .query(AssignedAttempts::attempt)

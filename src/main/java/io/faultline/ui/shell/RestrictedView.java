@@ -1,5 +1,7 @@
 package io.faultline.ui.shell;
 
+import io.faultline.workbench.model.OpenExam;
+import io.faultline.workbench.Workbench;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -18,7 +20,10 @@ import jakarta.servlet.http.HttpServletResponse;
 @AnonymousAllowed
 class RestrictedView extends Div implements HasErrorParameter<RestrictedException>, HasDynamicTitle {
 
-    RestrictedView() {
+    private final Workbench workbench;
+
+    RestrictedView(Workbench workbench) {
+        this.workbench = workbench;
         addClassName("trouble");
     }
 
@@ -29,10 +34,15 @@ class RestrictedView extends Div implements HasErrorParameter<RestrictedExceptio
         back.addClassNames("btn", "primary", "big");
         var actions = new Div(back);
         actions.addClassName("act");
-        add(
-                new H1("Not available right now"),
-                new Paragraph(String.valueOf(error.getException().getMessage())),
-                actions);
+        for (OpenExam exam : workbench.restrictions().openExams()) {
+            var resume = new Anchor("/bench/" + exam.attempt(), "Continue “" + exam.title() + "”");
+            resume.addClassNames("btn", "big");
+            actions.add(resume);
+        }
+        add(new H1("Not available right now"), new Paragraph(String.valueOf(error.getException().getMessage())));
+        error.getException().receipt().ifPresent(receipt -> add(new Paragraph("You submitted this attempt on "
+                + LocalTimes.ofBrowser().inFull(receipt.at()) + ". Receipt: " + receipt.code())));
+        add(actions);
         return HttpServletResponse.SC_FORBIDDEN;
     }
 

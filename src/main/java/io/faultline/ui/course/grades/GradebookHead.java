@@ -1,5 +1,6 @@
 package io.faultline.ui.course.grades;
 
+import io.faultline.course.Exams;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
@@ -24,6 +25,7 @@ final class GradebookHead extends Div {
             Assignment given,
             List<Assignment> all,
             Gradebook gradebook,
+            Exams exams,
             List<GradeRow> rows,
             Runnable showFailedTasks) {
         addClassName("page-head");
@@ -51,7 +53,7 @@ final class GradebookHead extends Div {
             add(marking(one, given, gradebook));
         }
         if (manages) {
-            add(release(gradebook, given, rows));
+            add(release(gradebook, exams, given, rows));
         }
     }
 
@@ -81,10 +83,10 @@ final class GradebookHead extends Div {
         return mark;
     }
 
-    private static NativeButton release(Gradebook gradebook, Assignment given, List<GradeRow> rows) {
+    private static NativeButton release(Gradebook gradebook, Exams exams, Assignment given, List<GradeRow> rows) {
         var release = given.isReleased()
                 ? new NativeButton("Hide grades…", _ -> Releasing.takeBack(gradebook, given, rows))
-                : new NativeButton("Release grades…", _ -> Releasing.ask(gradebook, given, rows));
+                : new NativeButton("Release grades…", _ -> Releasing.ask(gradebook, exams, given, rows));
         release.addClassName("btn");
         return release;
     }

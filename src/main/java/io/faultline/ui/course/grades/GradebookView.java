@@ -1,5 +1,6 @@
 package io.faultline.ui.course.grades;
 
+import io.faultline.course.Exams;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
@@ -41,6 +42,7 @@ class GradebookView extends Div implements BeforeEnterObserver, HasDynamicTitle,
     private final Desk desk;
     private final Assignments assignments;
     private final Gradebook gradebook;
+    private final Exams exams;
     private final Sheets sheets;
     private final AttemptLabs labs;
     private final Figures<BookFilter.Only> figures = new Figures<>("Filter", this::toggle);
@@ -53,10 +55,11 @@ class GradebookView extends Div implements BeforeEnterObserver, HasDynamicTitle,
     private @Nullable Assignment given;
     private PassMark pass = PassMark.of(Optional.empty());
 
-    GradebookView(Desk desk, Assignments assignments, Gradebook gradebook, Sheets sheets, AttemptLabs labs) {
+    GradebookView(Desk desk, Assignments assignments, Gradebook gradebook, Exams exams, Sheets sheets, AttemptLabs labs) {
         this.desk = desk;
         this.assignments = assignments;
         this.gradebook = gradebook;
+        this.exams = exams;
         this.sheets = sheets;
         this.labs = labs;
         addClassNames("page", "gradebook");
@@ -85,7 +88,7 @@ class GradebookView extends Div implements BeforeEnterObserver, HasDynamicTitle,
         rows.forEach(row -> lines.add(BookLine.of(row, pass)));
         removeAll();
         add(new GradebookHead(
-                desk, into, wanted, assignments.of(into.id()), gradebook, rows, () -> showFailedTasks(wanted)));
+                desk, into, wanted, assignments.of(into.id()), gradebook, exams, rows, () -> showFailedTasks(wanted)));
         if (rows.isEmpty()) {
             add(new Nothing("This class has no learners yet. Learners are listed here as soon as they join."));
             return;

@@ -1,5 +1,7 @@
 package io.faultline.ui.course.live;
 
+import io.faultline.course.assignments.AssignmentId;
+import java.util.Set;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -65,10 +67,13 @@ final class LivePane extends Div {
     }
 
     /// Links to the supervision of the exam that is watched, and of those that have opened and are not released.
-    void linkExams(Instant now) {
+    ///
+    /// @param active exams that are linked even after their release
+    void linkExams(Instant now, Set<AssignmentId> active) {
         var links = given.stream()
                 .filter(exam -> exam.mode() == Mode.EXAM)
                 .filter(exam -> watched().equals(Optional.of(exam))
+                        || active.contains(exam.id())
                         || (!exam.isReleased() && !now.isBefore(exam.dates().opensAt())))
                 .toList();
         if (!links.equals(linked)) {

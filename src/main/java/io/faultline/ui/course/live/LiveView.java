@@ -1,5 +1,6 @@
 package io.faultline.ui.course.live;
 
+import io.faultline.course.MakeUpExams;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.DetachEvent;
 import com.vaadin.flow.component.html.Div;
@@ -34,6 +35,7 @@ class LiveView extends Div implements BeforeEnterObserver {
     private final Assignments assignments;
     private final Attendance attendance;
     private final LabMinutes minutes;
+    private final MakeUpExams makeUps;
     private final InstantSource clock;
     private @Nullable LivePane shown;
     private @Nullable Registration polling;
@@ -44,12 +46,14 @@ class LiveView extends Div implements BeforeEnterObserver {
             Assignments assignments,
             Attendance attendance,
             LabMinutes minutes,
+            MakeUpExams makeUps,
             InstantSource clock) {
         this.desk = desk;
         this.courses = courses;
         this.assignments = assignments;
         this.attendance = attendance;
         this.minutes = minutes;
+        this.makeUps = makeUps;
         this.clock = clock;
         addClassName("live");
     }
@@ -77,7 +81,7 @@ class LiveView extends Div implements BeforeEnterObserver {
         if (pane == null) {
             return;
         }
-        pane.linkExams(clock.instant());
+        pane.linkExams(clock.instant(), makeUps.activeExams(pane.shownClass().id()));
         var choice = pane.choice();
         var presences = pane.watched()
                 .map(assignment -> attendance.at(assignment.id()))

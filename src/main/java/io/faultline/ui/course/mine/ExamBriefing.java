@@ -28,6 +28,9 @@ final class ExamBriefing {
                     .ifPresent(left -> facts.add("The exam closes in " + GivenWords.exactTime(left)
                             + ", so you will not have the full time."));
         });
+        if (given.exam().closesOtherAttempts()) {
+            facts.add("Your other labs, assignments and results are closed until you submit.");
+        }
         if (given.exam().closesAdvisor()) {
             facts.add("The advisor and workshops are closed to you until you submit.");
         }

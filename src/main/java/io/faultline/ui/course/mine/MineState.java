@@ -29,6 +29,9 @@ record MineState(Optional<String> act, String why, String left) {
         if (given.classState() == ClassState.CLOSED) {
             return new MineState(Optional.empty(), "This class is closed.", left);
         }
+        if (given.exam().endedByRelease()) {
+            return new MineState(Optional.empty(), "The exam is over.", left);
+        }
         if (now.isBefore(given.dates().opensAt())) {
             return new MineState(
                     Optional.empty(), "Opens " + times.words(given.dates().opensAt(), now) + ".", left);
@@ -72,6 +75,9 @@ record MineState(Optional<String> act, String why, String left) {
     }
 
     private static String left(MyAssignment given) {
+        if (given.exam().endedByRelease()) {
+            return "no attempts left";
+        }
         String worth = GivenWords.worth(given.rule(), given.tried().size() + 1);
         if (given.rule().most() == 0) {
             return "unlimited attempts" + worth;

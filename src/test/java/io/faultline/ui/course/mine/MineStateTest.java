@@ -57,12 +57,21 @@ class MineStateTest {
     }
 
     @Test
+    void aReleasedExamOffersNoFurtherAttempt() {
+        var exam = new ExamConditions(Optional.empty(), Optional.empty(), false, false, false, true, true);
+        var given = given(OPEN, new LateRule.PerDay(10), DONE).with(OPEN, ClassState.OPEN, exam);
+
+        assertThat(MineState.of(given, new LocalTimes(ZoneOffset.UTC), NOW))
+                .isEqualTo(new MineState(Optional.empty(), "The exam is over.", "no attempts left"));
+    }
+
+    @Test
     void theBriefingGivesTheExactLimitAndSaysWhenTheScoreAppears() {
-        var exam = new ExamConditions(Optional.of(Duration.ofSeconds(90)), Optional.empty(), false, false, false);
+        var exam = new ExamConditions(Optional.of(Duration.ofSeconds(90)), Optional.empty(), false, false, false, true, false);
         var given = given(OPEN, new LateRule.PerDay(10)).with(OPEN, ClassState.OPEN, exam);
 
         assertThat(ExamBriefing.of(given, Optional.empty(), NOW))
-                .contains("You have 1 min 30 s from", "hidden until your instructor releases the grades");
+                .contains("You have 1 min 30 s from", "results are closed until you submit", "hidden until your instructor releases the grades");
     }
 
     @Test
