@@ -72,6 +72,7 @@ class TermIT extends Journey {
         sitExam(signInCode);
         markAndRelease();
         checkTotalsAndPlatform();
+        sitMakeUp();
         copyToNextTerm();
         deleteLearner();
 
@@ -207,9 +208,11 @@ class TermIT extends Journey {
         assertThat(ana.getByText("Some questions are not answered yet.")).isVisible();
         assertThat(ana.locator(".task").last()).hasAttribute("data-state", "open");
         card.locator("textarea").fill("So that its roles move away.");
+        assertThat(card).containsText("Unsaved changes.");
         picture("term-exam", ana);
         card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Save"))
                 .click();
+        assertThat(card).containsText("Saved at");
         Hands.withMouse(ana).handIn();
     }
 
@@ -229,6 +232,7 @@ class TermIT extends Journey {
         String port = String.valueOf(URI.create(server.url()).getPort());
         ProblemGuard.allowNotifications("The connection was lost and the page was reloaded.");
         server.kill();
+        assertThat(ana.getByText("If the server is down, this time is given back.")).isVisible(SLOW);
         try (var database = RecoveringDataSource.open(new DataFolder(data))) {
             for (String column :
                     List.of("assignment.opens_at", "assigned_attempt.opened_at", "server_heartbeat.beat_at")) {
@@ -255,6 +259,7 @@ class TermIT extends Journey {
 
         go(page, "/teach/1/grades/1");
         button(page, "Release grades…").click();
+        assertThat(page.getByText("Releasing ends new attempts at this exam.")).isVisible();
         button(page, "Release grades").click();
         assertThat(button(page, "Hide grades…")).isVisible();
     }
@@ -277,6 +282,23 @@ class TermIT extends Journey {
                 .score(user, EXAM)
                 .map(BigDecimal::stripTrailingZeros)
                 .map(BigDecimal::toPlainString);
+    }
+
+    private void sitMakeUp() {
+        ProblemGuard.allowNotifications("A make-up was granted to 1 learner.");
+        go(page, "/teach/1/exam/1");
+        page.getByRole(AriaRole.CHECKBOX, named("Ana Zeller")).check();
+        page.getByLabel("Reason").fill("The server was down.");
+        button(page, "Grant make-up").click();
+        assertThat(page.getByText("Submitted, make-up until")).isVisible();
+
+        String firstAttempt = ana.url().replace("/result/", "/bench/");
+        go(ana, "/");
+        ana.getByRole(AriaRole.BUTTON, named("^Try again.*: " + EXAM)).click();
+        button(ana, "Start exam").click();
+        assertThat(ana.locator(".time-left")).containsText("Time left");
+        ana.navigate(firstAttempt);
+        assertThat(ana.locator(".trouble")).containsText(Pattern.compile("closed until you submit.*Receipt: \\w{4}-"));
     }
 
     private void copyToNextTerm() {
