@@ -1,5 +1,6 @@
 package io.faultline.workbench.live;
 
+import java.util.Map;
 import io.faultline.console.ConsoleOptions;
 import io.faultline.console.ScriptHost;
 import io.faultline.kernel.SimTime;
@@ -126,10 +127,10 @@ public final class Turns implements AttemptRole {
         write(lab.say(run, kind, text), committed);
     }
 
-    void handIn(Consumer<Receipt> committed) {
+    void handIn(Map<String, String> drafts, Consumer<Receipt> committed) {
         act();
         input.clearQueue();
-        LabSide.HandedIn handedIn = lab.handIn(run);
+        LabSide.HandedIn handedIn = lab.handIn(run, drafts);
         if (journal.acknowledged().isSubmitted()) {
             committed.accept(handedIn.receipt());
         } else { // a repeated request has no writes, but waits for those of the first

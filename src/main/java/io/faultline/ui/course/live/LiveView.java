@@ -1,5 +1,6 @@
 package io.faultline.ui.course.live;
 
+import io.faultline.course.MakeUpExams;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.DetachEvent;
 import com.vaadin.flow.component.html.Div;
@@ -36,6 +37,7 @@ class LiveView extends Div implements BeforeEnterObserver {
     private final Attendance attendance;
     private final SubmittedGrades grades;
     private final LabMinutes minutes;
+    private final MakeUpExams makeUps;
     private final InstantSource clock;
     private @Nullable LivePane shown;
     private @Nullable Registration polling;
@@ -47,6 +49,7 @@ class LiveView extends Div implements BeforeEnterObserver {
             Attendance attendance,
             AttemptReports reports,
             LabMinutes minutes,
+            MakeUpExams makeUps,
             InstantSource clock) {
         this.desk = desk;
         this.courses = courses;
@@ -54,6 +57,7 @@ class LiveView extends Div implements BeforeEnterObserver {
         this.attendance = attendance;
         this.grades = new SubmittedGrades(reports);
         this.minutes = minutes;
+        this.makeUps = makeUps;
         this.clock = clock;
         addClassName("live");
     }
@@ -81,7 +85,7 @@ class LiveView extends Div implements BeforeEnterObserver {
         if (pane == null) {
             return;
         }
-        pane.linkExams(clock.instant());
+        pane.linkExams(clock.instant(), makeUps.activeExams(pane.shownClass().id()));
         var choice = pane.choice();
         var presences = pane.watched()
                 .map(assignment -> attendance.at(assignment.id()))
