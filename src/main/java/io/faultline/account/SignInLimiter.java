@@ -1,13 +1,13 @@
 package io.faultline.account;
 
-import java.util.function.BooleanSupplier;
+import io.faultline.account.Guesses.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.slf4j.LoggerFactory;
 import java.util.OptionalInt;
-import io.faultline.account.Guesses.Target;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Limits the wrong passwords and recovery phrases for an account. Each of its [KnownBrowsers] has an allowance of
 /// its own, and uses the one that is open to everybody only after that.
@@ -59,7 +59,8 @@ final class SignInLimiter {
 
     private void warn(Person person) {
         long id = person.id().value();
-        if (guesses.begin(new Target("warning", Long.toString(id), 1, WARNING_INTERVAL)).isEmpty()) {
+        if (guesses.begin(new Target("warning", Long.toString(id), 1, WARNING_INTERVAL))
+                .isEmpty()) {
             LOG.warn(
                     "Too many failed sign-ins for {} account {}. Browsers that have signed in"
                             + " before have their own limit.",

@@ -78,7 +78,8 @@ public class AttemptReports {
     @ForInstructors
     public Map<AttemptId, GradeRow> findRows(ClassId id, Set<AttemptId> wanted) {
         var rows = new HashMap<AttemptId, GradeRow>();
-        for (Assignment assignment : assignments.of(teaching.own(id, ClassPermission.VIEW).id())) {
+        for (Assignment assignment :
+                assignments.of(teaching.own(id, ClassPermission.VIEW).id())) {
             List<AssignedAttempt> all = attempts.of(assignment.id());
             Set<PersonId> learners = all.stream()
                     .filter(attempt -> wanted.contains(attempt.id()))
@@ -87,7 +88,9 @@ public class AttemptReports {
             if (learners.isEmpty()) {
                 continue;
             }
-            var theirs = all.stream().filter(attempt -> learners.contains(attempt.learner())).toList();
+            var theirs = all.stream()
+                    .filter(attempt -> learners.contains(attempt.learner()))
+                    .toList();
             var overrides = awards.of(assignment.id());
             GradeRows.byLearner(grades.basis(assignment, theirs)).forEach((learner, own) -> {
                 GradeRow row = row(assignment, own, Optional.ofNullable(overrides.get(learner)));
@@ -103,8 +106,12 @@ public class AttemptReports {
             RestrictedException.throwIf(ReportCards.closedBecause(workbench, attempt.id()));
         }
         List<AuditEntry> history = gradebook.history(attempt.id()); // refuses everybody else
-        var all = grades.of(assignment, attempt.learner()).stream().map(Grades.Basis::grade).toList();
-        var stored = all.stream().filter(grade -> grade.attempt().id().equals(attempt.id())).findFirst();
+        var all = grades.of(assignment, attempt.learner()).stream()
+                .map(Grades.Basis::grade)
+                .toList();
+        var stored = all.stream()
+                .filter(grade -> grade.attempt().id().equals(attempt.id()))
+                .findFirst();
         boolean whole = !own || assignment.isReleased();
         var award = awards.of(assignment.id(), attempt.learner()).filter(_ -> whole);
         return new AttemptReport(

@@ -1,13 +1,12 @@
 package io.faultline.course;
 
-import io.faultline.course.assignments.Allowance;
-import java.util.function.Function;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
+import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
@@ -36,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
@@ -169,8 +169,10 @@ public class Exams {
     public ExamStatus status(AssignmentId id) {
         var assignment = teaching.own(id, ClassPermission.VIEW).assignment();
         var schedule = schedules.of(assignment);
-        boolean classOpen = teaching.own(assignment.classId(), ClassPermission.VIEW).isOpen();
-        var started = attempts.of(id).stream().collect(Collectors.toMap(AssignedAttempt::learner, _ -> 1, Integer::sum));
+        boolean classOpen =
+                teaching.own(assignment.classId(), ClassPermission.VIEW).isOpen();
+        var started =
+                attempts.of(id).stream().collect(Collectors.toMap(AssignedAttempt::learner, _ -> 1, Integer::sum));
         var allowances =
                 assignments.allowances(id).stream().collect(Collectors.toMap(Allowance::learner, Function.identity()));
         var open = attempts.unsubmitted(id);
@@ -195,7 +197,9 @@ public class Exams {
                             current.flatMap(one -> one.remaining(now)),
                             canStart,
                             canStart && schedule.hasMakeUp(person.id())
-                                    ? schedule.beforeStart(person.id(), allowance).dates().closesAt()
+                                    ? schedule.beforeStart(person.id(), allowance)
+                                            .dates()
+                                            .closesAt()
                                     : Optional.empty());
                 })
                 .toList();

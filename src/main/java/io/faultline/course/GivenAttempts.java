@@ -38,10 +38,7 @@ final class GivenAttempts implements Givens {
     public Optional<String> findTitle(AttemptId attempt) {
         return sql.sql("""
                         select a.title from assigned_attempt t join assignment a on a.id = t.assignment_id
-                        where t.attempt_id = ? and a.taken_back_at is null""")
-                .param(attempt.value())
-                .query(String.class)
-                .optional();
+                        where t.attempt_id = ? and a.taken_back_at is null""").param(attempt.value()).query(String.class).optional();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.faultline.course;
 
-import io.faultline.course.exams.ExamPolicy;
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
 
@@ -19,6 +18,7 @@ import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.Member;
+import io.faultline.course.exams.ExamPolicy;
 import io.faultline.course.grades.AttemptGrade;
 import io.faultline.course.grades.GradeMatrix;
 import io.faultline.course.grades.GradeRow;
@@ -208,7 +208,8 @@ public class Gradebook {
     }
 
     private Optional<String> closedByExam(Teaching.OwnAttempt own) {
-        return exams.restrictionsOf(own.attempt().learner()).duringExam(own.assignment().lab().id());
+        return exams.restrictionsOf(own.attempt().learner())
+                .duringExam(own.assignment().lab().id());
     }
 
     private Teaching.OwnAttempt mineOnly(AttemptId id) {

@@ -1,33 +1,33 @@
 package io.faultline.course;
 
-import java.util.ArrayList;
-import io.faultline.course.store.AssignedAttempts;
+import io.faultline.account.ForInstructors;
+import io.faultline.account.PersonId;
+import io.faultline.course.access.Audit;
+import io.faultline.course.access.ClassRoll;
+import io.faultline.course.access.Reason;
+import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
-import io.faultline.course.access.Audit;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
-import java.time.temporal.ChronoUnit;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.ClassPermission;
-import io.faultline.course.access.ClassRoll;
-import java.util.Collection;
-import java.util.stream.Collectors;
 import io.faultline.course.classes.CourseId;
+import io.faultline.course.classes.Member;
+import io.faultline.course.exams.MakeUpTable;
+import io.faultline.course.store.AssignedAttempts;
+import io.faultline.lab.Mode;
 import java.time.Duration;
-import io.faultline.account.ForInstructors;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import io.faultline.course.exams.MakeUpTable;
-import io.faultline.lab.Mode;
 import java.util.Optional;
-import io.faultline.account.PersonId;
 import java.util.Set;
-import io.faultline.course.access.Teaching;
-import io.faultline.course.access.Reason;
-import io.faultline.course.classes.Member;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
 /// Lets chosen learners sit an exam once more after its grades are released. Each call is one transaction, with an

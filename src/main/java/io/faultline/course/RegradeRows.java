@@ -58,7 +58,8 @@ final class RegradeRows {
                 basis.attempt(),
                 before,
                 now,
-                now.map(sheet -> sheet.pointsOf(maximum).subtract(before.pointsOf(maximum))).orElse(BigDecimal.ZERO),
+                now.map(sheet -> sheet.pointsOf(maximum).subtract(before.pointsOf(maximum)))
+                        .orElse(BigDecimal.ZERO),
                 candidate.map(result -> flips(basis.automatic(), result)).orElse(List.of()),
                 replayed.get(basis.attempt().id()) instanceof Replayed.Diverged(var why)
                         ? Optional.of(why)

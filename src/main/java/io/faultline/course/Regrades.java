@@ -134,7 +134,10 @@ public class Regrades {
         var job = own(id);
         var assignment = teaching.own(job.assignment(), MANAGE).assignment();
         return new RegradeRows(policy, tables.replayed(id))
-                .of(grades.of(assignment), roll.of(assignment.classId()), job.lab().possible());
+                .of(
+                        grades.of(assignment),
+                        roll.of(assignment.classId()),
+                        job.lab().possible());
     }
 
     /// Puts the new results in force. Attempts that are begun from now on are at the new revision.

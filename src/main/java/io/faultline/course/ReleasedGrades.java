@@ -1,29 +1,29 @@
 package io.faultline.course;
 
-import io.faultline.course.assignments.Allowance;
-import java.util.stream.Collectors;
-import io.faultline.course.classes.CourseClass;
-import java.time.Duration;
-import io.faultline.course.exams.ExamSchedule;
-import java.util.function.Function;
-import io.faultline.course.grades.GradeCell;
-import io.faultline.course.grades.GradeRow;
-import java.time.Instant;
-import java.time.InstantSource;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.account.Role;
+import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
+import io.faultline.course.exams.ExamSchedule;
+import io.faultline.course.grades.GradeCell;
+import io.faultline.course.grades.GradeRow;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.AwardTable;
 import io.faultline.course.store.CourseTables;
 import io.faultline.course.store.EnrolmentTable;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -155,9 +155,11 @@ public final class ReleasedGrades {
             var allowance = Optional.ofNullable(allowances.get(learner));
             GradeRow row = GradeRows.row(assignment, member, own, Optional.ofNullable(overrides.get(learner)));
             GradeCell cell = GradeMatrices.cell(courseClass, row, own, schedule, allowance, now);
-            Optional<Instant> submittedAt = row.counting().flatMap(counted -> counted.standing()
-                    .handedIn()
-                    .map(receipt -> schedule.of(counted.attempt(), allowance).countedSubmissionTime(receipt.at())));
+            Optional<Instant> submittedAt = row.counting()
+                    .flatMap(counted -> counted.standing()
+                            .handedIn()
+                            .map(receipt ->
+                                    schedule.of(counted.attempt(), allowance).countedSubmissionTime(receipt.at())));
             boolean missing = cell.points().isEmpty() && cell.countedPoints().isPresent();
             return new Grade(assignment.id(), learner, cell.points(), row.possible(), submittedAt, missing);
         });

@@ -83,13 +83,17 @@ public class ReportCards {
                 .toList();
         var entries = GradeMatrix.Column.of(given).stream()
                 .map(column -> entry(
-                        courseClass, column, learner, Optional.ofNullable(allowances.get(column.assignment().id()))))
+                        courseClass,
+                        column,
+                        learner,
+                        Optional.ofNullable(allowances.get(column.assignment().id()))))
                 .toList();
         var shown = entries.stream().filter(entry -> entry.cell().isPresent()).toList();
         var total = WeightedTotal.of(
                 shown.stream().map(ReportCard.Entry::column).toList(),
                 shown.stream().flatMap(entry -> entry.cell().stream()).toList());
-        boolean closed = entries.stream().anyMatch(entry -> entry.closedBecause().isPresent());
+        boolean closed =
+                entries.stream().anyMatch(entry -> entry.closedBecause().isPresent());
         return new ReportCard(courseClass.name(), entries, closed ? Optional.empty() : Optional.of(total));
     }
 
@@ -102,7 +106,8 @@ public class ReportCards {
             return new ReportCard.Entry(column, Optional.empty(), Optional.empty(), submissions(own, Optional.empty()));
         }
         GradeRow row = GradeRows.row(assignment, learner, own, awards.of(assignment.id(), id));
-        Optional<String> closed = row.counting().flatMap(grade -> closedBecause(workbench, grade.attempt().id()));
+        Optional<String> closed = row.counting()
+                .flatMap(grade -> closedBecause(workbench, grade.attempt().id()));
         if (closed.isPresent()) {
             return new ReportCard.Entry(column, Optional.empty(), closed, submissions(own, Optional.empty()));
         }

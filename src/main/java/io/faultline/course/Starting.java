@@ -1,7 +1,5 @@
 package io.faultline.course;
 
-import io.faultline.course.exams.ExamSchedule;
-import io.faultline.course.exams.MakeUpTable;
 import io.faultline.account.CurrentPerson;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Allowance;
@@ -15,9 +13,11 @@ import io.faultline.course.assignments.MyAttempt;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.exams.ExamPolicy;
+import io.faultline.course.exams.ExamSchedule;
 import io.faultline.course.exams.ExamSchedules;
 import io.faultline.course.exams.ExamTables;
 import io.faultline.course.exams.LearnerTiming;
+import io.faultline.course.exams.MakeUpTable;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.CourseTables;
@@ -117,17 +117,18 @@ final class Starting {
         var schedule = schedules.of(given, learner);
         var timing = timing(given, schedule, allowance);
         var settings = exams.settings(given);
-        return mine.withRule(schedule.attempts(learner, allowance, tried.size())).with(
-                timing.dates(),
-                state,
-                new ExamConditions(
-                        timing.timeLimit(),
-                        mine.open().flatMap(_ -> timing.access().remaining(clock.instant())),
-                        timing.isPaused(),
-                        settings.closeAdvisor(),
-                        settings.closeSandbox(),
-                        settings.closeOtherAttempts(),
-                        schedule.isEndedByRelease(learner)));
+        return mine.withRule(schedule.attempts(learner, allowance, tried.size()))
+                .with(
+                        timing.dates(),
+                        state,
+                        new ExamConditions(
+                                timing.timeLimit(),
+                                mine.open().flatMap(_ -> timing.access().remaining(clock.instant())),
+                                timing.isPaused(),
+                                settings.closeAdvisor(),
+                                settings.closeSandbox(),
+                                settings.closeOtherAttempts(),
+                                schedule.isEndedByRelease(learner)));
     }
 
     /// A deleted class is refused as if its assignments did not exist.
@@ -179,7 +180,8 @@ final class Starting {
         }
         // Read first, so that an exam that another server starts in between is not refused because of itself.
         var closedByExam = workbench.restrictions().duringExam(given.lab().id());
-        if (given.mode() != Mode.EXAM || attempts.unsubmitted(given.id(), learner).isEmpty()) {
+        if (given.mode() != Mode.EXAM
+                || attempts.unsubmitted(given.id(), learner).isEmpty()) {
             RestrictedException.throwIf(closedByExam);
         }
         var allowance = assignments.allowance(given.id(), learner);
@@ -218,7 +220,9 @@ final class Starting {
         }
         var rule = schedule.attempts(learner, allowance, all.size());
         int number = all.size() + 1;
-        return rule.allows(number) ? open(given, number, schedule.hasMakeUp(learner)) : new StartResult.NoneLeft(rule.most());
+        return rule.allows(number)
+                ? open(given, number, schedule.hasMakeUp(learner))
+                : new StartResult.NoneLeft(rule.most());
     }
 
     private static boolean isLost(AssignedAttempt attempt, List<MyAttempt> tried) {
@@ -239,8 +243,6 @@ final class Starting {
             return Optional.of(new StartResult.At(again, lost.number(), false));
         }));
     }
-
-
 
     private StartResult open(Assignment given, int number, boolean makeUp) {
         var learner = current.require().id();

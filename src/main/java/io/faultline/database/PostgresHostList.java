@@ -1,14 +1,14 @@
 package io.faultline.database;
 
 import io.faultline.coordination.Deployment;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import io.faultline.source.Problem;
-import java.sql.SQLException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.SocketException;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Finds out why a URL with several hosts does not connect. The driver reports only the last host, so a standby
 /// that is down would hide a wrong password on the primary.

@@ -1,10 +1,10 @@
 package io.faultline.database;
 
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
+import java.sql.SQLException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import java.sql.SQLException;
-import java.net.SocketTimeoutException;
 
 /// Checks of a PostgreSQL connection that a plain query would pass.
 final class PostgresProbes {

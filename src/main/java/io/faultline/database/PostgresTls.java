@@ -1,22 +1,22 @@
 package io.faultline.database;
 
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.Optional;
 import io.faultline.source.Problem;
-import java.util.Properties;
-import java.sql.SQLException;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
 import javax.net.ssl.SSLException;
 import org.postgresql.Driver;
 import org.postgresql.jdbc.SslMode;
 import org.postgresql.ssl.PGjdbcHostnameVerifier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Decides when the certificate of PostgreSQL is verified, and explains TLS failures.
 final class PostgresTls {

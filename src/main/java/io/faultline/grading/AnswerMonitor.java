@@ -42,10 +42,10 @@ final class AnswerMonitor implements Monitor {
     private int wrong;
     private int before;
     private boolean missed;
-/// Whether its event occurred before its step was watched, and has not occurred since.
-private boolean shownEarly;
+    /// Whether its event occurred before its step was watched, and has not occurred since.
+    private boolean shownEarly;
 
-private boolean answeredAfterShown;
+    private boolean answeredAfterShown;
 
     /// Whether its state comes from an earlier try.
     private boolean carried;
@@ -94,7 +94,8 @@ private boolean answeredAfterShown;
         if (locked != null || text.isBlank() || !isReadable(text)) {
             return false;
         }
-        given = text.strip(); answeredAfterShown = shownEarly && check.isPrediction();
+        given = text.strip();
+        answeredAfterShown = shownEarly && check.isPrediction();
         carriedAt = null;
         at = moment.at();
         if (late != null) {
@@ -116,7 +117,9 @@ private boolean answeredAfterShown;
         return true;
     }
 
-    @Override public Optional<CarriedAnswer> toCarried() { return Optional.of(new CarriedAnswer(
+    @Override
+    public Optional<CarriedAnswer> toCarried() {
+        return Optional.of(new CarriedAnswer(
                 check.id(),
                 given,
                 tries,
@@ -124,10 +127,12 @@ private boolean answeredAfterShown;
                 locked != null,
                 ruling.state(),
                 ruling.points(),
-                ruling.said(), truth));
+                ruling.said(),
+                truth));
     }
 
-    @Override public void restore(CarriedAnswer earlier, SimTime now) {
+    @Override
+    public void restore(CarriedAnswer earlier, SimTime now) {
         carried = true;
         given = earlier.given();
         tries = earlier.tries();
@@ -173,12 +178,16 @@ private boolean answeredAfterShown;
     @Override
     public boolean seeEarly(Moment moment, Past past) {
         shownEarly |= rules.requiresEvidence() && !moment.isRefusal() && awaits(moment);
-return !given.isEmpty() && awaits(moment);
+        return !given.isEmpty() && awaits(moment);
     }
 
-@Override public void earlyWorkCredited(Moment moment) {
-  if (shownEarly) { revealed |= answeredAfterShown; lock(moment); }
-}
+    @Override
+    public void earlyWorkCredited(Moment moment) {
+        if (shownEarly) {
+            revealed |= answeredAfterShown;
+            lock(moment);
+        }
+    }
 
     @Override
     public boolean awaits(Moment moment) {
@@ -203,8 +212,8 @@ return !given.isEmpty() && awaits(moment);
         if (locked == null) {
             missed = revealed || (given.isEmpty() && rules != MarkingRules.FIRST && check.isPrediction());
             shownEarly = false;
-revealed |= missed && rules.requiresEvidence() && !moment.isRefusal(); // any typo is refused too
-if (!missed || !given.isEmpty()) {
+            revealed |= missed && rules.requiresEvidence() && !moment.isRefusal(); // any typo is refused too
+            if (!missed || !given.isEmpty()) {
                 close(moment);
             }
         }

@@ -111,7 +111,8 @@ final class DeedMonitor implements Monitor {
 
     private Ruling now(Tense.Now now, Moment moment, Past past) {
         if (condition == null) {
-            condition = new CachedEvaluation<>(rules.requiresEvidence() ? now.condition()::isConfirmed : now.condition()::holds);
+            condition = new CachedEvaluation<>(
+                    rules.requiresEvidence() ? now.condition()::isConfirmed : now.condition()::holds);
         }
         if (!condition.get(moment, past)) {
             return Ruling.OPEN;
@@ -140,21 +141,31 @@ final class DeedMonitor implements Monitor {
     }
 
     private Ruling seen(Moment moment, Past past, List<EventPattern> any) {
-if (check.evidence().precondition().filter(required -> !required.isConfirmed(moment.here(past))).isPresent()) { return ruling; }
-return Ruling.passed(check, check.pass().about(moment.seen(past, any)), moment.at());
+        if (check.evidence()
+                .precondition()
+                .filter(required -> !required.isConfirmed(moment.here(past)))
+                .isPresent()) {
+            return ruling;
+        }
+        return Ruling.passed(check, check.pass().about(moment.seen(past, any)), moment.at());
     }
 
-    @Override public Optional<CarriedAnswer> toCarried() {
-  return check.evidence().keptOnRetry()
-     ? Optional.of(new CarriedAnswer(check.id(), "", 0, false, false, ruling.state(), ruling.points(), ruling.said(), ""))
-     : Optional.empty();
-}
+    @Override
+    public Optional<CarriedAnswer> toCarried() {
+        return check.evidence().keptOnRetry()
+                ? Optional.of(new CarriedAnswer(
+                        check.id(), "", 0, false, false, ruling.state(), ruling.points(), ruling.said(), ""))
+                : Optional.empty();
+    }
 
-@Override public void restore(CarriedAnswer earlier, SimTime now) {
-  if (check.evidence().keptOnRetry() && earlier.state() == Verdict.State.PASSED) { ruling = Ruling.passed(check, earlier.feedback(), now); }
-}
+    @Override
+    public void restore(CarriedAnswer earlier, SimTime now) {
+        if (check.evidence().keptOnRetry() && earlier.state() == Verdict.State.PASSED) {
+            ruling = Ruling.passed(check, earlier.feedback(), now);
+        }
+    }
 
-@Override
+    @Override
     public Optional<SimTime> deadline() {
         return ruling.isOpen() && clock != null && check.tense() instanceof Tense.Within within
                 ? Optional.of(clock.plus(within.limit()))

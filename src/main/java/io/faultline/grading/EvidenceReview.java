@@ -1,11 +1,11 @@
 package io.faultline.grading;
 
-import io.faultline.lab.Check;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.faultline.lab.Past;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Check;
+import io.faultline.lab.Past;
+import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Withdraws the points of a verdict that the environment does not support, from scoring rules 4. It changes no
 /// monitor, so steps stay complete and the points return when the learner restores the state.
@@ -25,12 +25,23 @@ final class EvidenceReview {
             return verdict;
         }
         if (verdict.state() == Verdict.State.NOT_GRADABLE) {
-            return new Ruling(Verdict.State.FAILED, "No points: something that this task refers to did not exist when it was graded.", verdict.at(), 0).of(check);
+            return new Ruling(
+                            Verdict.State.FAILED,
+                            "No points: something that this task refers to did not exist when it was graded.",
+                            verdict.at(),
+                            0)
+                    .of(check);
         }
-        return check.evidence().lasting()
+        return check.evidence()
+                .lasting()
                 .filter(_ -> verdict.state() == Verdict.State.PASSED)
-                .filter(state -> state.until().flatMap(steps::find).filter(StepWatch::isReached).isEmpty())
-                .filter(state -> !conditions.computeIfAbsent(check.id(), _ -> new CachedEvaluation<>(state.condition()::isConfirmed)).get(here, past))
+                .filter(state -> state.until()
+                        .flatMap(steps::find)
+                        .filter(StepWatch::isReached)
+                        .isEmpty())
+                .filter(state -> !conditions
+                        .computeIfAbsent(check.id(), _ -> new CachedEvaluation<>(state.condition()::isConfirmed))
+                        .get(here, past))
                 .map(state -> Verdict.UNDONE + state.fail().orElse(check.fail()).about(here.here(past)))
                 .map(message -> new Ruling(Verdict.State.FAILED, message, submitted, 0).of(check))
                 .orElse(verdict);

@@ -42,7 +42,8 @@ public final class Grader {
     private final Lab lab;
     private final Mode mode;
     private final StepSequence steps;
-    private final GuardWatch guards; private final EvidenceReview evidence;
+    private final GuardWatch guards;
+    private final EvidenceReview evidence;
     private final Set<Integer> faultLines = new TreeSet<>();
     private final List<HintBought> bought = new ArrayList<>();
     private final Set<String> stuck = new TreeSet<>();
@@ -60,7 +61,8 @@ public final class Grader {
         this.views = new LabViewCache(variant);
         this.guards = new GuardWatch(lab.guards(), variant);
         this.state = lab.fabric(variant);
-        this.steps = new StepSequence(lab, variant, mode, state, Moment.quiet(now, state, views)); this.evidence = new EvidenceReview(steps);
+        this.steps = new StepSequence(lab, variant, mode, state, Moment.quiet(now, state, views));
+        this.evidence = new EvidenceReview(steps);
     }
 
     /// At the beginning of an attempt.
@@ -180,7 +182,8 @@ public final class Grader {
     /// Takes over the state of a question from an earlier try.
     public void restore(CarriedAnswer earlier) {
         sheet = null;
-        steps.monitors().filter(question -> question.check().id().equals(earlier.check()))
+        steps.monitors()
+                .filter(question -> question.check().id().equals(earlier.check()))
                 .forEach(question -> question.restore(earlier, now));
         steps.advance(state, Moment.quiet(now, state, views));
     }
@@ -268,9 +271,15 @@ public final class Grader {
     /// One for each check, in the order of the lab.
     public List<Verdict> verdicts() {
         Moment here = Moment.quiet(now, state, views);
-        Map<String, Verdict> found = new TreeMap<>(); boolean reviewed = lab.scoring().rules().requiresEvidence() && lab.hasFabric();
+        Map<String, Verdict> found = new TreeMap<>();
+        boolean reviewed = lab.scoring().rules().requiresEvidence() && lab.hasFabric();
         for (StepWatch step : steps.all()) {
-            step.monitors().forEach(one -> found.put(one.check().id(), reviewed ? evidence.review(one, here, step.past(), handedIn) : one.verdict(here, step.past())));
+            step.monitors()
+                    .forEach(one -> found.put(
+                            one.check().id(),
+                            reviewed
+                                    ? evidence.review(one, here, step.past(), handedIn)
+                                    : one.verdict(here, step.past())));
         }
         return lab.checks().stream().map(check -> found.get(check.id())).toList();
     }
@@ -322,9 +331,11 @@ public final class Grader {
     }
 
     /// Returns whether the required actions of all steps that it needs are finished.
-public boolean hasBegun(String step) { return steps.find(step).filter(StepWatch::hasBegun).isPresent(); }
+    public boolean hasBegun(String step) {
+        return steps.find(step).filter(StepWatch::hasBegun).isPresent();
+    }
 
-public Optional<SimTime> openedAt(String step) {
+    public Optional<SimTime> openedAt(String step) {
         return of(step, StepWatch::opened);
     }
 

@@ -95,9 +95,11 @@ final class Moment {
         return byLearner;
     }
 
-    boolean isRefusal() { return entry != null && entry.event() instanceof Event.CommandRefused; }
+    boolean isRefusal() {
+        return entry != null && entry.event() instanceof Event.CommandRefused;
+    }
 
-/// Number of the line at the root of the entry's chain of causes; 0 without one.
+    /// Number of the line at the root of the entry's chain of causes; 0 without one.
     int line() {
         return entry == null ? 0 : entry.line();
     }

@@ -84,15 +84,17 @@ sealed interface Monitor permits DeedMonitor, ConductMonitor, AnswerMonitor, Abs
     }
 
     /// Returns what carries over to a retry.
-default Optional<CarriedAnswer> toCarried() { return Optional.empty(); }
+    default Optional<CarriedAnswer> toCarried() {
+        return Optional.empty();
+    }
 
-/// Takes over the state of an earlier try.
-default void restore(CarriedAnswer earlier, SimTime now) {}
+    /// Takes over the state of an earlier try.
+    default void restore(CarriedAnswer earlier, SimTime now) {}
 
-/// The work that was done before its step was watched has been credited.
-default void earlyWorkCredited(Moment moment) {}
+    /// The work that was done before its step was watched has been credited.
+    default void earlyWorkCredited(Moment moment) {}
 
-default int wrongAnswers() {
+    default int wrongAnswers() {
         return 0;
     }
 

@@ -1,6 +1,5 @@
 package io.faultline.grading;
 
-import java.util.stream.Stream;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The steps of one attempt. It decides which steps see an event, and moves them through the phases of [StepWatch].
 final class StepSequence {
@@ -54,9 +54,11 @@ final class StepSequence {
         return watched;
     }
 
-    Stream<Monitor> monitors() { return all().stream().flatMap(step -> step.monitors().stream()); }
+    Stream<Monitor> monitors() {
+        return all().stream().flatMap(step -> step.monitors().stream());
+    }
 
-Optional<StepWatch> find(String id) {
+    Optional<StepWatch> find(String id) {
         return Optional.ofNullable(steps.get(id));
     }
 

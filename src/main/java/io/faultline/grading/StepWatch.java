@@ -188,7 +188,9 @@ final class StepWatch {
         for (Monitor monitor : monitors) {
             workedAhead |= monitor.seeEarly(moment, past());
         }
-if (workedAhead) { monitors.forEach(monitor -> monitor.earlyWorkCredited(moment)); }
+        if (workedAhead) {
+            monitors.forEach(monitor -> monitor.earlyWorkCredited(moment));
+        }
     }
 
     void see(Recorded<Event> entry, FabricState before, FabricState after, Moment moment) {
@@ -258,7 +260,8 @@ if (workedAhead) { monitors.forEach(monitor -> monitor.earlyWorkCredited(moment)
             }
         }
         actionsFinished = moment.at();
-        if (hasActions) { monitors.forEach(monitor -> monitor.earlyWorkCredited(moment));
+        if (hasActions) {
+            monitors.forEach(monitor -> monitor.earlyWorkCredited(moment));
             outcome = moment.quietIn(state);
             boolean deeds = isDone();
             monitors.stream()

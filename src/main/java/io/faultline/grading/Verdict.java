@@ -16,7 +16,9 @@ public record Verdict(
     static final String UNDONE = "This task no longer holds. ";
 
     /// Returns whether the task had passed, but its lasting state is gone. Restoring that state restores the points.
-    public boolean wasUndone() { return state == State.FAILED && seen.startsWith(UNDONE); }
+    public boolean wasUndone() {
+        return state == State.FAILED && seen.startsWith(UNDONE);
+    }
 
     /// How a check stands.
     public enum State {

@@ -23,7 +23,9 @@ public record Check(
         String why,
         String read,
         List<String> ledger,
-        String timing, TaskEvidence evidence, int line) {
+        String timing,
+        TaskEvidence evidence,
+        int line) {
     private static final Pattern VALUE = Pattern.compile("(?<![\\w.'\"])value\\b");
 
     public Check {

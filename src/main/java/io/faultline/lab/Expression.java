@@ -40,7 +40,11 @@ public final class Expression {
 
     /// Returns whether it is true; false if it cannot be evaluated, as after a VM that it names was deleted.
     public boolean isConfirmed(Scene scene) {
-        try { return holds(scene); } catch (NotGradable missing) { return false; }
+        try {
+            return holds(scene);
+        } catch (NotGradable missing) {
+            return false;
+        }
     }
 
     /// @throws NotGradable when it cannot be worked out on these values, or is no number

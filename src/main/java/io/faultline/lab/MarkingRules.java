@@ -14,7 +14,8 @@ public enum MarkingRules {
     /// it are finished, even if questions are still open, and is credited with work that was done ahead of that.
     THIRD,
 
-    /// As [#THIRD], but points need [TaskEvidence], and the choice of a technology is graded by the advisor's verdicts on
+    /// As [#THIRD], but points need [TaskEvidence], and the choice of a technology is graded by the advisor's verdicts
+    /// on
     /// sized designs.
     FOURTH;
 
@@ -25,7 +26,9 @@ public enum MarkingRules {
 
     /// Returns whether lasting states are checked again, a seen outcome locks its prediction for good, and a check that
     /// cannot be evaluated earns nothing.
-    public boolean requiresEvidence() { return compareTo(FOURTH) >= 0; }
+    public boolean requiresEvidence() {
+        return compareTo(FOURTH) >= 0;
+    }
 
     /// Returns whether work on a step counts before the step is open.
     public boolean creditsEarlyWork() {

@@ -25,5 +25,7 @@ public record Scoring(int pass, List<Double> exam, MarkingRules rules, List<Vali
         this(pass, exam, MarkingRules.FIRST, List.of());
     }
 
-public Scoring accepting(List<ValidChoice> choices) { return new Scoring(pass, exam, rules, List.copyOf(choices)); }
+    public Scoring accepting(List<ValidChoice> choices) {
+        return new Scoring(pass, exam, rules, List.copyOf(choices));
+    }
 }

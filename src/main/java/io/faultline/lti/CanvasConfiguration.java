@@ -1,7 +1,7 @@
 package io.faultline.lti;
 
-import java.util.List;
 import java.net.URI;
+import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,7 +16,10 @@ public record CanvasConfiguration(String loginUrl, String launchUrl, String sele
                 .put("oidc_initiation_url", loginUrl)
                 .put("target_link_uri", launchUrl)
                 .put("public_jwk_url", keySetUrl);
-        tool.putArray("scopes").add(LtiNames.LINE_ITEM_SCOPE).add(LtiNames.SCORE_SCOPE).add(LtiNames.ROSTER_SCOPE);
+        tool.putArray("scopes")
+                .add(LtiNames.LINE_ITEM_SCOPE)
+                .add(LtiNames.SCORE_SCOPE)
+                .add(LtiNames.ROSTER_SCOPE);
         ArrayNode placements = tool.putArray("extensions")
                 .addObject()
                 .put("platform", "canvas.instructure.com")

@@ -1,6 +1,5 @@
 package io.faultline.lti;
 
-import org.jspecify.annotations.Nullable;
 import io.faultline.course.ExternalClasses;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.UndoHandler;
@@ -14,6 +13,7 @@ import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.UndoableAction;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Removes the link between a class and a platform's course, and restores it on request. The queue is not kept, so
@@ -24,7 +24,10 @@ final class CourseUnlinking implements UndoHandler {
     /// The detail of the undoable action.
     ///
     /// @param sendsZeros null in an action that an earlier release stored
-    record Removed(PlatformCourse course, List<LineItems.LineItem> lineItems, @Nullable Boolean sendsZeros) {}
+    record Removed(
+            PlatformCourse course,
+            List<LineItems.LineItem> lineItems,
+            @Nullable Boolean sendsZeros) {}
 
     private final CourseLinkRepository links;
     private final LineItems lineItems;
@@ -47,7 +50,8 @@ final class CourseUnlinking implements UndoHandler {
             if (!links.lock(link.id())) {
                 throw new LtiException("The class has already been unlinked.");
             }
-            String detail = PlatformJson.MAPPER.writeValueAsString(new Removed(link.course(), lineItems.findAll(link), links.sendsZeros(link.id())));
+            String detail = PlatformJson.MAPPER.writeValueAsString(
+                    new Removed(link.course(), lineItems.findAll(link), links.sendsZeros(link.id())));
             links.delete(link.id());
             String title = link.course().title();
             audit.append(courseClass, new Audit.Note(AuditKind.PLATFORM_UNLINKED, AuditSubject.NONE, title, "", ""));

@@ -1,9 +1,5 @@
 package io.faultline.lti;
 
-import io.faultline.course.access.Audit;
-import io.faultline.course.audit.AuditKind;
-import io.faultline.course.audit.AuditSubject;
-import java.time.Instant;
 import static io.faultline.course.classes.ClassPermission.ADMINISTER;
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
@@ -11,13 +7,17 @@ import static io.faultline.course.classes.ClassPermission.VIEW;
 import io.faultline.account.ForInstructors;
 import io.faultline.account.PersonId;
 import io.faultline.course.ExternalClasses;
+import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
+import io.faultline.course.audit.AuditKind;
+import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,8 @@ public class PlatformCourses {
             if (links.setSendsZeros(requireLink(id).id(), send)) {
                 audit.append(
                         courseClass,
-                        new Audit.Note(AuditKind.CLASS_CHANGED, AuditSubject.NONE, zeroRule(!send), zeroRule(send), ""));
+                        new Audit.Note(
+                                AuditKind.CLASS_CHANGED, AuditSubject.NONE, zeroRule(!send), zeroRule(send), ""));
             }
             return id;
         });

@@ -1,17 +1,17 @@
 package io.faultline.lti;
 
-import java.time.format.DateTimeFormatter;
 import java.time.Duration;
 import java.time.Instant;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeParseException;
 import org.springframework.http.HttpHeaders;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /// What a platform's error response says.
 ///
@@ -94,7 +94,8 @@ record PlatformRefusal(int status, String reason, Duration retryAfter) {
             return Long.parseLong(value);
         }
         try {
-            return ZonedDateTime.parse(value, DateTimeFormatter.RFC_1123_DATE_TIME).toEpochSecond()
+            return ZonedDateTime.parse(value, DateTimeFormatter.RFC_1123_DATE_TIME)
+                            .toEpochSecond()
                     - now.getEpochSecond();
         } catch (DateTimeParseException malformed) {
             return 0;

@@ -1,10 +1,10 @@
 package io.faultline.lti;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -1,11 +1,11 @@
 package io.faultline.lti;
 
-import java.time.format.DateTimeFormatter;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.time.ZoneOffset;
 
 /// Builds the body of a score request.
 final class ScoreMessage {

@@ -187,7 +187,8 @@ final class ScorePublisher {
     private void post(Platform platform, String url, QueuedScore score, Instant timestamp) {
         Runnable precondition = () -> requireCurrent(score);
         try {
-            client.post(platform, SCORES, url, ScoreMessage.of(score, timestamp, score.isNewSubmission()), precondition);
+            client.post(
+                    platform, SCORES, url, ScoreMessage.of(score, timestamp, score.isNewSubmission()), precondition);
         } catch (PlatformException failure) {
             if (!score.isNewSubmission() || !failure.isOutOfAttempts()) {
                 throw failure;

@@ -1,6 +1,5 @@
 package io.faultline.lti;
 
-import org.jspecify.annotations.Nullable;
 import io.faultline.account.PersonId;
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.assignments.AssignmentId;
@@ -14,6 +13,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -90,7 +90,8 @@ public final class DiskPreconditions {
                 .findFirst();
         if (named.isEmpty()) {
             List<Volume> spare = spare(state, cluster);
-            return spare.isEmpty() ? ofUnlistedDisk(state, cluster, witness.name())
+            return spare.isEmpty()
+                    ? ofUnlistedDisk(state, cluster, witness.name())
                     : refusal(
                             "ClusterResourceNotFound",
                             "The cluster resource could not be found: '" + witness.name()
@@ -158,15 +159,22 @@ public final class DiskPreconditions {
         return Optional.of(new Refusal(reason, reason, text));
     }
 
-/// A blueprint need not list the witness disk of a cluster on a SAN. Such a disk has Windows' default name.
-private static Optional<Refusal> ofUnlistedDisk(FabricState state, Cluster cluster, String name) {
-    Witness current = cluster.quorum().witness();
-    boolean onSan = state.volumes().stream().anyMatch(volume -> cluster.id().equals(volume.cluster()) && !volume.share());
-    if ((current != null && current.kind() == Witness.Kind.DISK && current.name().equalsIgnoreCase(name)) || (onSan && name.matches("(?i)Cluster Disk \\d+"))) {
-        return Optional.empty();
+    /// A blueprint need not list the witness disk of a cluster on a SAN. Such a disk has Windows' default name.
+    private static Optional<Refusal> ofUnlistedDisk(FabricState state, Cluster cluster, String name) {
+        Witness current = cluster.quorum().witness();
+        boolean onSan =
+                state.volumes().stream().anyMatch(volume -> cluster.id().equals(volume.cluster()) && !volume.share());
+        if ((current != null
+                        && current.kind() == Witness.Kind.DISK
+                        && current.name().equalsIgnoreCase(name))
+                || (onSan && name.matches("(?i)Cluster Disk \\d+"))) {
+            return Optional.empty();
+        }
+        return refusal(
+                "ClusterResourceNotFound",
+                "The cluster resource could not be found: '" + name + "'. "
+                        + (onSan
+                                ? "Use the name of a cluster disk, such as 'Cluster Disk 1'."
+                                : "The cluster has no shared disk. Add one with Add-ClusterDisk, or use a file share or cloud witness."));
     }
-    return refusal("ClusterResourceNotFound", "The cluster resource could not be found: '" + name + "'. "
-        + (onSan ? "Use the name of a cluster disk, such as 'Cluster Disk 1'."
-                 : "The cluster has no shared disk. Add one with Add-ClusterDisk, or use a file share or cloud witness."));
-}
 }

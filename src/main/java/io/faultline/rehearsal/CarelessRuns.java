@@ -1,24 +1,28 @@
 package io.faultline.rehearsal;
 
-import java.util.ArrayList;
-import io.faultline.fabric.state.FabricState;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Optional;
 import io.faultline.blueprint.ScriptLine;
-import java.util.Set;
+import io.faultline.console.Reply;
 import io.faultline.console.Shell;
-import io.faultline.kernel.SimTime;
 import io.faultline.fabric.command.Command;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.Verdict;
+import io.faultline.kernel.SimTime;
 import io.faultline.lab.Sentence;
 import io.faultline.lab.Step;
-import io.faultline.console.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /// Derives careless learners from the reference solution of one variant, and plays them.
 final class CarelessRuns {
     /// What a careless learner does wrong.
-    enum Kind { OTHER_OBJECT, OTHER_VALUE, UNDO }
+    enum Kind {
+        OTHER_OBJECT,
+        OTHER_VALUE,
+        UNDO
+    }
 
     /// One careless learner.
     ///
@@ -26,7 +30,9 @@ final class CarelessRuns {
     /// @param index  the place of the first careless command in `moves`
     /// @param rank   0 for the first of similar mistakes
     record Mistake(Kind kind, String step, String choice, Move origin, List<Move> moves, int index, int rank) {
-        String command() { return moves.get(index).text(); }
+        String command() {
+            return moves.get(index).text();
+        }
     }
 
     /// A task that the reference solution itself undoes.
@@ -51,19 +57,32 @@ final class CarelessRuns {
             FabricState before = reference.stage().state();
             SimTime at = reference.now();
             reference.make(move);
-            trace.add(new Traced(move, step, before, at, currentStep().equals(step) ? Set.of() : ReferenceTrace.passedActions(play.lab(), reference)));
-            reference.sheet().verdicts().stream().filter(Verdict::wasUndone).forEach(verdict -> lapses.add(new Lapse(verdict.checkId(), step, move)));
+            trace.add(new Traced(
+                    move,
+                    step,
+                    before,
+                    at,
+                    currentStep().equals(step) ? Set.of() : ReferenceTrace.passedActions(play.lab(), reference)));
+            reference.sheet().verdicts().stream()
+                    .filter(Verdict::wasUndone)
+                    .forEach(verdict -> lapses.add(new Lapse(verdict.checkId(), step, move)));
         }
     }
 
-    List<Lapse> lapses() { return lapses; }
+    List<Lapse> lapses() {
+        return lapses;
+    }
 
     List<Mistake> mistakes() {
-        List<Integer> commands = IntStream.range(0, trace.size()).filter(i -> trace.get(i).move() instanceof Move.Typed typed && typed.does()).boxed().toList();
+        List<Integer> commands = IntStream.range(0, trace.size())
+                .filter(i -> trace.get(i).move() instanceof Move.Typed typed && typed.does())
+                .boxed()
+                .toList();
         List<Mistake> mistakes = new ArrayList<>();
         for (int index : commands) {
             Traced traced = trace.get(index);
-            Substitution.in(traced.move().text(), traced.before()).forEach(change -> substitute(index, change, mistakes));
+            Substitution.in(traced.move().text(), traced.before())
+                    .forEach(change -> substitute(index, change, mistakes));
             undo(traced, traced.step().equals(trace.get(commands.getLast()).step()), mistakes);
         }
         return mistakes;
@@ -77,20 +96,24 @@ final class CarelessRuns {
         once.set(index, typed(change.applyTo(traced.move().text())));
         mistakes.add(new Mistake(kind, traced.step(), change.choice(), traced.move(), once, index, change.rank()));
         List<Move> throughout = new ArrayList<>(once);
-        for (int i = index + 1; change.object() && i < trace.size() && trace.get(i).step().equals(traced.step()); i++) {
+        for (int i = index + 1;
+                change.object() && i < trace.size() && trace.get(i).step().equals(traced.step());
+                i++) {
             if (trace.get(i).move() instanceof Move.Typed later && later.text().contains(change.word())) {
                 throughout.set(i, typed(change.continueIn(later.text())));
             }
         }
         if (!throughout.equals(once)) {
-            mistakes.add(new Mistake(kind, traced.step(), change.choice(), traced.move(), throughout, index, change.rank()));
+            mistakes.add(
+                    new Mistake(kind, traced.step(), change.choice(), traced.move(), throughout, index, change.rank()));
         }
     }
 
     /// Migrations and repairs in earlier steps are experiments; only those of the last step are a result.
     private void undo(Traced traced, boolean lastStep, List<Mistake> mistakes) {
         String line = ScriptLine.of("", 0, traced.move().text()).command();
-        if (Shell.interpret(traced.before(), traced.at(), line, play.consoleOptions()) instanceof Reply.Commands given) {
+        if (Shell.interpret(traced.before(), traced.at(), line, play.consoleOptions())
+                instanceof Reply.Commands given) {
             for (Command command : given.commands()) {
                 InverseCommands.ofConfiguration(command, traced.before())
                         .or(() -> lastStep ? InverseCommands.ofOperation(command, traced.before()) : Optional.empty())
@@ -98,7 +121,14 @@ final class CarelessRuns {
                             List<Move> moves = new ArrayList<>(golden.moves());
                             moves.add(typed(Shell.print(reference.stage().state(), reference.now(), inverse)));
                             moves.add(typed("settle"));
-                            mistakes.add(new Mistake(Kind.UNDO, traced.step(), "undo " + Substitution.cmdletOf(line), traced.move(), moves, trace.size(), 0));
+                            mistakes.add(new Mistake(
+                                    Kind.UNDO,
+                                    traced.step(),
+                                    "undo " + Substitution.cmdletOf(line),
+                                    traced.move(),
+                                    moves,
+                                    trace.size(),
+                                    0));
                         });
             }
         }
@@ -112,25 +142,40 @@ final class CarelessRuns {
         FabricState before = run.stage().state();
         for (int i = mistake.index(); i < mistake.moves().size(); i++) {
             boolean accepted = run.attempt(mistake.moves().get(i));
-            if (i == mistake.index() && (!accepted || run.stage().state().equals(mistake.kind() == Kind.UNDO ? before : stateAfter(i)))) {
+            if (i == mistake.index()
+                    && (!accepted
+                            || run.stage().state().equals(mistake.kind() == Kind.UNDO ? before : stateAfter(i)))) {
                 return false;
             }
-            if (i < trace.size() && !trace.get(i).passed().isEmpty() && !ReferenceTrace.passedActions(play.lab(), run).containsAll(trace.get(i).passed())) {
+            if (i < trace.size()
+                    && !trace.get(i).passed().isEmpty()
+                    && !ReferenceTrace.passedActions(play.lab(), run)
+                            .containsAll(trace.get(i).passed())) {
                 return false;
             }
         }
         // Answers do not count: a learner would adapt them to what happened.
-return run.sheet().guards().stream().allMatch(guard -> guard.state() == Verdict.State.OPEN)
- && play.lab().checks().stream().filter(check -> check.question().isEmpty()).allMatch(check -> run.sheet().verdict(check.id()).filter(LabRun::isEarned).isPresent());
+        return run.sheet().guards().stream().allMatch(guard -> guard.state() == Verdict.State.OPEN)
+                && play.lab().checks().stream()
+                        .filter(check -> check.question().isEmpty())
+                        .allMatch(check -> run.sheet()
+                                .verdict(check.id())
+                                .filter(LabRun::isEarned)
+                                .isPresent());
     }
 
     private FabricState stateAfter(int index) {
-        return index + 1 < trace.size() ? trace.get(index + 1).before() : reference.stage().state();
+        return index + 1 < trace.size()
+                ? trace.get(index + 1).before()
+                : reference.stage().state();
     }
 
     private String currentStep() {
-        return play.lab().steps().stream().map(Step::id).filter(id -> reference.grader().actionsFinishedAt(id).isEmpty())
-                .findFirst().orElse(play.lab().steps().getLast().id());
+        return play.lab().steps().stream()
+                .map(Step::id)
+                .filter(id -> reference.grader().actionsFinishedAt(id).isEmpty())
+                .findFirst()
+                .orElse(play.lab().steps().getLast().id());
     }
 
     private static Move typed(String text) {

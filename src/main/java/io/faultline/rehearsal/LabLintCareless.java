@@ -1,12 +1,12 @@
 package io.faultline.rehearsal;
 
-import io.faultline.lab.Lab;
-import java.util.List;
-import io.faultline.lab.Mode;
-import io.faultline.source.Problem;
 import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
 import io.faultline.rehearsal.CarelessRuns.Kind;
 import io.faultline.rehearsal.CarelessRuns.Mistake;
+import io.faultline.source.Problem;
+import java.util.List;
 
 /// Checks that each careless learner loses points, and that the reference solution loses none on its way.
 final class LabLintCareless {
@@ -20,16 +20,23 @@ final class LabLintCareless {
         Play play = Play.of(lab, 1, Mode.ASSISTED);
         CarelessRuns runs = new CarelessRuns(play, golden);
         for (CarelessRuns.Lapse lapse : runs.lapses()) {
-            findings.add("L092", "lab.yaml", lab.check(lapse.check()).map(Check::line).orElse(0), lapse.check(),
-                    "The task '" + lapse.check() + "' no longer holds after '" + lapse.move().text() + "' in the reference solution.",
+            findings.add(
+                    "L092",
+                    "lab.yaml",
+                    lab.check(lapse.check()).map(Check::line).orElse(0),
+                    lapse.check(),
+                    "The task '" + lapse.check() + "' no longer holds after '"
+                            + lapse.move().text() + "' in the reference solution.",
                     "Add 'lasts: { until: " + lapse.step() + " }', or 'lasts: false' if the task is an experiment.");
         }
         List<Mistake> mistakes = runs.mistakes().stream()
                 .filter(mistake -> mistake.rank() == 0 || seeds > LabLint.SEEDS)
-                .filter(mistake -> lab.scoring().equallyValid().stream().noneMatch(valid -> valid.covers(mistake.choice(), mistake.step())))
+                .filter(mistake -> lab.scoring().equallyValid().stream()
+                        .noneMatch(valid -> valid.covers(mistake.choice(), mistake.step())))
                 .toList();
         for (Kind kind : Kind.values()) {
-            List<Mistake> alike = mistakes.stream().filter(mistake -> mistake.kind() == kind).toList();
+            List<Mistake> alike =
+                    mistakes.stream().filter(mistake -> mistake.kind() == kind).toList();
             int stride = seeds < LabLint.SEEDS ? Math.ceilDiv(alike.size(), SAMPLE) : 1;
             for (int i = 0; i < alike.size(); i += stride) {
                 if (runs.earnsFullPoints(alike.get(i))) {
@@ -42,11 +49,20 @@ final class LabLintCareless {
     private static void report(Play play, Mistake mistake, Findings findings) {
         boolean current = play.lab().scoring().rules().requiresEvidence();
         boolean undoes = mistake.kind() == Kind.UNDO;
-        String remedy = !undoes ? "Make a check stricter" : current ? "Check the result with 'lasts'" : "Set 'scoring: { rules: 4 }'";
+        String remedy = !undoes
+                ? "Make a check stricter"
+                : current ? "Check the result with 'lasts'" : "Set 'scoring: { rules: 4 }'";
         Move origin = mistake.origin();
-        findings.add(current ? "L091" : "W024",
-                Problem.at(origin.file(), origin.line(), mistake.choice(),
-                        "A learner who runs '" + mistake.command() + (undoes ? "' before submitting" : "' instead") + " earns full points" + LabLintRuns.on(play) + ".")
-                    .maybe(remedy + ", or add { step: " + mistake.step() + ", choice: " + mistake.choice() + ", why: … } to 'equallyValid'."));
+        findings.add(
+                current ? "L091" : "W024",
+                Problem.at(
+                                origin.file(),
+                                origin.line(),
+                                mistake.choice(),
+                                "A learner who runs '" + mistake.command()
+                                        + (undoes ? "' before submitting" : "' instead") + " earns full points"
+                                        + LabLintRuns.on(play) + ".")
+                        .maybe(remedy + ", or add { step: " + mistake.step() + ", choice: " + mistake.choice()
+                                + ", why: … } to 'equallyValid'."));
     }
 }

@@ -67,7 +67,9 @@ final class LabLintRuns {
             if (findings.isSound()) {
                 LabLintLines.check(lab, golden, seeds.getFirst(), findings);
                 LabLintLearners.check(lab, golden, seeds, findings);
-if (lab.hasFabric()) { LabLintCareless.check(lab, golden, seeds.size(), findings); }
+                if (lab.hasFabric()) {
+                    LabLintCareless.check(lab, golden, seeds.size(), findings);
+                }
                 for (int i = 0; i < goldenRuns.size(); i++) {
                     progress.accept(60 + 40 * i / goldenRuns.size());
                     everyMoveCounts(goldenRuns.get(i), golden);

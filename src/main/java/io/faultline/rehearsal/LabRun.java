@@ -61,12 +61,17 @@ final class LabRun {
     }
 
     /// Returns whether the move ran without an error. It may name something that does not exist yet, or any more.
-boolean attempt(Move move) {
-  int refusals = refusals().size();
-  try { make(move); return refusals().size() == refusals; } catch (ProblemException invalidNow) { return false; }
-}
+    boolean attempt(Move move) {
+        int refusals = refusals().size();
+        try {
+            make(move);
+            return refusals().size() == refusals;
+        } catch (ProblemException invalidNow) {
+            return false;
+        }
+    }
 
-/// Returns the move with the values of this moment in place of its expressions.
+    /// Returns the move with the values of this moment in place of its expressions.
     Move.Typed resolve(Move.Typed typed) {
         String text = typed.sentence().about(LabView.scene(rehearsal.state(), rehearsal.now(), play.variant()));
         return new Move.Typed(typed.file(), typed.line(), text, Sentence.of(text));

@@ -159,6 +159,4 @@ final class LearnerRun {
             run.advanceTo(stop.orElse(target));
         }
     }
-
-
 }

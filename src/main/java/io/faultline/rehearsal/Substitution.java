@@ -1,17 +1,17 @@
 package io.faultline.rehearsal;
 
-import java.util.ArrayList;
 import io.faultline.console.Completion;
+import io.faultline.console.Shell;
 import io.faultline.fabric.state.FabricState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Objects;
-import java.util.regex.Pattern;
-import io.faultline.console.Shell;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// One word of a command, replaced as a careless learner might.
 ///
@@ -20,19 +20,40 @@ import java.util.TreeMap;
 record Substitution(boolean object, String choice, int start, String word, String replacement, int rank) {
     private static final int MAX_ALTERNATIVES = 3;
     private static final Pattern CMDLET = Pattern.compile("(?:^|[|;(])\\s*([A-Za-z]+(?:-[A-Za-z]+)?)");
-    private static final Pattern PARAMETER = Pattern.compile("(?:\\s(-[A-Za-z]+)[\\s:]+|(\\.\\w+)\\s*=\\s*)(?:\\S+,\\s*)*\\S*$");
-    private static final Pattern VALUE = Pattern.compile("(?:\\s-[A-Za-z]+[\\s:]+|\\s=\\s*)(\\$?[A-Za-z]+|\\d{1,9})(?:[KMGT](?:B|bit)(?:/s)?)?(?=\\s|$)");
+    private static final Pattern PARAMETER =
+            Pattern.compile("(?:\\s(-[A-Za-z]+)[\\s:]+|(\\.\\w+)\\s*=\\s*)(?:\\S+,\\s*)*\\S*$");
+    private static final Pattern VALUE = Pattern.compile(
+            "(?:\\s-[A-Za-z]+[\\s:]+|\\s=\\s*)(\\$?[A-Za-z]+|\\d{1,9})(?:[KMGT](?:B|bit)(?:/s)?)?(?=\\s|$)");
     private static final List<String> REPLICATION_FREQUENCIES = List.of("900", "300", "30");
 
     /// Returns the other objects and values that could be used in a command.
     static List<Substitution> in(String line, FabricState state) {
         List<Substitution> found = new ArrayList<>();
-        namesByKind(state).forEach((kind, names) -> names.stream().filter(name -> line.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT))).forEach(name ->
-            occurrences(name).matcher(line).results().forEach(match -> add(found, line, kind, match.start(), match.group(),
-                followers(names, name).filter(other -> !occurrences(other).matcher(line).find())))));
+        namesByKind(state)
+                .forEach((kind, names) -> names.stream()
+                        .filter(name -> line.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT)))
+                        .forEach(name -> occurrences(name)
+                                .matcher(line)
+                                .results()
+                                .forEach(match -> add(
+                                        found,
+                                        line,
+                                        kind,
+                                        match.start(),
+                                        match.group(),
+                                        followers(names, name)
+                                                .filter(other -> !occurrences(other)
+                                                        .matcher(line)
+                                                        .find())))));
         VALUE.matcher(line).results().forEach(match -> {
             if (found.stream().noneMatch(other -> other.start == match.start(1))) {
-                add(found, line, "", match.start(1), match.group(1), otherValues(line.substring(0, match.start(1)), match.group(1), state));
+                add(
+                        found,
+                        line,
+                        "",
+                        match.start(1),
+                        match.group(1),
+                        otherValues(line.substring(0, match.start(1)), match.group(1), state));
             }
         });
         return found;
@@ -47,11 +68,16 @@ record Substitution(boolean object, String choice, int start, String word, Strin
         return occurrences(word).matcher(line).replaceAll(Matcher.quoteReplacement(replacement));
     }
 
-    private static void add(List<Substitution> found, String line, String kind, int start, String word, Stream<String> others) {
+    private static void add(
+            List<Substitution> found, String line, String kind, int start, String word, Stream<String> others) {
         String before = line.substring(0, start);
         Matcher parameter = PARAMETER.matcher(before);
-        String choice = cmdletOf(before) + " " + (parameter.find() ? Objects.requireNonNullElse(parameter.group(1), parameter.group(2)) : kind);
-        List<String> alternatives = others.filter(other -> !other.equalsIgnoreCase(word)).distinct().limit(MAX_ALTERNATIVES).toList();
+        String choice = cmdletOf(before) + " "
+                + (parameter.find() ? Objects.requireNonNullElse(parameter.group(1), parameter.group(2)) : kind);
+        List<String> alternatives = others.filter(other -> !other.equalsIgnoreCase(word))
+                .distinct()
+                .limit(MAX_ALTERNATIVES)
+                .toList();
         for (int rank = 0; rank < alternatives.size(); rank++) {
             found.add(new Substitution(!kind.isEmpty(), choice.strip(), start, word, alternatives.get(rank), rank));
         }
@@ -59,7 +85,10 @@ record Substitution(boolean object, String choice, int start, String word, Strin
 
     /// Returns the last cmdlet in a line, which may start with a wait.
     static String cmdletOf(String line) {
-        return CMDLET.matcher(line.replaceFirst("^(\\+|at\\s)\\s*\\S+", "")).results().map(match -> match.group(1)).reduce("", (_, last) -> last);
+        return CMDLET.matcher(line.replaceFirst("^(\\+|at\\s)\\s*\\S+", ""))
+                .results()
+                .map(match -> match.group(1))
+                .reduce("", (_, last) -> last);
     }
 
     private static Stream<String> otherValues(String before, String value, FabricState state) {
@@ -73,28 +102,42 @@ record Substitution(boolean object, String choice, int start, String word, Strin
             long number = Long.parseLong(value);
             return Stream.of(number / 2, Math.max(1, 2 * number)).map(String::valueOf);
         }
-        List<String> words = Shell.complete(state, before, before.length()).stream().map(Completion::text).toList();
+        List<String> words = Shell.complete(state, before, before.length()).stream()
+                .map(Completion::text)
+                .toList();
         return words.stream().anyMatch(value::equalsIgnoreCase) ? words.stream() : Stream.empty();
     }
 
     /// Starts after the name, because the first host is often the VM's own, to which no command can move it.
-private static Stream<String> followers(List<String> names, String name) {
-  int index = names.indexOf(name);
-  return Stream.concat(names.stream().skip(index + 1L), names.stream().limit(index));
-}
+    private static Stream<String> followers(List<String> names, String name) {
+        int index = names.indexOf(name);
+        return Stream.concat(names.stream().skip(index + 1L), names.stream().limit(index));
+    }
 
-private static Pattern occurrences(String name) {
+    private static Pattern occurrences(String name) {
         return Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])", Pattern.CASE_INSENSITIVE);
     }
 
     private static Map<String, List<String>> namesByKind(FabricState state) {
         Map<String, List<String>> names = new TreeMap<>();
         names.put("HOST", state.hosts().stream().map(host -> host.id().name()).toList());
-        names.put("VM", state.vms().stream().map(vm -> vm.id().title()).distinct().toList());
-        names.put("VOLUME", state.volumes().stream().filter(volume -> volume.isOnSharedStorage() || volume.isPooled()).map(volume -> volume.id().name()).toList());
-        names.put("DRIVE", state.storage().fitted().stream().map(drive -> drive.id().name()).toList());
+        names.put(
+                "VM", state.vms().stream().map(vm -> vm.id().title()).distinct().toList());
+        names.put(
+                "VOLUME",
+                state.volumes().stream()
+                        .filter(volume -> volume.isOnSharedStorage() || volume.isPooled())
+                        .map(volume -> volume.id().name())
+                        .toList());
+        names.put(
+                "DRIVE",
+                state.storage().fitted().stream()
+                        .map(drive -> drive.id().name())
+                        .toList());
         names.put("SITE", state.sites().stream().map(site -> site.id().name()).toList());
-        names.put("NETWORK", state.networks().stream().map(network -> network.id().name()).toList());
+        names.put(
+                "NETWORK",
+                state.networks().stream().map(network -> network.id().name()).toList());
         return names;
     }
 }

@@ -1,15 +1,15 @@
 package io.faultline.workbench;
 
-import io.faultline.workbench.live.LiveAttempt;
-import java.util.Optional;
-import io.faultline.workbench.live.Surroundings;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.ForSignedIn;
+import io.faultline.workbench.live.LiveAttempt;
+import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.StorableText;
 import io.faultline.workbench.store.AttemptTables;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
@@ -66,7 +66,8 @@ public class Drafts {
     private boolean acceptsWork(AttemptId attempt) {
         return around.attempts()
                 .find(attempt)
-                .filter(opening -> attempts.monitor().policy().accessTo(opening).refusal().isEmpty())
+                .filter(opening ->
+                        attempts.monitor().policy().accessTo(opening).refusal().isEmpty())
                 .isPresent();
     }
 

@@ -1,6 +1,5 @@
 package io.faultline.workbench;
 
-import io.faultline.lab.TaskEvidence;
 import io.faultline.grading.Answered;
 import io.faultline.grading.Score;
 import io.faultline.grading.Sheet;
@@ -10,6 +9,7 @@ import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
 import io.faultline.lab.Sentence;
+import io.faultline.lab.TaskEvidence;
 import io.faultline.lab.Tense;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,9 @@ final class ExamRedaction {
                 "",
                 "",
                 check.isPrediction() ? check.ledger() : List.of(), // views hide their forecasts by these topics
-                "", TaskEvidence.NONE, check.line());
+                "",
+                TaskEvidence.NONE,
+                check.line());
     }
 
     private static Question question(Question asked, boolean hidden) {

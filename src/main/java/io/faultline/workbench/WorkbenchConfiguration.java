@@ -1,6 +1,5 @@
 package io.faultline.workbench;
 
-import org.springframework.boot.health.contributor.HealthIndicator;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.Deployment;
 import io.faultline.lab.reader.LabLibrary;
@@ -32,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;

@@ -1,16 +1,17 @@
 package io.faultline.account;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.account.SignInResult.SignedIn;
+import io.faultline.account.SignInResult.TooSoon;
+import io.faultline.account.SignInResult.WrongNameOrSecret;
 import io.faultline.coordination.ChangeFeed;
+import jakarta.servlet.http.Cookie;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.faultline.account.SignInResult.SignedIn;
-import io.faultline.account.SignInResult.TooSoon;
-import io.faultline.account.SignInResult.WrongNameOrSecret;
-import jakarta.servlet.http.Cookie;
 
 @Tag("database")
 class KnownBrowsersTest {
@@ -25,8 +26,13 @@ class KnownBrowsersTest {
     @Test
     void aKnownBrowserSignsInOnAnotherServerWhileOthersMustWait() {
         CookieBrowser known = knownBrowser().restart();
-        String log = FirstStartLog.during(() -> assertThat(wrongTries(new CookieBrowser())).isEqualTo(5));
-        assertThat(log.lines()).singleElement().asString().contains("instructor account " + ines.id().value()).doesNotContain(ADDRESS);
+        String log = FirstStartLog.during(
+                () -> assertThat(wrongTries(new CookieBrowser())).isEqualTo(5));
+        assertThat(log.lines())
+                .singleElement()
+                .asString()
+                .contains("instructor account " + ines.id().value())
+                .doesNotContain(ADDRESS);
 
         AccountRoom restarted = servers.start(ChangeFeed.NONE);
         assertThat(signIn(known, restarted, "Ines", PASSWORD)).isInstanceOf(SignedIn.class);
@@ -66,7 +72,8 @@ class KnownBrowsersTest {
     @Test
     void browsersFromBeforeAPasswordResetStayKnownButCannotBlockLaterOnes() {
         CookieBrowser own = knownBrowser();
-        List<CookieBrowser> earlier = Stream.generate(this::knownBrowser).limit(12).toList();
+        List<CookieBrowser> earlier =
+                Stream.generate(this::knownBrowser).limit(12).toList();
         server.secrets.reset(ines.id(), "a new password");
         wrongTries(new CookieBrowser());
         assertThat(signIn(own, server, "Ines", "a new password")).isInstanceOf(SignedIn.class);

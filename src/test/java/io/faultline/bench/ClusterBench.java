@@ -1,7 +1,7 @@
 package io.faultline.bench;
 
-import io.faultline.bench.cluster.CommitStall;
 import io.faultline.bench.cluster.Cluster;
+import io.faultline.bench.cluster.CommitStall;
 import io.faultline.bench.cluster.FaultInjector;
 import io.faultline.bench.cluster.FaultKind;
 import io.faultline.bench.cluster.FaultResult;

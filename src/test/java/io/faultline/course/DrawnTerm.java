@@ -66,7 +66,8 @@ final class DrawnTerm {
         learners = Stream.of("Ann", "Bo", "Cy").map(room::learner).toList();
         for (Admission learner : learners) {
             var identity = new Identity(learner.person().name(), "", "", "", "");
-            room.enrolments.updateIdentity(room.theClass().id(), learner.person().id(), identity);
+            room.enrolments.updateIdentity(
+                    room.theClass().id(), learner.person().id(), identity);
         }
     }
 
@@ -93,7 +94,8 @@ final class DrawnTerm {
         } else if (!expected.finalGrades.containsKey(learner)) {
             BigDecimal points = points(120);
             var override = OverrideGiven.total(points, "Oral exam.", 0);
-            accepted(room.awards.give(assignment.id(), learners.get(learner).person().id(), override));
+            accepted(room.awards.give(
+                    assignment.id(), learners.get(learner).person().id(), override));
             expected.finalGrades.put(learner, points);
         }
     }
@@ -120,7 +122,8 @@ final class DrawnTerm {
         work.learner = learner;
         work.number = expected.of(learner).size() + 1;
         work.revision = expected.pinned;
-        long minutesLate = Duration.between(assignment.dates().dueAt().orElseThrow(), now()).toMinutes();
+        long minutesLate = Duration.between(assignment.dates().dueAt().orElseThrow(), now())
+                .toMinutes();
         work.daysLate = Math.max(0, Math.ceilDiv(minutesLate, 24 * 60));
         work.toOtherHost = random.nextInt(4) == 0;
         work.drained = random.nextBoolean();

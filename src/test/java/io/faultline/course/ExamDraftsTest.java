@@ -1,27 +1,28 @@
 package io.faultline.course;
 
-import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.faultline.course.assignments.AssignmentPlan;
-import io.faultline.workbench.model.AttemptId;
 import io.faultline.course.assignments.AttemptRule;
-import java.math.BigDecimal;
-import io.faultline.course.grades.CheckResult;
 import io.faultline.course.assignments.Dates;
-import io.faultline.testing.DraftLab;
-import java.time.Duration;
-import io.faultline.lab.reader.LabLibrary;
 import io.faultline.course.assignments.LateRule;
-import io.faultline.lab.Mode;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.assignments.StartResult;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.faultline.course.grades.CheckResult;
 import io.faultline.grading.Answered;
+import io.faultline.lab.Mode;
+import io.faultline.lab.reader.LabLibrary;
+import io.faultline.testing.DraftLab;
+import io.faultline.workbench.model.AttemptId;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Automatic submission uses the last drafts that were received in time.
 @Tag("database")

@@ -1,10 +1,9 @@
 package io.faultline.course;
 
-import io.faultline.course.assignments.ClassCopyPlan;
-import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.course.assignments.ClassCopyPlan;
 import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.StartResult;
@@ -21,6 +20,7 @@ import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Task;
 import io.faultline.workshop.BrowserToken;
 import io.faultline.workshop.WorkshopServicesFixture;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +164,8 @@ class ExamRestrictionsTest {
         room.accounts.actAs(school.zoe);
         assertThatThrownBy(() -> workbench.enter(submitted))
                 .isInstanceOfSatisfying(
-                        RestrictedException.class, refused -> assertThat(refused.receipt()).contains(receipt));
+                        RestrictedException.class,
+                        refused -> assertThat(refused.receipt()).contains(receipt));
 
         room.bench.handIn(school.start(exam, school.zoe).id());
         school.tick();

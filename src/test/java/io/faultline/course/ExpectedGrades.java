@@ -101,6 +101,8 @@ final class ExpectedGrades {
     }
 
     private Optional<BigDecimal> best(int learner, int ungraded) {
-        return of(learner).stream().map(work -> work.share(work.revision, ungraded)).max(Comparator.naturalOrder());
+        return of(learner).stream()
+                .map(work -> work.share(work.revision, ungraded))
+                .max(Comparator.naturalOrder());
     }
 }

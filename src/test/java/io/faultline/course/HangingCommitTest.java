@@ -1,15 +1,16 @@
 package io.faultline.course;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import io.faultline.workbench.model.AttemptAccess;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.faultline.workbench.BenchRoom;
+import io.faultline.workbench.Screen;
+import io.faultline.workbench.model.AttemptAccess;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.faultline.workbench.Screen;
 
 @NullMarked
 class HangingCommitTest {

@@ -1,25 +1,26 @@
 package io.faultline.course;
 
-import org.junit.jupiter.api.AfterEach;
-import io.faultline.course.assignments.Assignment;
-import io.faultline.course.assignments.AssignmentTerms;
-import io.faultline.workbench.model.AttemptId;
-import io.faultline.course.assignments.AttemptRule;
-import io.faultline.course.audit.AuditEntry;
-import io.faultline.course.audit.AuditKind;
-import io.faultline.course.assignments.ExamConditions;
-import io.faultline.course.exams.ExamSettings;
-import io.faultline.course.exams.ExamStatus;
-import java.util.List;
-import io.faultline.course.grades.MyGrade;
-import java.util.Optional;
-import io.faultline.account.PersonId;
-import io.faultline.workbench.model.RestrictedException;
-import io.faultline.course.assignments.StartResult;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.account.PersonId;
+import io.faultline.course.assignments.Assignment;
+import io.faultline.course.assignments.AssignmentTerms;
+import io.faultline.course.assignments.AttemptRule;
+import io.faultline.course.assignments.ExamConditions;
+import io.faultline.course.assignments.StartResult;
+import io.faultline.course.audit.AuditEntry;
+import io.faultline.course.audit.AuditKind;
+import io.faultline.course.exams.ExamSettings;
+import io.faultline.course.exams.ExamStatus;
+import io.faultline.course.grades.MyGrade;
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.RestrictedException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("database")
 class MakeUpExamsTest {
@@ -70,7 +71,8 @@ class MakeUpExamsTest {
         room.gradebook.release(exam.id());
         assertThat(makeUps.grant(exam.id(), zoe, 2, "Power outage")).isEmpty();
         assertThat(status().makeUpCloses()).contains(school.at(720));
-        assertThat(room.audited(AuditKind.MAKE_UP_GRANTED).map(AuditEntry::reason)).containsExactly("Power outage");
+        assertThat(room.audited(AuditKind.MAKE_UP_GRANTED).map(AuditEntry::reason))
+                .containsExactly("Power outage");
 
         var attempt = school.start(exam, school.zoe);
         assertThat(school.minutesLeft(attempt)).isEqualTo(120);

@@ -70,31 +70,40 @@ class OneGradeTest {
         var sent = room.get(ReleasedGrades.class).findByClass(room.theClass().id());
         var files = new ArrayList<List<String>>();
         for (var shape : List.of(ExportShape.SPREADSHEET, ExportShape.CANVAS, ExportShape.MOODLE_BY_ID_NUMBER)) {
-            var lines = new String(export(term, shape), StandardCharsets.UTF_8).lines().toList();
+            var lines = new String(export(term, shape), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
             files.add(lines.subList(lines.size() - 3, lines.size()));
         }
         try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(export(term, ExportShape.WORKBOOK)))) {
             var sheet = workbook.getFirstSheet().read();
             for (int i = 0; i < term.learners.size(); i++) {
                 int learner = i;
-                var grades = term.assignments.values().stream().map(one -> one.grade(learner)).toList();
-                assertThat(matrix.get(i).cells().stream().map(GradeCell::points)).as("gradebook").isEqualTo(grades);
+                var grades = term.assignments.values().stream()
+                        .map(one -> one.grade(learner))
+                        .toList();
+                assertThat(matrix.get(i).cells().stream().map(GradeCell::points))
+                        .as("gradebook")
+                        .isEqualTo(grades);
                 assertThat(matrix.get(i).total().percent()).as("total").isEqualTo(total(term, i, false));
                 String cells = grades.stream()
                         .map(grade -> "," + grade.map(BigDecimal::toPlainString).orElse(""))
                         .collect(Collectors.joining());
                 files.forEach(lines -> assertThat(lines.get(learner)).as("CSV").endsWith(cells));
                 var row = sheet.get(5 + i);
-                assertThat(IntStream.range(5, 9).mapToObj(column -> row.getOptionalCell(column)
-                                .filter(cell -> cell.getValue() instanceof BigDecimal)
-                                .map(cell -> cell.asNumber().setScale(2, RoundingMode.UNNECESSARY))))
+                assertThat(IntStream.range(5, 9)
+                                .mapToObj(column -> row.getOptionalCell(column)
+                                        .filter(cell -> cell.getValue() instanceof BigDecimal)
+                                        .map(cell -> cell.asNumber().setScale(2, RoundingMode.UNNECESSARY))))
                         .as("workbook")
-                        .isEqualTo(Stream.concat(grades.stream(), Stream.of(total(term, i, false))).toList());
+                        .isEqualTo(Stream.concat(grades.stream(), Stream.of(total(term, i, false)))
+                                .toList());
             }
         }
         term.assignments.forEach((assignment, expected) -> {
             var grades = IntStream.range(0, 3).mapToObj(expected::grade).toList();
-            assertThat(room.gradebook.rows(assignment.id()).stream().map(GradeRow::points)).isEqualTo(grades);
+            assertThat(room.gradebook.rows(assignment.id()).stream().map(GradeRow::points))
+                    .isEqualTo(grades);
             assertThat(sent.stream().filter(grade -> grade.assignment().equals(assignment.id())))
                     .as("learning platform")
                     .allMatch(grade -> grade.possible() == expected.pinned.maximum())
@@ -120,7 +129,8 @@ class OneGradeTest {
         CourseRoom room = term.room;
         room.accounts.actAs(term.learners.get(learner));
         assertThat(LearnerTexts.total(room))
-                .startsWith(total(term, learner, true).map(percent -> percent + "%").orElse("No total yet"));
+                .startsWith(
+                        total(term, learner, true).map(percent -> percent + "%").orElse("No total yet"));
         var cells = LearnerTexts.cells(room).iterator();
         term.assignments.forEach((assignment, expected) -> {
             assertThat(cells.next()).isEqualTo(plain(assignment.weight()));
@@ -150,7 +160,8 @@ class OneGradeTest {
 
     private static void checkResult(String page, ExpectedGrades expected, ExpectedGrades.Work work) {
         BigDecimal points = expected.finalGrades.getOrDefault(work.learner, expected.scaled(work));
-        boolean numbered = !expected.finalGrades.containsKey(work.learner) && expected.of(work.learner).size() > 1;
+        boolean numbered = !expected.finalGrades.containsKey(work.learner)
+                && expected.of(work.learner).size() > 1;
         String head = (expected.released ? "Released grade" : "Unreleased grade")
                 + (numbered ? " of attempt " + work.number : "")
                 + figure(points, expected);
@@ -184,7 +195,10 @@ class OneGradeTest {
 
     private static byte[] export(DrawnTerm term, ExportShape shape) {
         var all = term.assignments.keySet().stream().map(Assignment::id).collect(Collectors.toSet());
-        return term.room.exports.grades(term.room.theClass().id(), all, shape, Locale.US).content();
+        return term.room
+                .exports
+                .grades(term.room.theClass().id(), all, shape, Locale.US)
+                .content();
     }
 
     private static boolean isDue(DrawnTerm term, Assignment assignment) {

@@ -84,7 +84,9 @@ class ReleasedExamTermTest {
         assertThat(exam.state()).isEqualTo(AttemptAccess.State.PAUSED);
         assertThat(exam.remaining(room.accounts.clock.instant()).orElseThrow())
                 .isBetween(Duration.ofSeconds(338), Duration.ofSeconds(340));
-        assertThat(ResultTexts.of(room, new AttemptId(39))).contains("steps complete").doesNotContain("of 100");
+        assertThat(ResultTexts.of(room, new AttemptId(39)))
+                .contains("steps complete")
+                .doesNotContain("of 100");
         signIn(room, "J32-X3N", "Zoë Müller", "maple-palm-flight-jazz");
         assertThat(LearnerTexts.total(room)).startsWith("No total yet");
         assertThat(room.joining.firstSignIn("7X5T-N9C9-NWQS-YSWH", ADDRESS))

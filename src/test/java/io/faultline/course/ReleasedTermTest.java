@@ -1,11 +1,7 @@
 package io.faultline.course;
 
-import io.faultline.course.exams.ExamPolicy;
-import io.faultline.course.exams.ExamSettings;
-import java.util.Optional;
-import io.faultline.workbench.model.RestrictedException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Database;
@@ -13,10 +9,13 @@ import io.faultline.account.SignInResult;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.exams.ExamPolicy;
+import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Receipt;
+import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Standing;
 import java.io.IOException;
 import java.io.Reader;
@@ -25,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
 import org.flywaydb.core.Flyway;
@@ -144,7 +144,8 @@ class ReleasedTermTest {
         assertThatThrownBy(() -> workbench.enter(new AttemptId(6)))
                 .isInstanceOfSatisfying(
                         RestrictedException.class,
-                        refused -> assertThat(refused.receipt().map(Receipt::code)).contains("JPMX-2PXC"));
+                        refused ->
+                                assertThat(refused.receipt().map(Receipt::code)).contains("JPMX-2PXC"));
         assertThat(workbench.tries(new AttemptId(3))).as("another lab").hasSize(1);
 
         room.bench.handIn(new AttemptId(5));

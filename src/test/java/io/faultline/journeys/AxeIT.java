@@ -100,7 +100,9 @@ class AxeIT extends Journey {
         JoinIT.join(page, "Axel Bench");
         check("/ of a learner");
         open("/grades");
-        page.getByText("You have no assignments.").or(page.locator(".my-grades table")).waitFor();
+        page.getByText("You have no assignments.")
+                .or(page.locator(".my-grades table"))
+                .waitFor();
         check("/grades");
         open("/");
         JoinIT.button(page, "Open the sandbox").click();

@@ -152,7 +152,8 @@ class DeskIT extends Journey {
         assertThat(learner.locator("h1")).hasText("Move, and say why");
         assertThat(learner.locator(".grader-feedback").last()).containsText("And the price?");
         checkLayoutAndAccessibility(learner, "learner-grade");
-        learner.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("My grades")).click();
+        learner.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("My grades"))
+                .click();
         assertThat(learner.locator(".my-grades table")).containsText(points);
         checkLayoutAndAccessibility(learner, "my-grades");
         page.navigate(server.url() + "/teach/1");

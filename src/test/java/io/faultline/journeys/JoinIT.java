@@ -50,7 +50,8 @@ class JoinIT extends Journey {
             elsewhere.getByLabel("Recovery phrase").fill(wrongKey);
             elsewhere.keyboard().press("Enter");
             String error = tries < 5 ? "is incorrect" : "Too many failed attempts";
-            assertThat(elsewhere.locator("[slot=error-message]").getByText(error)).isVisible();
+            assertThat(elsewhere.locator("[slot=error-message]").getByText(error))
+                    .isVisible();
         }
 
         open("/join?way=back&code=" + classCode());

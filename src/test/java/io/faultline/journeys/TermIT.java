@@ -232,7 +232,8 @@ class TermIT extends Journey {
         String port = String.valueOf(URI.create(server.url()).getPort());
         ProblemGuard.allowNotifications("The connection was lost and the page was reloaded.");
         server.kill();
-        assertThat(ana.getByText("If the server is down, this time is given back.")).isVisible(SLOW);
+        assertThat(ana.getByText("If the server is down, this time is given back."))
+                .isVisible(SLOW);
         try (var database = RecoveringDataSource.open(new DataFolder(data))) {
             for (String column :
                     List.of("assignment.opens_at", "assigned_attempt.opened_at", "server_heartbeat.beat_at")) {

@@ -212,7 +212,8 @@ class LtiOnTwoServersTest {
         assertThat(ada.name()).isEqualTo("Ada L.");
         String url = lti.platform.url();
         assertThat(room.get(Platforms.class)
-                        .register(new PlatformSettings("a\0b", url, "other", List.of("1"), url, url, url, List.of(), "")))
+                        .register(
+                                new PlatformSettings("a\0b", url, "other", List.of("1"), url, url, url, List.of(), "")))
                 .containsOnlyKeys(PlatformSettings.Field.NAME);
     }
 

@@ -35,7 +35,11 @@ public final class LtiRows {
         PersonId learner =
                 room.roll.of(assignment.classId()).getFirst().person().id();
         room.get(ScoreQueue.class)
-                .insert(link, "3", new ReleasedGrades.Grade(assignment.id(), learner, Optional.of(BigDecimal.ONE), 10, Optional.empty(), false));
+                .insert(
+                        link,
+                        "3",
+                        new ReleasedGrades.Grade(
+                                assignment.id(), learner, Optional.of(BigDecimal.ONE), 10, Optional.empty(), false));
         room.accounts
                 .database
                 .sql()

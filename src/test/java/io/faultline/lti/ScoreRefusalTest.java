@@ -1,15 +1,16 @@
 package io.faultline.lti;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.http.HttpStatusCode;
-import java.time.Instant;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Tag;
 import static io.faultline.testing.TestLtiServices.respond;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatusCode;
 
 @Tag("database")
 class ScoreRefusalTest extends ScoreTestBase {

@@ -1,16 +1,17 @@
 package io.faultline.lti;
 
-import io.faultline.course.assignments.Allowance;
-import io.faultline.course.Extensions;
-import java.time.Instant;
-import org.junit.jupiter.api.Tag;
-import io.faultline.course.Undo;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.course.Extensions;
+import io.faultline.course.Undo;
+import io.faultline.course.assignments.Allowance;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.grading.Verdict;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
@@ -66,7 +67,8 @@ class ScoreSubmissionTest extends ScoreTestBase {
         room.gradebook.release(assignment.id());
         publishAfter(60);
         var sql = room.accounts.database.sql();
-        sql.sql("update lti_score set submitted_at = null, reported_submitted_at = last_attempt_at").update();
+        sql.sql("update lti_score set submitted_at = null, reported_submitted_at = last_attempt_at")
+                .update();
         sql.sql("update lti_course set grade_revision = ''").update();
         publish();
         award(ada, "9");
@@ -85,7 +87,8 @@ class ScoreSubmissionTest extends ScoreTestBase {
         assertThat(received()).containsExactly("3: 0", "4: 0");
 
         var extension = new Allowance(ada.id(), 60, Optional.empty(), "Illness");
-        assertThat(room.get(Extensions.class).grant(assignment.id(), List.of(extension))).isEmpty();
+        assertThat(room.get(Extensions.class).grant(assignment.id(), List.of(extension)))
+                .isEmpty();
         publish();
         publishAfter(3_600);
         Instant late = submit(1, 0);
@@ -116,12 +119,15 @@ class ScoreSubmissionTest extends ScoreTestBase {
 
     @Test
     void anUnlinkingThatAnEarlierReleaseStoredIsReadable() {
-        assertThat(PlatformJson.MAPPER.readValue("{\"lineItems\":[]}", CourseUnlinking.Removed.class).sendsZeros())
+        assertThat(PlatformJson.MAPPER
+                        .readValue("{\"lineItems\":[]}", CourseUnlinking.Removed.class)
+                        .sendsZeros())
                 .isNull();
     }
 
     private Instant submit(int number, int points) {
-        var result = new CheckResult("moved", Verdict.State.PARTLY, points, assignment.lab().possible());
+        var result = new CheckResult(
+                "moved", Verdict.State.PARTLY, points, assignment.lab().possible());
         room.judged(assignment, ada, number, List.of(result));
         return room.accounts.clock.instant();
     }

@@ -1,6 +1,7 @@
 package io.faultline.lti;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.faultline.account.Person;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.assignments.Assignment;

@@ -1,19 +1,20 @@
 package io.faultline.rehearsal;
 
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.faultline.testing.DraftLab;
-import io.faultline.lab.reader.LabLibrary;
-import java.util.List;
-import io.faultline.lab.Mode;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.faultline.grading.Verdict;
+import io.faultline.lab.Mode;
 import io.faultline.lab.Sentence;
+import io.faultline.lab.reader.LabLibrary;
+import io.faultline.testing.DraftLab;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// With scoring rules 4, wrong, skipped and undone work earns nothing.
 class EvidenceTest {
@@ -25,7 +26,9 @@ class EvidenceTest {
 
     private final Path folder;
 
-    EvidenceTest(@TempDir Path folder) { this.folder = folder; }
+    EvidenceTest(@TempDir Path folder) {
+        this.folder = folder;
+    }
 
     @ParameterizedTest
     @CsvSource({"4, '', 60", "4, 'lasts: false', 100", "3, '', 100"})
@@ -48,7 +51,12 @@ class EvidenceTest {
     @CsvSource({"3, 100", "4, 60"})
     void aConditionOnAMissingVmEarnsPointsOnlyByOlderRules(int rules, int points) {
         DraftLab draft = draft(rules, "").with("lab.yaml", "hosts['HV01'].vms == 0", "vms['DC01'].owner == 'HV04'");
-        LabRun run = type(start(draft), MOVE, "Stop-VM DC01", "Remove-ClusterGroup DC01 -RemoveResources -Force", "Remove-VM DC01 -Force");
+        LabRun run = type(
+                start(draft),
+                MOVE,
+                "Stop-VM DC01",
+                "Remove-ClusterGroup DC01 -RemoveResources -Force",
+                "Remove-VM DC01 -Force");
         assertThat(run.sheet().score().earned()).isEqualTo(points);
     }
 
@@ -56,7 +64,10 @@ class EvidenceTest {
     void removedReplicationAndClosedPortsLoseTheirTasks() {
         LabRun run = golden("set-up-hyper-v-replica", "");
         assertThat(run.isPerfect()).isTrue();
-        type(run, "Remove-VMReplication ERP01 -ComputerName HV01", "Disable-NetFirewallRule -CimSession HV11, HV12 -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'");
+        type(
+                run,
+                "Remove-VMReplication ERP01 -ComputerName HV01",
+                "Disable-NetFirewallRule -CimSession HV11, HV12 -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'");
         assertThat(undone(run)).containsExactly("firewall", "meets-rpo", "history", "replicating", "test-removed");
     }
 
@@ -65,12 +76,14 @@ class EvidenceTest {
         LabRun early = golden("patch-with-s2d", "Install-HostUpdate {{plan.two}}");
         String pause = early.play().variant().text("Suspend-ClusterNode {{plan.one}}");
         assertThat(undone(type(early, pause))).containsExactly("in-service");
-        assertThat(undone(type(golden("patch-with-s2d", "Invoke-CauRun"), pause))).isEmpty();
+        assertThat(undone(type(golden("patch-with-s2d", "Invoke-CauRun"), pause)))
+                .isEmpty();
     }
 
     @Test
     void aTwoWayVolumeDoesNotPassForTheThreeWayOne() {
-        LabRun run = type(golden("no-san", "Move-VMStorage"),
+        LabRun run = type(
+                golden("no-san", "Move-VMStorage"),
                 "New-Volume -StoragePoolFriendlyName S2D* -FriendlyName Weak -FileSystem CSVFS_ReFS -Size 300GB -ResiliencySettingName Mirror -PhysicalDiskRedundancy 1",
                 "Move-VMStorage APP01 -DestinationStoragePath C:\\ClusterStorage\\Weak");
         assertThat(verdict(run, "moved").state()).isEqualTo(Verdict.State.OPEN);
@@ -78,9 +91,14 @@ class EvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"no-san, Cluster Disk 1, false", "two-nodes-one-missing-vote, banana, false", "two-nodes-one-missing-vote, Cluster Disk 1, true"})
+    @CsvSource({
+        "no-san, Cluster Disk 1, false",
+        "two-nodes-one-missing-vote, banana, false",
+        "two-nodes-one-missing-vote, Cluster Disk 1, true"
+    })
     void aDiskWitnessNeedsASharedDisk(String lab, String disk, boolean accepted) {
-        assertThat(golden(lab, "Set-ClusterQuorum").attempt(move("Set-ClusterQuorum -DiskWitness '" + disk + "'"))).isEqualTo(accepted);
+        assertThat(golden(lab, "Set-ClusterQuorum").attempt(move("Set-ClusterQuorum -DiskWitness '" + disk + "'")))
+                .isEqualTo(accepted);
     }
 
     @ParameterizedTest
@@ -103,7 +121,9 @@ class EvidenceTest {
     @ParameterizedTest
     @CsvSource({"3, false, 20", "4, false, 10", "4, true, 20"})
     void aPredictionAfterWorkDoneAheadEarnsHalf(int rules, boolean inTime, int points) {
-        LabRun run = start(draft(rules, "").with("lab.yaml", EMPTY, "now: \"nodes['HV03'].paused\"").with("lab.yaml", "  - id: empty\n", """
+        LabRun run = start(draft(rules, "")
+                .with("lab.yaml", EMPTY, "now: \"nodes['HV03'].paused\"")
+                .with("lab.yaml", "  - id: empty\n", """
                   - id: guess
                     step: after
                     points: 20
@@ -112,7 +132,9 @@ class EvidenceTest {
                     tolerance: 0
                   - id: empty
                 """));
-        if (inTime) { run.grader().answer("guess", "4"); }
+        if (inTime) {
+            run.grader().answer("guess", "4");
+        }
         type(run, "Suspend-ClusterNode HV03");
         assertThat(run.grader().answer("guess", "4")).isEqualTo(!inTime);
         assertThat(verdict(type(run, MOVE), "guess").points()).isEqualTo(points);
@@ -126,16 +148,24 @@ class EvidenceTest {
 
     @Test
     void lintReportsAnotherObjectUnlessItIsDeclaredForThatStep() {
-        DraftLab draft = draft(4, "").with("lab.yaml", " && to == 'HV02'", " && to != 'HV01'").with("lab.yaml", "{ event: VmSaved }", "{ event: VmSaved }, { event: NodePaused }").with("lab.yaml", " of {{seen.vm}}", "")
-            .with("lab.yaml", "guards:", "equallyValid: [{ step: after, choice: Move-ClusterVirtualMachineRole HOST, why: Any node will do. }]\nguards:");
+        DraftLab draft = draft(4, "")
+                .with("lab.yaml", " && to == 'HV02'", " && to != 'HV01'")
+                .with("lab.yaml", "{ event: VmSaved }", "{ event: VmSaved }, { event: NodePaused }")
+                .with("lab.yaml", " of {{seen.vm}}", "")
+                .with(
+                        "lab.yaml",
+                        "guards:",
+                        "equallyValid: [{ step: after, choice: Move-ClusterVirtualMachineRole HOST, why: Any node will do. }]\nguards:");
         assertThat(lint(draft)).isEqualTo("L091 Move-ClusterVirtualMachineRole HOST");
-        assertThat(lint(draft.with("lab.yaml", "{ step: after,", "{ step: move,"))).isEmpty();
+        assertThat(lint(draft.with("lab.yaml", "{ step: after,", "{ step: move,")))
+                .isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"== 60, ''", "< 240, L091 Get-Cluster .ResiliencyDefaultPeriod"})
     void lintReportsAnotherValue(String comparison, String finding) {
-        DraftLab draft = draft(4, "").with("lab.yaml", ".vms == 0", ".vms == 0 && cluster.settings['ResiliencyDefaultPeriod'] " + comparison)
+        DraftLab draft = draft(4, "")
+                .with("lab.yaml", ".vms == 0", ".vms == 0 && cluster.settings['ResiliencyDefaultPeriod'] " + comparison)
                 .with("solutions/golden.yaml", "- Suspend", "- (Get-Cluster).ResiliencyDefaultPeriod = 60\n- Suspend")
                 .with("solutions/wrong-off.yaml", "[unharmed]", "[unharmed, empty]");
         assertThat(lint(draft)).isEqualTo(finding);
@@ -143,22 +173,33 @@ class EvidenceTest {
 
     @Test
     void lintReportsAStateThatTheReferenceSolutionUndoes() {
-        DraftLab draft = draft(4, "").with("solutions/golden.yaml", DRAIN, String.join("\n- settle\n- ", DRAIN, UNDO, DRAIN));
+        DraftLab draft =
+                draft(4, "").with("solutions/golden.yaml", DRAIN, String.join("\n- settle\n- ", DRAIN, UNDO, DRAIN));
         assertThat(lint(draft)).contains("L092 empty");
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 'lasts: false', requires scoring rules 4", "4, 'lasts: { until: move }', does not come after", "4, 'lasts: { until: aftr }', aftr", "4, 'keepOnRetry: true', only to an event"})
+    @CsvSource({
+        "3, 'lasts: false', requires scoring rules 4",
+        "4, 'lasts: { until: move }', does not come after",
+        "4, 'lasts: { until: aftr }', aftr",
+        "4, 'keepOnRetry: true', only to an event"
+    })
     void aMisplacedKeyIsNamed(int rules, String key, String message) {
         assertThatThrownBy(() -> start(draft(rules, key))).hasMessageContainingAll("lab.yaml:", message);
     }
 
     private DraftLab draft(int rules, String key) {
-        return DraftLab.in(folder).with("lab.yaml", "equallyValid:", "#").with("lab.yaml", EMPTY, EMPTY + "\n    " + key).with("lab.yaml", "guards:", "scoring: { rules: " + rules + " }\nguards:");
+        return DraftLab.in(folder)
+                .with("lab.yaml", "equallyValid:", "#")
+                .with("lab.yaml", EMPTY, EMPTY + "\n    " + key)
+                .with("lab.yaml", "guards:", "scoring: { rules: " + rules + " }\nguards:");
     }
 
     private static String lint(DraftLab draft) {
-        return LabLint.check(draft.library(), DraftLab.ID).stream().map(finding -> finding.code() + " " + finding.problem().value()).collect(Collectors.joining(", "));
+        return LabLint.check(draft.library(), DraftLab.ID).stream()
+                .map(finding -> finding.code() + " " + finding.problem().value())
+                .collect(Collectors.joining(", "));
     }
 
     private static LabRun start(DraftLab draft) {
@@ -169,20 +210,31 @@ class EvidenceTest {
     private static LabRun golden(String id, String before) {
         LabRun run = LabRun.start(Play.of(SHIPPED.lab(id), 1, Mode.ASSISTED));
         LabSolution.read(SHIPPED.folder(id), "golden.yaml", SHIPPED.lab(id)).moves().stream()
-                .takeWhile(move -> before.isEmpty() || !move.text().startsWith(before)).forEach(run::make);
+                .takeWhile(move -> before.isEmpty() || !move.text().startsWith(before))
+                .forEach(run::make);
         return run;
     }
 
     private static LabRun type(LabRun run, String... lines) {
-        for (String line : lines) { run.make(move(line)); run.make(move("settle")); }
+        for (String line : lines) {
+            run.make(move(line));
+            run.make(move("settle"));
+        }
         return run;
     }
 
-    private static Move move(String line) { return new Move.Typed("", 0, line, Sentence.of(line)); }
+    private static Move move(String line) {
+        return new Move.Typed("", 0, line, Sentence.of(line));
+    }
 
-    private static Verdict verdict(LabRun run, String check) { return run.sheet().verdict(check).orElseThrow(); }
+    private static Verdict verdict(LabRun run, String check) {
+        return run.sheet().verdict(check).orElseThrow();
+    }
 
     private static List<String> undone(LabRun run) {
-        return run.sheet().verdicts().stream().filter(Verdict::wasUndone).map(Verdict::checkId).toList();
+        return run.sheet().verdicts().stream()
+                .filter(Verdict::wasUndone)
+                .map(Verdict::checkId)
+                .toList();
     }
 }

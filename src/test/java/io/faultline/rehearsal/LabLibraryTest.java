@@ -50,15 +50,24 @@ class LabLibraryTest {
         });
     }
 
-@TestFactory
-Stream<DynamicTest> everyCarelessLearnerLosesPoints() {
-  List<String> simulated = LABS.ids().stream().filter(id -> LABS.lab(id).hasFabric()).toList();
-  return Sweep.every(14, simulated).stream().map(id -> dynamicTest(id, () -> {
-     Findings findings = new Findings(LABS.folder(id));
-     LabLintCareless.check(LABS.lab(id), LabSolution.read(LABS.folder(id), "golden.yaml", LABS.lab(id)), LabLint.SEEDS + 1, findings);
-     assertThat(findings.all()).isEmpty();
-  }));
-}
+    @TestFactory
+    Stream<DynamicTest> everyCarelessLearnerLosesPoints() {
+        List<String> simulated =
+                LABS.ids().stream().filter(id -> LABS.lab(id).hasFabric()).toList();
+        return Sweep.every(14, simulated).stream()
+                .map(id -> dynamicTest(id, () -> {
+                    Findings findings = new Findings(LABS.folder(id));
+                    LabLintCareless.check(
+                            LABS.lab(id),
+                            LabSolution.read(LABS.folder(id), "golden.yaml", LABS.lab(id)),
+                            LabLint.SEEDS + 1,
+                            findings);
+                    assertThat(findings.all()).isEmpty();
+                }));
+    }
 
-@Test void everyLabRequiresEvidence() { assertThat(LABS.ids()).allMatch(id -> LABS.lab(id).scoring().rules().requiresEvidence()); }
+    @Test
+    void everyLabRequiresEvidence() {
+        assertThat(LABS.ids()).allMatch(id -> LABS.lab(id).scoring().rules().requiresEvidence());
+    }
 }

@@ -115,7 +115,8 @@ public final class TestLtiPlatform implements AutoCloseable {
                 url() + "/auth",
                 url() + "/token",
                 url() + "/certs",
-                List.of(), "");
+                List.of(),
+                "");
     }
 
     /// Returns the course page as a user sees it.

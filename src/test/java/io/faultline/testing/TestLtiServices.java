@@ -46,7 +46,8 @@ public final class TestLtiServices {
     public record User(String id, String name, String role, String status) {}
 
     /// A score that was accepted. The points are empty if it cleared the grade.
-    public record Score(String userId, String column, Optional<BigDecimal> points, int maximum, Instant timestamp, JsonNode json) {}
+    public record Score(
+            String userId, String column, Optional<BigDecimal> points, int maximum, Instant timestamp, JsonNode json) {}
 
     private record Column(String id, String label, String resourceId) {}
 
@@ -135,13 +136,16 @@ public final class TestLtiServices {
     public synchronized List<Instant> submissions(String userId) {
         return scores.stream()
                 .filter(score -> score.userId().equals(userId) && isNewSubmission(score.json()))
-                .map(score -> Instant.parse(
-                        score.json().at("/submission/submittedAt").asString(score.timestamp().toString())))
+                .map(score -> Instant.parse(score.json()
+                        .at("/submission/submittedAt")
+                        .asString(score.timestamp().toString())))
                 .toList();
     }
 
     private static boolean isNewSubmission(JsonNode score) {
-        return score.path("https://canvas.instructure.com/lti/submission").path("new_submission").asBoolean(true);
+        return score.path("https://canvas.instructure.com/lti/submission")
+                .path("new_submission")
+                .asBoolean(true);
     }
 
     public synchronized void revokeTokens() {
@@ -240,7 +244,11 @@ public final class TestLtiServices {
         } else if (scoresPath.matches() && query.containsKey("type_id") && hasScope(exchange, AGS + "scope/score")) {
             boolean typed = "application/vnd.ims.lis.v1.score+json"
                     .equals(exchange.getRequestHeaders().getFirst("Content-Type"));
-            int status = typed ? store(Integer.parseInt(scoresPath.group(1)), JsonMapper.shared().readTree(body)) : 400;
+            int status = typed
+                    ? store(
+                            Integer.parseInt(scoresPath.group(1)),
+                            JsonMapper.shared().readTree(body))
+                    : 400;
             respond(exchange, status, JSON, status == 422 ? NO_ATTEMPTS_LEFT : "");
         } else {
             respond(exchange, 401, JSON, "");

@@ -1,8 +1,5 @@
 package io.faultline.workbench;
 
-import java.time.Duration;
-import io.faultline.workbench.store.AcknowledgedWork;
-import java.util.Optional;
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Oversight;
 import io.faultline.course.exams.ExamPolicy;
@@ -24,16 +21,19 @@ import io.faultline.workbench.model.Wall;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Tasks;
+import io.faultline.workbench.store.AcknowledgedWork;
 import io.faultline.workbench.store.AttemptLease;
 import io.faultline.workbench.store.AttemptLeases;
 import io.faultline.workbench.store.AttemptTables;
 import io.faultline.workbench.store.Journal;
 import io.faultline.workbench.store.JournalTables;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.boot.health.contributor.Status;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -153,9 +153,12 @@ public final class BenchRoom {
         writes.add(new Write.HandIn(
                 id, new Receipt("ABCD-EFGH", around.wall().instant(), SimTime.ofSeconds(MINUTES * 60))));
         around.journal()
-                .writer(new AttemptLease(id, 0), new AcknowledgedWork(id, around.lines().written(id), Optional.empty()), failure -> {
-                    throw new AssertionError(failure);
-                })
+                .writer(
+                        new AttemptLease(id, 0),
+                        new AcknowledgedWork(id, around.lines().written(id), Optional.empty()),
+                        failure -> {
+                            throw new AssertionError(failure);
+                        })
                 .append(writes, () -> {});
         commit();
     }
@@ -183,7 +186,8 @@ public final class BenchRoom {
     }
 
     public boolean isReady() {
-        var health = new WorkbenchConfiguration().journalHealthIndicator(attempts).health();
+        var health =
+                new WorkbenchConfiguration().journalHealthIndicator(attempts).health();
         return health != null && health.getStatus().equals(Status.UP);
     }
 

@@ -1,30 +1,31 @@
 package io.faultline.workbench;
 
-import org.junit.jupiter.api.AfterEach;
-import io.faultline.workbench.model.AttemptId;
-import java.util.concurrent.CompletableFuture;
-import io.faultline.workbench.model.ConsoleEntry;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.faultline.testing.DraftLab;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import io.faultline.workbench.model.JournalLine;
-import io.faultline.lab.Lab;
-import java.util.List;
-import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.faultline.workbench.model.Receipt;
-import io.faultline.workbench.model.RetryPoint;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.faultline.workbench.model.Written;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.lab.Lab;
+import io.faultline.testing.DraftLab;
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.ConsoleEntry;
+import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Outcome;
+import io.faultline.workbench.model.Receipt;
+import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Task;
+import io.faultline.workbench.model.Written;
 import io.faultline.workbench.replay.Replay;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// An attempt survives a database that has lost acknowledged commits.
 @NullMarked
@@ -172,8 +173,7 @@ class DatabaseFailoverTest {
     private void run(String command) {
         var outcome = bench.attempt(id).submit(command);
         bench.pass(Duration.ofSeconds(2));
-        assertThat(outcome)
-                .isCompletedWithValueMatching(result -> result.all().getFirst() instanceof Outcome.Accepted);
+        assertThat(outcome).isCompletedWithValueMatching(result -> result.all().getFirst() instanceof Outcome.Accepted);
     }
 
     private void earnPoints() {

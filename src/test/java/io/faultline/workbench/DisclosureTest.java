@@ -1,7 +1,5 @@
 package io.faultline.workbench;
 
-import io.faultline.lab.reader.LabLibrary;
-import io.faultline.testing.PlayedLab;
 import static io.faultline.workbench.ModeSeat.answerFirstStep;
 import static io.faultline.workbench.ModeSeat.sheet;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +13,8 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.lab.Tense;
+import io.faultline.lab.reader.LabLibrary;
+import io.faultline.testing.PlayedLab;
 import io.faultline.workbench.model.Purpose;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,9 +141,12 @@ class DisclosureTest {
         });
     }
 
-@Test void anExamDoesNotShowThatATaskNoLongerHolds() {
-    PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.EXAM).type("Set-ClusterQuorum -CloudWitness -AccountName branch -AccessKey key").type("Set-ClusterQuorum -NoWitness");
-    assertThat(played.sheet().verdicts()).anyMatch(Verdict::wasUndone);
-    assertThat(ExamRedaction.sheet(played.lab(), played.sheet()).verdicts()).noneMatch(Verdict::wasUndone);
-}
+    @Test
+    void anExamDoesNotShowThatATaskNoLongerHolds() {
+        PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.EXAM)
+                .type("Set-ClusterQuorum -CloudWitness -AccountName branch -AccessKey key")
+                .type("Set-ClusterQuorum -NoWitness");
+        assertThat(played.sheet().verdicts()).anyMatch(Verdict::wasUndone);
+        assertThat(ExamRedaction.sheet(played.lab(), played.sheet()).verdicts()).noneMatch(Verdict::wasUndone);
+    }
 }

@@ -1,7 +1,5 @@
 package io.faultline.workbench;
 
-import io.faultline.workbench.store.AcknowledgedWork;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -21,6 +19,7 @@ import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.replay.Replay;
+import io.faultline.workbench.store.AcknowledgedWork;
 import io.faultline.workbench.store.AttemptLease;
 import io.faultline.workbench.store.DatabaseErrors;
 import io.faultline.workbench.store.Journal;
@@ -28,6 +27,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package io.faultline.workbench;
 
-import org.springframework.jdbc.core.JdbcTemplate;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /// A copy of what is stored about the running attempts. Promoting it loses every later change of those rows.
 @NullMarked

@@ -1,6 +1,5 @@
 package io.faultline.course.exams;
 
-import java.time.InstantSource;
 import io.faultline.account.PersonId;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.store.AssignedAttempts;
@@ -11,6 +10,7 @@ import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.faultline.course.exams;
 
-import io.faultline.course.assignments.AttemptRule;
-import io.faultline.course.assignments.Dates;
-import io.faultline.lab.Mode;
 import io.faultline.account.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.assignments.AttemptRule;
+import io.faultline.course.assignments.Dates;
+import io.faultline.lab.Mode;
 import io.faultline.workbench.model.AttemptId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +77,8 @@ public final class ExamSchedule {
     public AttemptRule attempts(PersonId learner, Optional<Allowance> allowance, int used) {
         return hasMakeUp(learner)
                 ? new AttemptRule(
-                        Math.min(used + 1, Allowance.MOST_ATTEMPTS), assignment.attempts().factors())
+                        Math.min(used + 1, Allowance.MOST_ATTEMPTS),
+                        assignment.attempts().factors())
                 : assignment.attemptsFor(allowance);
     }
 
@@ -98,8 +99,7 @@ public final class ExamSchedule {
                 .anyMatch(pause -> pause.endedAt().isEmpty());
     }
 
-    private LearnerTiming timing(
-            PersonId learner, Dates dates, Optional<TimeLimit> limit, Optional<Instant> begun) {
+    private LearnerTiming timing(PersonId learner, Dates dates, Optional<TimeLimit> limit, Optional<Instant> begun) {
         var own = new ArrayList<>(pauses.getOrDefault(Optional.<PersonId>empty(), List.of()));
         own.addAll(pauses.getOrDefault(Optional.of(learner), List.of()));
         return new LearnerTiming(dates, assignment.late(), limit, begun, own, downtime, now);

@@ -30,7 +30,12 @@ public final class ExamSchedules {
     private final AssignmentTables assignments;
     private final InstantSource clock;
 
-    ExamSchedules(ExamTables tables, MakeUpTable makeUps, ServerHeartbeat heartbeat, AssignmentTables assignments, InstantSource clock) {
+    ExamSchedules(
+            ExamTables tables,
+            MakeUpTable makeUps,
+            ServerHeartbeat heartbeat,
+            AssignmentTables assignments,
+            InstantSource clock) {
         this.tables = tables;
         this.makeUps = makeUps;
         this.heartbeat = heartbeat;
@@ -57,7 +62,14 @@ public final class ExamSchedules {
             Assignment assignment, Optional<PersonId> learner, Instant now, Supplier<Stoppages> downtime) {
         if (assignment.mode() != Mode.EXAM) {
             return new ExamSchedule(
-                    assignment, Optional.empty(), Map.of(), Map.of(), List.of(), MakeUpDates.NONE, new Stoppages(List.of()), now);
+                    assignment,
+                    Optional.empty(),
+                    Map.of(),
+                    Map.of(),
+                    List.of(),
+                    MakeUpDates.NONE,
+                    new Stoppages(List.of()),
+                    now);
         }
         return new ExamSchedule(
                 assignment,

@@ -12,7 +12,10 @@ import java.util.Optional;
 /// @param closeSandbox the same for the sandbox
 /// @param closeOtherAttempts the same for attempts and results of other labs; those of the exam's lab always are
 public record ExamSettings(
-        Optional<Integer> limitMinutes, boolean withholdLab, boolean closeAdvisor, boolean closeSandbox,
+        Optional<Integer> limitMinutes,
+        boolean withholdLab,
+        boolean closeAdvisor,
+        boolean closeSandbox,
         boolean closeOtherAttempts) {
 
     public static final int MAX_MINUTES = 24 * 60;
@@ -25,7 +28,8 @@ public record ExamSettings(
     /// Returns why an assignment of this lab and mode cannot have these settings, if so.
     public Optional<String> problem(String lab, Mode mode) {
         if (mode != Mode.EXAM && (limitMinutes.isPresent() || closeAdvisor || closeSandbox || closeOtherAttempts)) {
-            return Optional.of("Only an exam can have a time limit or close other attempts, the advisor and the sandbox.");
+            return Optional.of(
+                    "Only an exam can have a time limit or close other attempts, the advisor and the sandbox.");
         }
         if (closeAdvisor && DecisionLab.is(lab)) {
             return Optional.of("Learners need the advisor to answer a scenario, so it cannot be closed.");

@@ -1,8 +1,8 @@
 package io.faultline.course.exams;
 
-import java.time.Instant;
 import io.faultline.account.Person;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,6 +29,11 @@ public record ExamStatus(boolean paused, List<Learner> learners) {
     /// @param canStart whether the learner could start another attempt, now or later
     /// @param makeUpCloses the end of a make-up that can still be started
     public record Learner(
-            Person person, Progress progress, boolean paused, int extraPercent, Optional<Duration> remaining,
-            boolean canStart, Optional<Instant> makeUpCloses) {}
+            Person person,
+            Progress progress,
+            boolean paused,
+            int extraPercent,
+            Optional<Duration> remaining,
+            boolean canStart,
+            Optional<Instant> makeUpCloses) {}
 }

@@ -162,7 +162,9 @@ public final class ExamTables implements ClassCopier {
     /// Marks the copy, so that it withholds no lab before its first assignment opens.
     @Override
     public void copyClass(ClassId source, ClassId copy) {
-        sql.sql("update course_class set copied = true where id = ?").param(copy.value()).update();
+        sql.sql("update course_class set copied = true where id = ?")
+                .param(copy.value())
+                .update();
     }
 
     /// Copies the settings. Extra time and pauses belong to learners, who are not copied.

@@ -1,9 +1,9 @@
 package io.faultline.course.exams;
 
-import io.faultline.workbench.model.AttemptId;
-import io.faultline.course.assignments.Dates;
-import java.util.Map;
 import io.faultline.account.PersonId;
+import io.faultline.course.assignments.Dates;
+import io.faultline.workbench.model.AttemptId;
+import java.util.Map;
 
 /// The dates of the make-ups of one exam, which replace its own dates and any exception.
 ///

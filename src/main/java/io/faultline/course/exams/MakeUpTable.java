@@ -1,22 +1,22 @@
 package io.faultline.course.exams;
 
+import io.faultline.account.PersonId;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
-import io.faultline.workbench.model.AttemptId;
-import io.faultline.course.classes.ClassId;
 import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.ExamConditions;
-import java.util.HashMap;
-import java.time.Instant;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.Map;
-import java.time.OffsetDateTime;
-import io.faultline.account.PersonId;
+import io.faultline.course.classes.ClassId;
+import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.RestrictedException;
-import java.util.Set;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.LongFunction;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// The table `exam_make_up`, and the make-up dates in `assigned_attempt`.

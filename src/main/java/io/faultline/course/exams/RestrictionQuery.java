@@ -1,14 +1,13 @@
 package io.faultline.course.exams;
 
-import java.util.ArrayList;
-import io.faultline.workbench.model.AttemptId;
-import java.util.stream.Collectors;
-import java.time.InstantSource;
-import io.faultline.workbench.model.OpenExam;
-import java.time.ZoneOffset;
 import io.faultline.account.PersonId;
 import io.faultline.course.store.Chunks;
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.OpenExam;
 import io.faultline.workbench.model.Restrictions;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Finds out what exams keep from learners and guests.
@@ -62,8 +62,11 @@ final class RestrictionQuery {
         List<Source> sources = people.isEmpty() ? List.of() : sources();
         Map<PersonId, Restrictions> restrictions = new HashMap<>();
         if (!sources.isEmpty()) {
-            List<String> withheld =
-                    sources.stream().filter(Source::withholds).map(Source::lab).distinct().toList();
+            List<String> withheld = sources.stream()
+                    .filter(Source::withholds)
+                    .map(Source::lab)
+                    .distinct()
+                    .toList();
             for (var ids : Chunks.of(people.stream().map(PersonId::value).toList())) {
                 var guests = pairs("select id, id from person where role = 'GUEST' and id = any(:ids)", ids);
                 var classes = pairs("select person_id, class_id from enrolment where person_id = any(:ids)", ids);

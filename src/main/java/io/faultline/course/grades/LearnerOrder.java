@@ -53,7 +53,9 @@ public enum LearnerOrder {
 
     /// Returns whether a name sorts under the given surname by itself.
     public static boolean derivesSurname(String name, String surname) {
-        return surnameFirst(name).stream().findFirst().equals(surnameFirst(surname + ",").stream().findFirst());
+        return surnameFirst(name).stream()
+                .findFirst()
+                .equals(surnameFirst(surname + ",").stream().findFirst());
     }
 
     /// Case and accents are folded, so that they only decide between otherwise equal names.

@@ -1,6 +1,5 @@
 package io.faultline.course.grades;
 
-
 /// What a learner may see of their own attempt.
 public sealed interface MyGrade {
 

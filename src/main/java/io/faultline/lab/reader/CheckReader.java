@@ -41,7 +41,10 @@ final class CheckReader {
             "why",
             "read",
             "ledger",
-            "timing", "lasts", "while", "keepOnRetry");
+            "timing",
+            "lasts",
+            "while",
+            "keepOnRetry");
 
     private final Function<String, Wording> wordings;
     private final Wording wording;
@@ -161,7 +164,8 @@ final class CheckReader {
                 node.optional("why").map(YamlNode::text).orElse(""),
                 node.optional("read").map(CheckReader::link).orElse(""),
                 node.optional("ledger").map(CheckReader::words).orElse(List.of()),
-                node.optional("timing").map(CheckReader::reason).orElse(""), evidence.read(node, tense, of),
+                node.optional("timing").map(CheckReader::reason).orElse(""),
+                evidence.read(node, tense, of),
                 node.line());
     }
 

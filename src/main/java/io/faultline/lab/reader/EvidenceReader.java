@@ -1,14 +1,14 @@
 package io.faultline.lab.reader;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import io.faultline.lab.TaskEvidence;
-import java.util.List;
 import io.faultline.lab.MarkingRules;
-import java.util.Optional;
+import io.faultline.lab.TaskEvidence;
 import io.faultline.lab.Tense;
 import io.faultline.lab.ValidChoice;
 import io.faultline.source.YamlNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 
 /// Reads `lasts`, `while` and `keepOnRetry` of a check, and `equallyValid` of a lab.
 record EvidenceReader(MarkingRules rules, Collection<String> steps) {
@@ -35,24 +35,31 @@ record EvidenceReader(MarkingRules rules, Collection<String> steps) {
         if (!given.map(node -> node.isMap() || node.bool()).orElse(tense instanceof Tense.Now)) {
             return Optional.empty();
         }
-        Optional<YamlNode> details = given.filter(YamlNode::isMap).map(node -> node.onlyKeys("condition", "until", "fail"));
+        Optional<YamlNode> details =
+                given.filter(YamlNode::isMap).map(node -> node.onlyKeys("condition", "until", "fail"));
         Optional<YamlNode> condition = details.flatMap(node -> node.optional("condition"));
         Optional<YamlNode> fail = details.flatMap(node -> node.optional("fail"));
         Optional<String> until = details.flatMap(node -> node.optional("until")).map(node -> laterStep(node, check));
         if (!(tense instanceof Tense.Now) && (condition.isEmpty() || fail.isEmpty())) {
-            refuse(check, "needs a condition and a message, because this check is about an event.",
-                    "Use 'lasts: { condition: …, fail: … }'.", "lasts");
+            refuse(
+                    check,
+                    "needs a condition and a message, because this check is about an event.",
+                    "Use 'lasts: { condition: …, fail: … }'.",
+                    "lasts");
             return Optional.empty();
         }
-        return condition.flatMap(wording::condition)
+        return condition
+                .flatMap(wording::condition)
                 .or(() -> tense instanceof Tense.Now now ? Optional.of(now.condition()) : Optional.empty())
                 .map(state -> new TaskEvidence.LastingState(state, until, fail.map(wording::looking)));
     }
 
     private String laterStep(YamlNode until, YamlNode check) {
         String own = check.required("step").text();
-        if (steps.contains(step(until)) && steps.stream().dropWhile(id -> !id.equals(own)).skip(1).noneMatch(until.text()::equals)) {
-            until.report("The step '" + until.text() + "' does not come after '" + own + "'.",
+        if (steps.contains(step(until))
+                && steps.stream().dropWhile(id -> !id.equals(own)).skip(1).noneMatch(until.text()::equals)) {
+            until.report(
+                    "The step '" + until.text() + "' does not come after '" + own + "'.",
                     "Name the later step that undoes this state, or use 'lasts: false'.");
         }
         return until.text();
@@ -66,7 +73,8 @@ record EvidenceReader(MarkingRules rules, Collection<String> steps) {
             if (why.isText() && !why.text().strip().contains(" ")) {
                 why.report("'why' needs a reason.", "Say in one sentence why the choice does not matter.");
             }
-            choices.add(new ValidChoice(node.required("choice").text(), node.optional("step").map(this::step)));
+            choices.add(new ValidChoice(
+                    node.required("choice").text(), node.optional("step").map(this::step)));
         }
         return choices;
     }

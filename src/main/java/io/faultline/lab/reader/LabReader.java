@@ -76,7 +76,8 @@ final class LabReader {
             "checks",
             "guards",
             "hints",
-            "scoring", "equallyValid");
+            "scoring",
+            "equallyValid");
 
     private final LabFolder folder;
     private final String id;
@@ -137,8 +138,8 @@ final class LabReader {
                         : fabric ? Language.Ground.FABRIC : Language.Ground.NOTHING,
                 fabric);
         Scoring scoring = root.optional("scoring").map(LabReader::scoring).orElse(Scoring.USUAL);
-EvidenceReader evidence = new EvidenceReader(scoring.rules(), stepReader.ids());
-List<Check> checks = checkReader.checks(root.required("checks"), evidence);
+        EvidenceReader evidence = new EvidenceReader(scoring.rules(), stepReader.ids());
+        List<Check> checks = checkReader.checks(root.required("checks"), evidence);
         List<Guard> guards = root.optional("guards").map(checkReader::guards).orElse(List.of());
         List<Step> steps = stepReader.steps(checkReader.ids());
         checkReader.everyStepCanBeDone(root.required("steps"), checks);
@@ -167,7 +168,9 @@ List<Check> checks = checkReader.checks(root.required("checks"), evidence);
                 hints,
                 root.optional("allow").map(LabReader::allow).orElse(Allow.ALL),
                 root.optional("interactiveConsole").map(YamlNode::bool).orElse(false),
-                scoring.accepting(root.optional("equallyValid").map(evidence::validChoices).orElse(List.of())),
+                scoring.accepting(root.optional("equallyValid")
+                        .map(evidence::validChoices)
+                        .orElse(List.of())),
                 LabSource.of(hash));
     }
 
@@ -338,7 +341,9 @@ List<Check> checks = checkReader.checks(root.required("checks"), evidence);
                         "The weight of an exam attempt must be between 0 and 1.", "Use a value such as 0.8."));
         return new Scoring(
                 node.optional("pass").map(pass -> (int) pass.number(0, 100)).orElse(Scoring.USUAL.pass()),
-                exam.isEmpty() ? Scoring.USUAL.exam() : exam, rules(node), List.of());
+                exam.isEmpty() ? Scoring.USUAL.exam() : exam,
+                rules(node),
+                List.of());
     }
 
     private static MarkingRules rules(YamlNode scoring) {

@@ -120,7 +120,9 @@ public record LabView(
             boolean signedIn,
             List<String> networks,
             List<String> disks,
-            ReplicaServerView replicaServer, String migrationPerformance, List<String> scheduledTasks) {}
+            ReplicaServerView replicaServer,
+            String migrationPerformance,
+            List<String> scheduledTasks) {}
 
     /// @param state     `Off`, `Running`, `Paused`, `PausedCritical`, `Saved`
     /// @param role      what its cluster believes: `Online`, `Pending`, `Unmonitored`, `Offline`, `Failed`

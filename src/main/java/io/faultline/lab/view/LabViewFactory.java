@@ -1,6 +1,5 @@
 package io.faultline.lab.view;
 
-import io.faultline.fabric.task.ScheduledTask;
 import io.faultline.connectivity.CsvAccess;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Witness;
@@ -14,6 +13,7 @@ import io.faultline.fabric.migration.Migration;
 import io.faultline.fabric.network.Nic;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
+import io.faultline.fabric.task.ScheduledTask;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmHardware;
 import io.faultline.lab.view.LabView.ClusterView;
@@ -184,7 +184,11 @@ final class LabViewFactory {
                         .filter(disk -> disk.trouble().hasPath(host.id()))
                         .map(disk -> disk.id().name())
                         .toList(),
-                ReplicaServerView.of(state, host.id()), host.software().hyperV().migration().performance().toString(), state.maintenance().tasks().all().stream().map(ScheduledTask::name).toList());
+                ReplicaServerView.of(state, host.id()),
+                host.software().hyperV().migration().performance().toString(),
+                state.maintenance().tasks().all().stream()
+                        .map(ScheduledTask::name)
+                        .toList());
     }
 
     private static VmView view(FabricState state, Vm vm, String migration) {

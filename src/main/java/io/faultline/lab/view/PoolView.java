@@ -36,7 +36,8 @@ public record PoolView(
         long reserve,
         List<String> servers,
         List<String> maintenance,
-        long jobs, List<String> drives) {
+        long jobs,
+        List<String> drives) {
     static final PoolView NONE =
             new PoolView("", false, new LabView.VotesView(0, 0, 0), 0, 0, 0, List.of(), List.of(), 0, List.of());
 
@@ -77,7 +78,8 @@ public record PoolView(
                 state.storage().jobs().stream()
                         .filter(StorageJob::isUnderWay)
                         .filter(job -> state.storage().disk(job.disk()).pool().equals(pool.id()))
-                        .count(), drives.stream().map(drive -> drive.id().name()).toList());
+                        .count(),
+                drives.stream().map(drive -> drive.id().name()).toList());
     }
 
     private static List<String> names(List<HostId> hosts) {

@@ -126,7 +126,10 @@ public final class ExamBanner extends Div {
     /// Returns the time left, or -1 without a deadline.
     @ClientCallable
     double remainingMillis() {
-        return (double) attempt.access().remaining(clock.instant()).map(Duration::toMillis).orElse(-1L);
+        return (double) attempt.access()
+                .remaining(clock.instant())
+                .map(Duration::toMillis)
+                .orElse(-1L);
     }
 
     /// Returns whether the learner's exam is paused.

@@ -1,7 +1,5 @@
 package io.faultline.ui.lab;
 
-import java.util.function.Consumer;
-import io.faultline.ui.shell.Later;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.lab.Step;
@@ -10,12 +8,14 @@ import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.ui.lab.tries.RetryStepButton;
+import io.faultline.ui.shell.Later;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.BenchView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What fills the screen of a bench: panes that are told what is, and what stands in the bar above them.
@@ -87,8 +87,6 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     void showAgain() {
         last().ifPresent(glance -> panes.forEach(pane -> pane.show(glance)));
     }
-
-
 
     @Override
     public void answer(String check, String value, Consumer<Boolean> stored) {

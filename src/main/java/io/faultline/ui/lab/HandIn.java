@@ -53,8 +53,13 @@ final class HandIn extends NativeButton {
         if (open.isNothing()) {
             told.add(new Paragraph("All steps are complete and all questions are answered."));
         }
-        list(told, open.undone().size() == 1 ? "This task no longer holds and earns no points" : "These tasks no longer hold and earn no points", open.undone());
-list(
+        list(
+                told,
+                open.undone().size() == 1
+                        ? "This task no longer holds and earns no points"
+                        : "These tasks no longer hold and earn no points",
+                open.undone());
+        list(
                 told,
                 open.steps().size() == 1 ? "This step is not complete" : "These steps are not complete",
                 open.steps());

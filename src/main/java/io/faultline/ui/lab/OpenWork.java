@@ -29,7 +29,14 @@ record OpenWork(List<String> steps, List<String> questions, List<String> undone)
                                 .isPresent())
                         .flatMap(check -> check.question().stream()
                                 .map(question -> Asking.where(lab, check.id()) + question.ask()))
-                        .toList(), lab.checks().stream().filter(check -> sheet.verdict(check.id()).filter(Verdict::wasUndone).isPresent()).map(check -> TaskWords.plain(TaskWords.html(lab, check))).distinct().toList());
+                        .toList(),
+                lab.checks().stream()
+                        .filter(check -> sheet.verdict(check.id())
+                                .filter(Verdict::wasUndone)
+                                .isPresent())
+                        .map(check -> TaskWords.plain(TaskWords.html(lab, check)))
+                        .distinct()
+                        .toList());
     }
 
     private static boolean isOver(Answered answered) {

@@ -1,9 +1,9 @@
 package io.faultline.ui.lti;
 
-import io.faultline.lti.CanvasConfiguration;
 import static org.springframework.web.bind.annotation.RequestMethod.GET;
 import static org.springframework.web.bind.annotation.RequestMethod.POST;
 
+import io.faultline.lti.CanvasConfiguration;
 import io.faultline.lti.DeepLinking;
 import io.faultline.lti.LaunchState;
 import io.faultline.lti.Launches;

@@ -1,14 +1,14 @@
 package io.faultline.ui.lti;
 
-import io.faultline.course.classes.ClassId;
 import com.vaadin.flow.component.html.H3;
-import io.faultline.lti.LtiException;
-import io.faultline.lti.PlatformCourses;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
-import io.faultline.ui.course.Question;
+import io.faultline.course.classes.ClassId;
+import io.faultline.lti.LtiException;
+import io.faultline.lti.PlatformCourses;
 import io.faultline.ui.course.Deed;
 import io.faultline.ui.course.Desk;
+import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Said;
 
 /// Shows whether missing work is sent to the platform as 0 points, and offers to change that.
@@ -27,7 +27,10 @@ final class MissingWorkSection extends Section {
                         + " grades, it shows a higher total.";
         add(new H3("Missing work"), new Paragraph(text));
         if (mayChange) {
-            add(sendsZeros ? new Deed("Stop sending zeros…", this::confirmStop) : new Deed("Send zeros…", this::confirmStart));
+            add(
+                    sendsZeros
+                            ? new Deed("Stop sending zeros…", this::confirmStop)
+                            : new Deed("Send zeros…", this::confirmStart));
         }
     }
 

@@ -25,7 +25,8 @@ final class PlatformDialog extends Dialog {
         setHeaderTitle(existing.isPresent() ? "Edit platform" : "Register platform");
         setCloseOnOutsideClick(false);
         form.addClassName("platform-form");
-        PlatformSettings settings = existing.orElse(new PlatformSettings("", "", "", List.of(), "", "", "", List.of(), ""));
+        PlatformSettings settings =
+                existing.orElse(new PlatformSettings("", "", "", List.of(), "", "", "", List.of(), ""));
         addField(Field.NAME, "Name", settings.name(), "Shown to instructors.");
         addField(Field.ISSUER, "Issuer", settings.issuer(), "In Moodle: Platform ID");
         addField(Field.CLIENT_ID, "Client ID", settings.clientId(), "");

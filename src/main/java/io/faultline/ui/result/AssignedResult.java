@@ -27,12 +27,16 @@ record AssignedResult(AttemptReport report, Optional<Lab> pinned, LocalTimes tim
     CheckGrade grade(CheckLine line, Lab played, boolean regraded) {
         String id = line.result().check();
         EditedRubrics edited = report.assignment().rubrics();
-        Lab lab = pinned.filter(other -> !other.hash().equals(played.hash()) && other.check(id).isPresent())
+        Lab lab = pinned.filter(other ->
+                        !other.hash().equals(played.hash()) && other.check(id).isPresent())
                 .orElse(played);
         List<RubricItem> rubric = line.mark()
-                .flatMap(mark -> edited.applyWithRetiredTo(lab).check(id).map(check -> check.rubric().stream()
-                        .filter(item -> mark.rubric().contains(item.id()) || edited.of(check).items().contains(item))
-                        .toList()))
+                .flatMap(mark -> edited.applyWithRetiredTo(lab)
+                        .check(id)
+                        .map(check -> check.rubric().stream()
+                                .filter(item -> mark.rubric().contains(item.id())
+                                        || edited.of(check).items().contains(item))
+                                .toList()))
                 .orElse(List.of());
         return new CheckGrade(line, rubric, regraded);
     }

@@ -40,7 +40,8 @@ record CheckGrade(CheckLine line, List<RubricItem> rubric, boolean regraded) {
         box.addClassNames("rubric", "grader-feedback");
         line.mark().ifPresent(mark -> {
             box.add(RowWords.labeled(
-                    "Graded by " + mark.grader(), Count.pointsOf(mark.points(), line.result().possible())));
+                    "Graded by " + mark.grader(),
+                    Count.pointsOf(mark.points(), line.result().possible())));
             var criteria = new UnorderedList();
             rubric.forEach(item -> criteria.add(criterion(item, mark)));
             criteria.setVisible(!rubric.isEmpty());

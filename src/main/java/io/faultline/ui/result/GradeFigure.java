@@ -27,7 +27,9 @@ final class GradeFigure extends Div {
         int maximum = row.possible();
         PassMark pass = PassMark.of(assigned.pinned());
         boolean overridden = row.award().isPresent() || sheet.isOverridden();
-        BigDecimal pending = overridden ? BigDecimal.ZERO : sheet.bestCase().pointsOf(maximum).subtract(points);
+        BigDecimal pending = overridden
+                ? BigDecimal.ZERO
+                : sheet.bestCase().pointsOf(maximum).subtract(points);
         add(
                 ResultHead.figure(label(assigned.report(), row), Count.points(points), "of " + Points.of(maximum)),
                 new ScoreBar(points.doubleValue(), pending.doubleValue(), maximum),
@@ -37,26 +39,29 @@ final class GradeFigure extends Div {
                     + Count.points(pending) + " to this score."));
         }
         if (row.award().isEmpty() && sheet.possible().intValue() != maximum) {
-            add(new Paragraph("Scaled from " + Count.pointsOf(sheet.points(), sheet.possible().intValue())
-                    + " points after a regrade."));
+            add(new Paragraph("Scaled from "
+                    + Count.pointsOf(sheet.points(), sheet.possible().intValue()) + " points after a regrade."));
         }
         assignmentGrade(assigned.report()).ifPresent(this::add);
     }
 
     /// Explains the grade of the assignment, unless it is simply that of this attempt.
     static Optional<Paragraph> assignmentGrade(AttemptReport report) {
-        return report.overall().flatMap(row -> row.points().flatMap(points -> {
-            String grade = "The grade for the assignment is " + Count.pointsOf(points, row.possible());
-            return row.award()
-                    .map(award -> new Paragraph(grade + ", set by " + award.grader()
-                            + " in place of the grades of all attempts: “" + award.reason() + "”"))
-                    .or(() -> counting(row)
-                            .filter(_ -> !report.alone().flatMap(GradeFigure::counting).equals(counting(row)))
-                            .map(best -> new Paragraph(
-                                    new Span(grade + ", from "),
-                                    new Anchor("/result/" + best.id(), "attempt " + best.number()),
-                                    new Span("."))));
-        }));
+        return report.overall()
+                .flatMap(row -> row.points().flatMap(points -> {
+                    String grade = "The grade for the assignment is " + Count.pointsOf(points, row.possible());
+                    return row.award()
+                            .map(award -> new Paragraph(grade + ", set by " + award.grader()
+                                    + " in place of the grades of all attempts: “" + award.reason() + "”"))
+                            .or(() -> counting(row)
+                                    .filter(_ -> !report.alone()
+                                            .flatMap(GradeFigure::counting)
+                                            .equals(counting(row)))
+                                    .map(best -> new Paragraph(
+                                            new Span(grade + ", from "),
+                                            new Anchor("/result/" + best.id(), "attempt " + best.number()),
+                                            new Span("."))));
+                }));
     }
 
     private static Optional<AssignedAttempt> counting(GradeRow row) {

@@ -63,7 +63,10 @@ record Result(
     boolean hasRegradedDeductions() {
         return graded().map(GradeSheet::inputs)
                 .filter(inputs -> inputs.voided() != sheet.score().voided()
-                        || inputs.deductions().stream().mapToInt(Deduction::points).sum() != sheet.score().penalty())
+                        || inputs.deductions().stream()
+                                        .mapToInt(Deduction::points)
+                                        .sum()
+                                != sheet.score().penalty())
                 .isPresent();
     }
 

@@ -34,7 +34,10 @@ final class ResultHead extends Header {
 
     private static Div automatic(Result result) {
         Div score = result.telling().ticks() ? score(result) : later(result);
-        result.assigned().map(AssignedResult::report).flatMap(GradeFigure::assignmentGrade).ifPresent(score::add);
+        result.assigned()
+                .map(AssignedResult::report)
+                .flatMap(GradeFigure::assignmentGrade)
+                .ifPresent(score::add);
         return score;
     }
 

@@ -54,8 +54,15 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
     private String title = "Result";
     private long visits;
 
-    ResultView(Workbench workbench, Rubrics rubrics, Standings standings, Labs labs, AssignedLabs assignedLabs,
-            AttemptReports reports, AttemptLabs attemptLabs, InstantSource clock) {
+    ResultView(
+            Workbench workbench,
+            Rubrics rubrics,
+            Standings standings,
+            Labs labs,
+            AssignedLabs assignedLabs,
+            AttemptReports reports,
+            AttemptLabs attemptLabs,
+            InstantSource clock) {
         this.workbench = workbench;
         this.standings = standings;
         this.labs = labs;
@@ -100,10 +107,12 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
                 && path.items().stream().anyMatch(item -> item.lab().id().equals(labId));
         Later.show(ui, attempt.look(), view -> {
             if (visit == visits) {
-                view.sheet().flatMap(sheet -> lab.map(played -> Result.of(attempt, played, sheet, grade))).ifPresent(result -> {
-                    removeAll();
-                    add(new ResultPage(result, () -> startAgain(attempt), next, assigned));
-                });
+                view.sheet()
+                        .flatMap(sheet -> lab.map(played -> Result.of(attempt, played, sheet, grade)))
+                        .ifPresent(result -> {
+                            removeAll();
+                            add(new ResultPage(result, () -> startAgain(attempt), next, assigned));
+                        });
             }
         });
     }
@@ -113,8 +122,6 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
                 .map(report -> new AssignedResult(
                         report, attemptLabs.of(report.assignment().lab()), LocalTimes.ofBrowser(), clock.instant()));
     }
-
-
 
     private Set<String> submittedLabs() {
         return workbench.mine().stream()

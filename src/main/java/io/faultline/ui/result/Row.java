@@ -77,8 +77,9 @@ record Row(
                         ? Optional.of(result.at(at))
                         : Optional.empty(),
                 check.question()
-                        .flatMap(asked ->
-                                result.sheet().answer(check.id()).map(answered -> Asked.of(result, check, asked, answered))),
+                        .flatMap(asked -> result.sheet()
+                                .answer(check.id())
+                                .map(answered -> Asked.of(result, check, asked, answered))),
                 result.tellsRubric() ? check.rubric() : List.of(),
                 result.isPractice(),
                 result.isOver(),
@@ -122,7 +123,8 @@ record Row(
         CheckResult stored = line.result();
         CheckGrade grade = assigned.grade(line, played, false);
         String title = TaskWords.escaped(assigned.checkName(stored.check(), Optional.empty()));
-        return brief(title, grade.state(), stored.points(), stored.possible(), stored.seen(), false, Optional.of(grade));
+        return brief(
+                title, grade.state(), stored.points(), stored.possible(), stored.seen(), false, Optional.of(grade));
     }
 
     /// Of an attempt whose lab is no longer played.
@@ -146,8 +148,20 @@ record Row(
             boolean practice,
             Optional<CheckGrade> grade) {
         return new Row(
-                title, state, true, points, possible, seen, "", "", Optional.empty(), Optional.empty(), List.of(),
-                practice, true, grade);
+                title,
+                state,
+                true,
+                points,
+                possible,
+                seen,
+                "",
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                practice,
+                true,
+                grade);
     }
 
     BigDecimal counted() {

@@ -30,7 +30,8 @@ final class RowWords extends Div {
                 .ifPresent(asked -> answer(row, asked.question(), asked));
         row.question()
                 .filter(asked -> lost && row.told() && row.state() == CheckState.PARTLY && asked.tries() > 1)
-                .filter(_ -> row.grade().filter(grade -> grade.line().isByHand()).isEmpty())
+                .filter(_ ->
+                        row.grade().filter(grade -> grade.line().isByHand()).isEmpty())
                 .ifPresent(asked -> add(labeled(
                         "Points lost",
                         "This was answer " + asked.tries() + ". Each wrong answer before it lowers the points.")));

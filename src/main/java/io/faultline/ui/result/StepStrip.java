@@ -31,7 +31,11 @@ final class StepStrip extends OrderedList {
         NativeButton button = new NativeButton("", click -> section.getElement().executeJs("""
                 this.scrollIntoView({block: 'start', behavior: 'smooth'});
                 this.focus({preventScroll: true})"""));
-        button.add(state(result, step).glyph(), title, points, new ScoreBar(score.earned().doubleValue(), score.waiting(), score.possible()));
+        button.add(
+                state(result, step).glyph(),
+                title,
+                points,
+                new ScoreBar(score.earned().doubleValue(), score.waiting(), score.possible()));
         button.getElement().setAttribute("title", step.title());
         ListItem item = new ListItem(button);
         item.getStyle().set("--worth", Integer.toString(Math.max(1, score.possible())));

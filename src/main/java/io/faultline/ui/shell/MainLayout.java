@@ -106,7 +106,8 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
         // Owner, instructor and assistant are roles in one class, whose pages show them.
         var role = new Span(person.isInstructor() ? "staff" : "learner");
         role.addClassName("role");
-        role.setVisible(!person.isGuest() && !Set.of("instructor", role.getText()).contains(person.name()));
+        role.setVisible(
+                !person.isGuest() && !Set.of("instructor", role.getText()).contains(person.name()));
         var both = new Anchor("/" + AccountView.ROUTE, name, role);
         both.setTitle("Account");
         both.addClassName("identity");

@@ -1,7 +1,5 @@
 package io.faultline.ui.shell;
 
-import io.faultline.workbench.model.OpenExam;
-import io.faultline.workbench.Workbench;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -12,6 +10,8 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.HasErrorParameter;
 import com.vaadin.flow.router.ParentLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
+import io.faultline.workbench.Workbench;
+import io.faultline.workbench.model.OpenExam;
 import io.faultline.workbench.model.RestrictedException;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -39,9 +39,13 @@ class RestrictedView extends Div implements HasErrorParameter<RestrictedExceptio
             resume.addClassNames("btn", "big");
             actions.add(resume);
         }
-        add(new H1("Not available right now"), new Paragraph(String.valueOf(error.getException().getMessage())));
-        error.getException().receipt().ifPresent(receipt -> add(new Paragraph("You submitted this attempt on "
-                + LocalTimes.ofBrowser().inFull(receipt.at()) + ". Receipt: " + receipt.code())));
+        add(
+                new H1("Not available right now"),
+                new Paragraph(String.valueOf(error.getException().getMessage())));
+        error.getException()
+                .receipt()
+                .ifPresent(receipt -> add(new Paragraph("You submitted this attempt on "
+                        + LocalTimes.ofBrowser().inFull(receipt.at()) + ". Receipt: " + receipt.code())));
         add(actions);
         return HttpServletResponse.SC_FORBIDDEN;
     }

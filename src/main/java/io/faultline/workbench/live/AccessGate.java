@@ -1,9 +1,9 @@
 package io.faultline.workbench.live;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.Wall;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// The last known [AttemptAccess] of an attempt in memory. A command costs one volatile read, and one look at the
 /// wall clock if there is a deadline, so the deadline holds exactly however late the next refresh is. Thread-safe.

@@ -1,6 +1,5 @@
 package io.faultline.workbench.live;
 
-import io.faultline.workbench.store.AcknowledgedWork;
 import io.faultline.workbench.Reopening;
 import io.faultline.workbench.live.AttemptRecovery.Cause;
 import io.faultline.workbench.live.AttemptRecovery.NotSavedException;
@@ -8,6 +7,7 @@ import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.replay.Run;
+import io.faultline.workbench.store.AcknowledgedWork;
 import io.faultline.workbench.store.AttemptLease;
 import io.faultline.workbench.store.AttemptLeases.Claim;
 import io.faultline.workbench.store.DatabaseErrors;

@@ -1,14 +1,14 @@
 package io.faultline.workbench.live;
 
-import java.util.ArrayList;
-import io.faultline.lab.Lab;
-import java.util.List;
-import java.util.Map;
-import io.faultline.lab.reader.SubmittedRecord;
 import io.faultline.grading.Answered;
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
+import io.faultline.lab.reader.SubmittedRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /// Decides which drafts become answers when an attempt is submitted automatically.
 final class DraftAnswers {
@@ -23,7 +23,10 @@ final class DraftAnswers {
         for (Check check : lab.checks()) {
             String draft = drafts.getOrDefault(check.id(), "").strip();
             String saved = sheet.answer(check.id()).map(Answered::given).orElse("");
-            if (!draft.isEmpty() && check.question().filter(asked -> counts(asked, draft, saved)).isPresent()) {
+            if (!draft.isEmpty()
+                    && check.question()
+                            .filter(asked -> counts(asked, draft, saved))
+                            .isPresent()) {
                 lines.add(check.id() + "=" + draft);
             }
         }

@@ -1,15 +1,15 @@
 package io.faultline.workbench.live;
 
+import io.faultline.workbench.model.JournalLine;
+import io.faultline.workbench.model.Opening;
+import io.faultline.workbench.model.Written;
 import io.faultline.workbench.store.AcknowledgedWork;
 import io.faultline.workbench.store.AttemptLeases;
-import org.springframework.dao.DataIntegrityViolationException;
-import io.faultline.workbench.model.JournalLine;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.faultline.workbench.model.Opening;
-import java.util.Optional;
-import io.faultline.workbench.model.Written;
+import org.springframework.dao.DataIntegrityViolationException;
 
 /// Restores acknowledged work before an attempt is reloaded. A commit does that by itself while its lease is valid;
 /// this covers a failover that also lost the lease, or after which another server took it first.

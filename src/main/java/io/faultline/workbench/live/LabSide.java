@@ -1,6 +1,5 @@
 package io.faultline.workbench.live;
 
-import java.util.Map;
 import io.faultline.lab.Allow;
 import io.faultline.rehearsal.Play;
 import io.faultline.workbench.model.Beginning;
@@ -13,6 +12,7 @@ import io.faultline.workbench.replay.Run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,10 @@
 package io.faultline.workbench.live;
 
-import io.faultline.workbench.model.AttemptAccess;
-import java.util.Map;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.workbench.live.Audience.Watcher;
+import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.JournalLine;
@@ -23,6 +22,7 @@ import io.faultline.workbench.store.AttemptLease;
 import io.faultline.workbench.store.AttemptLeases.Claim;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -166,7 +166,10 @@ public final class LiveAttempt {
 
     public CompletableFuture<Void> answer(String check, String value) {
         String text = StorableText.clean(value, LONGEST_ANSWER);
-        if (beginning.play().filter(play -> DraftAnswers.canReplaceAnswer(play.lab(), check)).isPresent()) {
+        if (beginning
+                .play()
+                .filter(play -> DraftAnswers.canReplaceAnswer(play.lab(), check))
+                .isPresent()) {
             around.writeIfPossible(() -> around.attempts().drafts().supersede(opening.id(), check, text));
         }
         return say(JournalLine.Kind.ANSWER, id(check) + "=" + text);

@@ -1,11 +1,11 @@
 package io.faultline.workbench.live;
 
-import java.util.stream.Collectors;
 import io.faultline.workbench.model.JournalGaps;
 import io.faultline.workbench.model.JournalLine;
+import io.faultline.workbench.model.StorableText;
 import java.util.List;
 import java.util.Optional;
-import io.faultline.workbench.model.StorableText;
+import java.util.stream.Collectors;
 
 /// Tells the learner what a database failover did to their work.
 final class LostWorkText {
@@ -28,7 +28,8 @@ final class LostWorkText {
 
     /// Describes the gaps in a journal, whose content is unknown; empty if there are none.
     static Optional<String> ofGaps(List<JournalLine> lines) {
-        List<JournalLine> lost = lines.stream().filter(JournalGaps::isPlaceholder).toList();
+        List<JournalLine> lost =
+                lines.stream().filter(JournalGaps::isPlaceholder).toList();
         if (lost.isEmpty()) {
             return Optional.empty();
         }

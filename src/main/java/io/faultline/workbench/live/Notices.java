@@ -1,6 +1,5 @@
 package io.faultline.workbench.live;
 
-import java.util.function.BooleanSupplier;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Notice.Kind;
@@ -10,6 +9,7 @@ import io.faultline.workbench.replay.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// What an attempt has to say about itself, newest last; of each kind only the newest, but for our own faults.
 public final class Notices {

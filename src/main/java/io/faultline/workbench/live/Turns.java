@@ -1,6 +1,5 @@
 package io.faultline.workbench.live;
 
-import java.util.Map;
 import io.faultline.console.ConsoleOptions;
 import io.faultline.console.ScriptHost;
 import io.faultline.kernel.SimTime;
@@ -22,6 +21,7 @@ import io.faultline.workbench.model.Written;
 import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.store.Journal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;

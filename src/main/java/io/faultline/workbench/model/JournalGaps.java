@@ -1,8 +1,8 @@
 package io.faultline.workbench.model;
 
+import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.List;
-import io.faultline.kernel.SimTime;
 
 /// Makes a journal usable in which sequence numbers are missing. Earlier releases kept writing after a database
 /// failover had lost lines. The stored rows are not changed.

@@ -59,8 +59,15 @@ public final class Branch {
             case RetryPoint.At(SimTime time) ->
                 branch.replay(source.lines().size(), time.isAfter(source.end()) ? source.end() : time, () -> false);
             case RetryPoint.StepStart(String step) -> {
-                Optional<JournalLine> ahead = branch.replayToStep(step).filter(_ -> beginning.play().orElseThrow().lab().scoring().rules().requiresEvidence());
-Optional<JournalLine> culprit = ahead.isPresent() ? ahead : branch.commandThatFailed(beginning, step);
+                Optional<JournalLine> ahead = branch.replayToStep(step)
+                        .filter(_ -> beginning
+                                .play()
+                                .orElseThrow()
+                                .lab()
+                                .scoring()
+                                .rules()
+                                .requiresEvidence());
+                Optional<JournalLine> culprit = ahead.isPresent() ? ahead : branch.commandThatFailed(beginning, step);
                 if (culprit.isPresent()) {
                     branch = new Branch(replay.fresh(beginning), source);
                     branch.replay(culprit.get().seq() - 1, culprit.get().at(), () -> false);
@@ -102,15 +109,18 @@ Optional<JournalLine> culprit = ahead.isPresent() ? ahead : branch.commandThatFa
     }
 
     /// Replays until the step opens, and returns the first command that was run for it before then.
-private Optional<JournalLine> replayToStep(String step) {
+    private Optional<JournalLine> replayToStep(String step) {
         Grader grader = run.stage().grader().orElseThrow(() -> new RetryRefusedException("The sandbox has no steps."));
         replay(source.lines().size(), source.end(), () -> grader.hasBegun(step));
-int earlier = lines.size();
-replay(source.lines().size(), source.end(), () -> grader.openedAt(step).isPresent());
+        int earlier = lines.size();
+        replay(source.lines().size(), source.end(), () -> grader.openedAt(step).isPresent());
         if (grader.openedAt(step).isEmpty()) {
             throw new RetryRefusedException("This step has not started yet.");
         }
-return lines.stream().skip(earlier).filter(line -> line.kind() == JournalLine.Kind.COMMAND).findFirst();
+        return lines.stream()
+                .skip(earlier)
+                .filter(line -> line.kind() == JournalLine.Kind.COMMAND)
+                .findFirst();
     }
 
     /// Returns the last command before a task of the step failed, if one has failed by the time that the step opens.
@@ -132,7 +142,8 @@ return lines.stream().skip(earlier).filter(line -> line.kind() == JournalLine.Ki
 
     /// Replays up to a line and a time, or until the condition holds.
     private void replay(long lastLine, SimTime until, BooleanSupplier reached) {
-        for (JournalLine line : source.lines().subList(lines.size(), source.lines().size())) {
+        for (JournalLine line :
+                source.lines().subList(lines.size(), source.lines().size())) {
             if (line.seq() > lastLine || line.at().isAfter(until) || line.kind() == JournalLine.Kind.HAND_IN) {
                 break;
             }

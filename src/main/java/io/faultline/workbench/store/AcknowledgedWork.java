@@ -1,22 +1,22 @@
 package io.faultline.workbench.store;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.ConsoleEntry;
-import java.util.Deque;
 import io.faultline.workbench.model.JournalGaps;
 import io.faultline.workbench.model.JournalLine;
-import java.util.List;
-import java.util.Map;
 import io.faultline.workbench.model.Mark;
-import java.util.NavigableMap;
-import java.util.Optional;
 import io.faultline.workbench.model.Receipt;
 import io.faultline.workbench.model.Stretch;
-import java.util.TreeMap;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.model.Written;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /// What the database has confirmed of one attempt, kept so that it can be written again after a failover to a
 /// standby that lags. The lines are shared with the running attempt. Thread-safe.

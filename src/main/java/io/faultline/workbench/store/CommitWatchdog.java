@@ -1,10 +1,10 @@
 package io.faultline.workbench.store;
 
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Notices a commit of the journal that neither succeeds nor fails, whatever holds it up. Thread-safe.
 public final class CommitWatchdog {

@@ -2,8 +2,8 @@ package io.faultline.workbench.store;
 
 import io.faultline.workbench.model.AttemptId;
 import java.util.HashMap;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import java.util.Map;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// What a running attempt needs of the table `answer_draft`.
 public final class DraftTable {

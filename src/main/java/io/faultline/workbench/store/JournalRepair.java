@@ -2,14 +2,14 @@ package io.faultline.workbench.store;
 
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.ConsoleEntry;
-import java.util.function.Function;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Set;
 import io.faultline.workbench.model.Written;
 import io.faultline.workbench.store.AcknowledgedWork.Position;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Checks that the database still has what it acknowledged, and writes again what it has lost. The caller has
 /// locked the leases of the attempts in the current transaction.
@@ -51,7 +51,9 @@ public final class JournalRepair {
                 .param(column(positions, Position::typed))
                 .query((row, _) -> row.getLong(1))
                 .set();
-        attempts.stream().filter(work -> behind.contains(work.attempt().value())).forEach(this::rewrite);
+        attempts.stream()
+                .filter(work -> behind.contains(work.attempt().value()))
+                .forEach(this::rewrite);
     }
 
     private static Long[] column(List<Position> positions, Function<Position, Long> value) {
@@ -69,7 +71,8 @@ public final class JournalRepair {
         sql.sql("delete from attempt_mark where attempt_id = ?")
                 .param(attempt.value())
                 .update();
-        tables.write(work.writesToComplete(stored, newest.isEmpty() ? 0 : newest.getFirst().number()));
+        tables.write(work.writesToComplete(
+                stored, newest.isEmpty() ? 0 : newest.getFirst().number()));
         LOG.warn(
                 "The database lost acknowledged changes of attempt {}, including {} commands or answers; writing them"
                         + " again. Other data may be lost too. Use synchronous replication.",

@@ -1,10 +1,10 @@
 package io.faultline.workbench.store;
 
-import io.faultline.workbench.model.JournalGaps;
 import io.faultline.kernel.Fingerprint;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.ConsoleEntry;
+import io.faultline.workbench.model.JournalGaps;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.model.Outcome;

@@ -1,9 +1,9 @@
 package io.faultline.bench.cluster;
 
-import java.time.Duration;
-import java.util.List;
 import io.faultline.bench.learners.ReconnectingLearner;
 import io.faultline.bench.learners.TypedCommand;
+import java.time.Duration;
+import java.util.List;
 
 /// What the servers did while commits hung.
 ///

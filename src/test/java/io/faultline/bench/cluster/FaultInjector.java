@@ -1,10 +1,10 @@
 package io.faultline.bench.cluster;
 
-import java.util.ArrayList;
-import io.faultline.testing.PostgresServer;
 import io.faultline.bench.learners.ReconnectingLearner;
+import io.faultline.testing.PostgresServer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.faultline.bench.cluster;
 
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import java.time.Duration;
-import java.io.IOException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import io.faultline.testing.PostgresServer;
+import java.io.IOException;
+import java.time.Duration;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /// A primary PostgreSQL server and, when a fault needs one, a standby. They swap their two ports at each failover.
 final class ReplicatedPostgres implements AutoCloseable {

@@ -1,9 +1,9 @@
 package io.faultline.ui.lab;
 
-import io.faultline.lab.reader.LabLibrary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import io.faultline.ui.verdict.Telling;
 import org.junit.jupiter.api.Test;
@@ -40,11 +40,14 @@ class OpenWorkTest {
         assertThat(BenchHead.told(played.lab(), played.sheet(), Telling.ALL)).isEqualTo("15 of 100 points");
     }
 
-@Test void submitWarnsOfATaskThatNoLongerHolds() {
-    PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.GUIDED).type("Set-ClusterQuorum -CloudWitness -AccountName branch -AccessKey key");
-    assertThat(OpenWork.of(played.lab(), played.sheet()).undone()).isEmpty();
+    @Test
+    void submitWarnsOfATaskThatNoLongerHolds() {
+        PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.GUIDED)
+                .type("Set-ClusterQuorum -CloudWitness -AccountName branch -AccessKey key");
+        assertThat(OpenWork.of(played.lab(), played.sheet()).undone()).isEmpty();
 
-    played.type("Set-ClusterQuorum -NoWitness");
-    assertThat(OpenWork.of(played.lab(), played.sheet()).undone()).containsExactly("Configure a quorum witness for the cluster.");
-}
+        played.type("Set-ClusterQuorum -NoWitness");
+        assertThat(OpenWork.of(played.lab(), played.sheet()).undone())
+                .containsExactly("Configure a quorum witness for the cluster.");
+    }
 }

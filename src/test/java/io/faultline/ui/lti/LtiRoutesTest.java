@@ -1,7 +1,5 @@
 package io.faultline.ui.lti;
 
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
 import static io.faultline.testing.TestLtiPlatform.PLAIN_LAUNCH;
 import static io.faultline.testing.TestLtiPlatform.SELECT_CONTENT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,6 +44,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 import org.springframework.security.core.context.SecurityContextHolder;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The launch over HTTP, with a client that treats cookies as a browser does that blocks third-party ones.
 @SpringBootTest(
@@ -82,11 +82,13 @@ class LtiRoutesTest {
 
     @Test
     void canvasReadsItsConfigurationWithoutSigningIn() throws Exception {
-        JsonNode json = JsonMapper.shared().readTree(get(tool + "/lti/canvas.json").body());
+        JsonNode json =
+                JsonMapper.shared().readTree(get(tool + "/lti/canvas.json").body());
         assertThat(json.path("oidc_initiation_url").asString()).isEqualTo(tool + "/lti/login");
         assertThat(json.path("target_link_uri").asString()).isEqualTo(tool + "/lti/launch");
         assertThat(get(json.path("public_jwk_url").asString()).body()).contains("RS256");
-        assertThat(json.at("/extensions/0/settings/placements/0/target_link_uri").asString())
+        assertThat(json.at("/extensions/0/settings/placements/0/target_link_uri")
+                        .asString())
                 .isEqualTo(tool + "/lti/select");
         assertThat(cookies).isEmpty();
     }

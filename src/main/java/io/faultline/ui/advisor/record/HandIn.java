@@ -1,6 +1,5 @@
 package io.faultline.ui.advisor.record;
 
-import io.faultline.ui.shell.Later;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -11,6 +10,7 @@ import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.shell.Later;
 import io.faultline.workbench.Workbench;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,6 +1,5 @@
 package io.faultline.ui.course.assignments;
 
-import io.faultline.course.assignments.AttemptRule;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H4;
@@ -12,6 +11,7 @@ import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.renderer.ComponentRenderer;
 import io.faultline.course.assignments.AssignmentPlan;
+import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.lab.Lab;

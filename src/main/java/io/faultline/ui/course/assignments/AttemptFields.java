@@ -30,8 +30,6 @@ final class AttemptFields extends Div {
         add(most, worth);
     }
 
-
-
     /// Shows the rule in the fields that the instructor has not edited.
     void set(AttemptRule rule) {
         if (!edited.contains(most)) {

@@ -1,6 +1,5 @@
 package io.faultline.ui.course.assignments;
 
-import io.faultline.ui.course.exam.OutsideAccess;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
@@ -27,6 +26,7 @@ import io.faultline.ui.course.RequiresPermission;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.course.exam.ExamFields;
+import io.faultline.ui.course.exam.OutsideAccess;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.workbench.library.Labs;
 import jakarta.annotation.security.RolesAllowed;
@@ -60,7 +60,13 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
     private final Told told = new Told();
 
     NewAssignmentView(
-            Desk desk, Assignments assignments, Exams exams, OutsideAccess outside, Labs labs, Preview preview, InstantSource clock) {
+            Desk desk,
+            Assignments assignments,
+            Exams exams,
+            OutsideAccess outside,
+            Labs labs,
+            Preview preview,
+            InstantSource clock) {
         this.exams = exams;
         this.outside = outside;
         this.desk = desk;
@@ -104,7 +110,8 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
     }
 
     private AssignmentForm form(CourseClass one, List<Lab> offered) {
-        var restrictions = new ExamFields(assignments.of(one.id()), exams.withholding(one.id()), outside.createPane(one));
+        var restrictions =
+                new ExamFields(assignments.of(one.id()), exams.withholding(one.id()), outside.createPane(one));
         return new AssignmentForm(offered, restrictions, LocalTimes.ofBrowser(), clock.instant());
     }
 

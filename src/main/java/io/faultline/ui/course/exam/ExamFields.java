@@ -43,7 +43,8 @@ public final class ExamFields extends Div {
         this.withholding = withholding;
         addClassName("exam-fields");
         limit.setHelperText("Per attempt, from when the learner starts. Leave blank for no limit.");
-        withhold.setHelperText("Applies to this class and to all guests: at once, or in a copied class when its term starts");
+        withhold.setHelperText(
+                "Applies to this class and to all guests: at once, or in a copied class when its term starts");
         otherAttempts.setHelperText("Those of this lab are always closed");
         withhold.addValueChangeListener(change -> {
             withholdEdited |= change.isFromClient();

@@ -1,7 +1,5 @@
 package io.faultline.ui.course.exam;
 
-import io.faultline.course.classes.CourseClass;
-import io.faultline.course.MakeUpExams;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.DetachEvent;
 import com.vaadin.flow.component.html.Anchor;
@@ -21,8 +19,10 @@ import com.vaadin.flow.shared.Registration;
 import io.faultline.account.Role;
 import io.faultline.course.Assignments;
 import io.faultline.course.Exams;
+import io.faultline.course.MakeUpExams;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.ClassPermission;
+import io.faultline.course.classes.CourseClass;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
@@ -72,7 +72,8 @@ class ExamView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         boolean manages = desk.allows(one, ClassPermission.MANAGE);
         add(head);
         if (given.mode() == Mode.EXAM) {
-            supervision = new SupervisionPane(exams, makeUps, given, desk.allows(one, ClassPermission.SUPERVISE), manages);
+            supervision =
+                    new SupervisionPane(exams, makeUps, given, desk.allows(one, ClassPermission.SUPERVISE), manages);
             add(supervision);
         }
         add(settings(one, given, manages));

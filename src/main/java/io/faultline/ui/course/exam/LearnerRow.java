@@ -1,6 +1,5 @@
 package io.faultline.ui.course.exam;
 
-import io.faultline.ui.shell.LocalTimes;
 import com.vaadin.flow.component.HasText;
 import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.NativeButton;
@@ -10,6 +9,7 @@ import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.course.exams.ExamStatus;
 import io.faultline.ui.course.GivenWords;
+import io.faultline.ui.shell.LocalTimes;
 import java.util.function.Consumer;
 
 /// One learner in the supervision table.
@@ -43,10 +43,10 @@ final class LearnerRow extends NativeTableRow {
             selected.setLabel(who);
         }
         String progress = switch (learner.progress()) {
-                    case NOT_STARTED -> paused ? "Not started, paused" : "Not started";
-                    case IN_PROGRESS -> paused || examPaused ? "Paused" : "In progress";
-                    case TIME_UP -> "Time is up";
-                    case SUBMITTED -> paused ? "Submitted, paused" : "Submitted";
+            case NOT_STARTED -> paused ? "Not started, paused" : "Not started";
+            case IN_PROGRESS -> paused || examPaused ? "Paused" : "In progress";
+            case TIME_UP -> "Time is up";
+            case SUBMITTED -> paused ? "Submitted, paused" : "Submitted";
         };
         String makeUp = learner.makeUpCloses()
                 .map(closes -> ", make-up until " + LocalTimes.ofBrowser().inFull(closes))

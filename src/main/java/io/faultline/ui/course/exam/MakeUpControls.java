@@ -1,19 +1,19 @@
 package io.faultline.ui.course.exam;
 
-import com.vaadin.flow.component.textfield.TextField;
-import io.faultline.course.assignments.Assignment;
-import java.math.BigDecimal;
 import com.vaadin.flow.component.html.Div;
-import io.faultline.ui.field.FigureField;
-import io.faultline.ui.field.FormField;
-import java.util.List;
-import io.faultline.course.MakeUpExams;
 import com.vaadin.flow.component.html.NativeButton;
-import java.util.Optional;
-import io.faultline.account.PersonId;
 import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.account.PersonId;
+import io.faultline.course.MakeUpExams;
+import io.faultline.course.assignments.Assignment;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Said;
+import io.faultline.ui.field.FigureField;
+import io.faultline.ui.field.FormField;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
 
 /// Grants and revokes make-ups for the learners who are selected in the supervision table.
 final class MakeUpControls extends Div {
@@ -43,8 +43,6 @@ final class MakeUpControls extends Div {
         reason.addClassName("reason");
         add(hours, reason, grant, revoke, hint);
     }
-
-
 
     private void grant() {
         List<PersonId> learners = table.selected();

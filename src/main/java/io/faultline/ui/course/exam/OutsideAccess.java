@@ -1,15 +1,15 @@
 package io.faultline.ui.course.exam;
 
 import com.vaadin.flow.component.checkbox.Checkbox;
-import io.faultline.course.classes.ClassPermission;
-import io.faultline.course.classes.CourseClass;
-import io.faultline.account.CurrentPerson;
-import io.faultline.ui.course.Desk;
 import com.vaadin.flow.component.html.Div;
-import io.faultline.course.GuestAccess;
-import io.faultline.course.RosterMembers;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.spring.annotation.SpringComponent;
+import io.faultline.account.CurrentPerson;
+import io.faultline.course.GuestAccess;
+import io.faultline.course.RosterMembers;
+import io.faultline.course.classes.ClassPermission;
+import io.faultline.course.classes.CourseClass;
+import io.faultline.ui.course.Desk;
 
 /// Shows how people outside the roster can reach an exam or other labs, with a switch for each way.
 @SpringComponent
@@ -31,8 +31,9 @@ public final class OutsideAccess {
     public Div createPane(CourseClass courseClass) {
         var heading = new Span("Open to outsiders");
         heading.setId("outside-access-heading");
-        var note = new Span("These two switches take effect at once. The advisor, the glossary and the simulation notes "
-                + "are always open to a signed-out browser, and other classes keep their own join settings.");
+        var note =
+                new Span("These two switches take effect at once. The advisor, the glossary and the simulation notes "
+                        + "are always open to a signed-out browser, and other classes keep their own join settings.");
         note.addClassNames("dim", "s");
         var pane = new Div(heading, joining(courseClass), guestAccess(), note);
         pane.addClassName("outside-access");
@@ -41,7 +42,8 @@ public final class OutsideAccess {
     }
 
     private Checkbox joining(CourseClass courseClass) {
-        var box = new Checkbox("Anyone with the class code can join", courseClass.isOpen() && !courseClass.rosterOnly());
+        var box =
+                new Checkbox("Anyone with the class code can join", courseClass.isOpen() && !courseClass.rosterOnly());
         box.setHelperText("Whoever joins can start this exam, including a learner under a second name.");
         box.setReadOnly(!courseClass.isOpen() || !desk.allows(courseClass, ClassPermission.MANAGE));
         box.addValueChangeListener(change -> members.setRosterOnly(courseClass.id(), !change.getValue()));

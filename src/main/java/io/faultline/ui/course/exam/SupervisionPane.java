@@ -1,6 +1,5 @@
 package io.faultline.ui.course.exam;
 
-import io.faultline.course.MakeUpExams;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H4;
 import com.vaadin.flow.component.html.NativeButton;
@@ -9,6 +8,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.account.PersonId;
 import io.faultline.course.Exams;
+import io.faultline.course.MakeUpExams;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.ExamStatus;

@@ -36,8 +36,8 @@ final class AuditValues {
         }
         if (kind == AuditKind.ASSIGNMENT_CREATED) {
             return stored.replaceFirst(
-                    ": (\\S+) r(\\d+), (\\w+), (opens \\d{4}-[^ ]*(, (due|closes) \\S*)*)$",
-                    " (lab ID $1, revision $2), $3 mode, $4")
+                            ": (\\S+) r(\\d+), (\\w+), (opens \\d{4}-[^ ]*(, (due|closes) \\S*)*)$",
+                            " (lab ID $1, revision $2), $3 mode, $4")
                     .replaceFirst("\\(lab ID (decide|own)-\\p{XDigit}{20,}, ", "(");
         }
         return stored;

@@ -83,7 +83,8 @@ final class GradeMatrixPane extends Div {
                 .toList();
         var chosen = section.getOptionalValue().orElse("");
         var shown = sorted.stream()
-                .filter(row -> chosen.isEmpty() || row.learner().identity().section().equals(chosen))
+                .filter(row ->
+                        chosen.isEmpty() || row.learner().identity().section().equals(chosen))
                 .filter(row -> words.isEmpty() || matches(row, words))
                 .toList();
         grid.setItems(shown);

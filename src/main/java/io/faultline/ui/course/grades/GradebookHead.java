@@ -1,12 +1,12 @@
 package io.faultline.ui.course.grades;
 
-import io.faultline.course.Exams;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.select.Select;
+import io.faultline.course.Exams;
 import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.ClassPermission;

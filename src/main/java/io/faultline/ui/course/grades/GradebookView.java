@@ -1,6 +1,5 @@
 package io.faultline.ui.course.grades;
 
-import io.faultline.course.Exams;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
@@ -13,6 +12,7 @@ import com.vaadin.flow.router.Route;
 import io.faultline.account.PersonId;
 import io.faultline.account.Role;
 import io.faultline.course.Assignments;
+import io.faultline.course.Exams;
 import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;
@@ -55,7 +55,8 @@ class GradebookView extends Div implements BeforeEnterObserver, HasDynamicTitle,
     private @Nullable Assignment given;
     private PassMark pass = PassMark.of(Optional.empty());
 
-    GradebookView(Desk desk, Assignments assignments, Gradebook gradebook, Exams exams, Sheets sheets, AttemptLabs labs) {
+    GradebookView(
+            Desk desk, Assignments assignments, Gradebook gradebook, Exams exams, Sheets sheets, AttemptLabs labs) {
         this.desk = desk;
         this.assignments = assignments;
         this.gradebook = gradebook;

@@ -1,9 +1,9 @@
 package io.faultline.ui.course.grades;
 
-import io.faultline.course.exams.ExamStatus;
 import io.faultline.course.Exams;
 import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.exams.ExamStatus;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.ReleaseResult;
 import io.faultline.lab.Mode;
@@ -66,7 +66,8 @@ final class Releasing {
 
     /// Says whom the release stops, and who can finish.
     private static String examWords(ExamStatus status) {
-        long couldStart = status.learners().stream().filter(ExamStatus.Learner::canStart).count();
+        long couldStart =
+                status.learners().stream().filter(ExamStatus.Learner::canStart).count();
         long sitting = status.learners().stream()
                 .filter(learner -> learner.progress() == ExamStatus.Progress.IN_PROGRESS)
                 .count();

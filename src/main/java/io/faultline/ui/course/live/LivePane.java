@@ -1,7 +1,5 @@
 package io.faultline.ui.course.live;
 
-import io.faultline.course.assignments.AssignmentId;
-import java.util.Set;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -11,6 +9,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.router.Location;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.Desk;
@@ -21,6 +20,7 @@ import io.faultline.ui.course.Segments;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The figures, the choice of what to see, and the wall or the table.

@@ -1,6 +1,5 @@
 package io.faultline.ui.course.live;
 
-import io.faultline.course.MakeUpExams;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.DetachEvent;
 import com.vaadin.flow.component.html.Div;
@@ -14,6 +13,7 @@ import io.faultline.course.Assignments;
 import io.faultline.course.AttemptReports;
 import io.faultline.course.Attendance;
 import io.faultline.course.Courses;
+import io.faultline.course.MakeUpExams;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;

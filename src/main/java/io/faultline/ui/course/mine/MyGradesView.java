@@ -38,10 +38,13 @@ class MyGradesView extends Div implements BeforeEnterObserver {
                 now -> now.equals(shown) ? Optional.empty() : Optional.of("The exam restrictions changed."));
         removeAll();
         add(new H1("My grades"));
-        var cards = services.reportCards().mine().stream().filter(card -> !card.entries().isEmpty()).toList();
+        var cards = services.reportCards().mine().stream()
+                .filter(card -> !card.entries().isEmpty())
+                .toList();
         if (cards.isEmpty()) {
             add(new Nothing("You have no assignments. Practice is not graded."));
         }
-        cards.forEach(card -> add(new ReportCardSection(card, LocalTimes.ofBrowser(), services.clock().instant())));
+        cards.forEach(card -> add(new ReportCardSection(
+                card, LocalTimes.ofBrowser(), services.clock().instant())));
     }
 }

@@ -47,10 +47,12 @@ final class ReportCardSection extends Section {
             figure.addClassName("count");
             line.add(figure);
         });
-        line.add(new Span(card.total().map(ReportCardSection::describe).orElseGet(() -> card.entries().stream()
-                .flatMap(entry -> entry.closedBecause().stream())
-                .distinct()
-                .collect(Collectors.joining(" ", "The total is not available right now. ", "")))));
+        line.add(new Span(card.total()
+                .map(ReportCardSection::describe)
+                .orElseGet(() -> card.entries().stream()
+                        .flatMap(entry -> entry.closedBecause().stream())
+                        .distinct()
+                        .collect(Collectors.joining(" ", "The total is not available right now. ", "")))));
         return line;
     }
 
@@ -96,7 +98,8 @@ final class ReportCardSection extends Section {
                 .map(grade -> switch (grade.status()) {
                     case GRADED -> "";
                     case TO_GRADE -> "Grading pending";
-                    case MISSING, OVERDUE, IN_PROGRESS, NOT_DUE, WITHDRAWN -> grade.status().label();
+                    case MISSING, OVERDUE, IN_PROGRESS, NOT_DUE, WITHDRAWN ->
+                        grade.status().label();
                 })
                 .orElse(entry.closedBecause().isPresent() ? "Closed for now" : "Not released");
         if (!status.isEmpty()) {

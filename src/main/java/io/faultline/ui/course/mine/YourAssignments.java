@@ -23,7 +23,9 @@ final class YourAssignments extends Section {
         var zone = new Span("Times in " + times.zoneWords(now));
         zone.addClassNames("dim", "xs");
         List<ReportCard.Entry> grades = mine.stream().anyMatch(MyAssignment::released)
-                ? services.reportCards().mine().stream().flatMap(card -> card.entries().stream()).toList()
+                ? services.reportCards().mine().stream()
+                        .flatMap(card -> card.entries().stream())
+                        .toList()
                 : List.of();
         var list = new UnorderedList();
         mine.stream()

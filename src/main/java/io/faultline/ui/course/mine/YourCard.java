@@ -44,7 +44,9 @@ final class YourCard extends Article {
 
     YourCard(MyAssignment given, List<ReportCard.Entry> grades, MineServices services, LocalTimes times, Instant now) {
         this.given = given;
-        this.entry = grades.stream().filter(one -> one.column().assignment().id().equals(given.id())).findFirst();
+        this.entry = grades.stream()
+                .filter(one -> one.column().assignment().id().equals(given.id()))
+                .findFirst();
         this.services = services;
         this.times = times;
         this.now = now;
@@ -190,8 +192,6 @@ final class YourCard extends Article {
                         "The lab cannot be opened because of an internal error. This does not affect your grade.", why);
         }
     }
-
-
 
     private Optional<Receipt> receipt(MyAttempt attempt) {
         return services.workbench().mine().stream()

@@ -100,12 +100,15 @@ final class DryRunPane extends Section {
         var pass = PassMark.of(lab);
         lines = regrades.rows(job.id(), policy()).stream()
                 .map(row -> RegradeLine.of(
-                        row, id -> lab.map(of -> CheckNames.of(of, id)).orElse(id), pass, job.lab().possible()))
+                        row,
+                        id -> lab.map(of -> CheckNames.of(of, id)).orElse(id),
+                        pass,
+                        job.lab().possible()))
                 .toList();
         String scale = job.before().possible() == job.lab().possible()
                 ? ""
-                : " The maximum changes from " + job.before().possible() + " to " + job.lab().possible()
-                        + " points, so grades are compared on the new scale.";
+                : " The maximum changes from " + job.before().possible() + " to "
+                        + job.lab().possible() + " points, so grades are compared on the new scale.";
         would.setText("With revision " + job.lab().revision() + ": " + RegradeWords.would(lines) + scale);
         figures.say(RegradeFilter.ALL, lines.size() == 1 ? "attempt" : RegradeFilter.ALL.words());
         show();

@@ -34,7 +34,10 @@ final class RegradeGrid extends Grid<RegradeLine> {
                 .setFrozen(true)
                 .setRowHeader(true);
         figure("Attempt", line -> String.valueOf(line.attempt()), Comparator.comparing(RegradeLine::attempt));
-        figure("Old", line -> score(line.before()), Comparator.comparing(line -> line.before().percent()));
+        figure(
+                "Old",
+                line -> score(line.before()),
+                Comparator.comparing(line -> line.before().percent()));
         figure(
                 "New",
                 line -> line.now().map(RegradeGrid::score).orElse("pending"),

@@ -1,15 +1,14 @@
 package io.faultline.ui.lab.forms;
 
-import io.faultline.precondition.DiskPreconditions;
-import io.faultline.fabric.state.FabricState;
-import io.faultline.console.rows.Kind;
-import io.faultline.fabric.Refusal;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.precondition.DiskPreconditions;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import java.util.List;
@@ -18,13 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Who breaks a tie: nobody, a disk, a share or a blob in the cloud, and where it is.
 public final class WitnessForm extends FormDialog {
-    private final Cluster cluster; private final FabricState state;
+    private final Cluster cluster;
+    private final FabricState state;
     private final TextField name = new TextField();
     private Witness.@Nullable Kind kind;
 
     public WitnessForm(Bench bench, Glance glance, Cluster cluster) {
         super(bench, glance, "Configure Cluster Quorum Settings: " + cluster.id(), "Apply", "Cancel");
-        this.cluster = cluster; this.state = glance.view().state();
+        this.cluster = cluster;
+        this.state = glance.view().state();
         Witness now = cluster.quorum().witness();
         kind = now == null ? null : now.kind();
         Radios radios = new Radios("Witness type");
@@ -112,6 +113,9 @@ public final class WitnessForm extends FormDialog {
                 : now != null && next.kind() == now.kind() && next.name().equals(now.name());
         return same
                 ? Optional.of(
-                        next == null ? "The cluster already has no witness." : "This witness is already configured.") : Optional.ofNullable(next).flatMap(witness -> DiskPreconditions.ofWitness(state, cluster, witness)).map(Refusal::text);
+                        next == null ? "The cluster already has no witness." : "This witness is already configured.")
+                : Optional.ofNullable(next)
+                        .flatMap(witness -> DiskPreconditions.ofWitness(state, cluster, witness))
+                        .map(Refusal::text);
     }
 }

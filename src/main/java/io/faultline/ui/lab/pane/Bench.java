@@ -1,12 +1,12 @@
 package io.faultline.ui.lab.pane;
 
-import java.util.function.Consumer;
 import com.vaadin.flow.component.Component;
 import io.faultline.fabric.VmId;
 import io.faultline.lab.Step;
 import io.faultline.ui.fabric.view.Thing;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// What the parts of the bench may ask of it. Where nothing can be done, what would do something does nothing.
 public interface Bench {

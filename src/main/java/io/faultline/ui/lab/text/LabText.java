@@ -135,9 +135,12 @@ public final class LabText extends Div implements Pane {
         if (now != null) {
             now.show(sheet, typed, telling);
             next.setClassName("primary", now.isDone(sheet) && !sheet.handedIn());
-            end.setText(sheet.verdicts().stream().anyMatch(Verdict::wasUndone) ? "A task no longer holds. Restore it before you submit the lab." : sheet.answers().stream().allMatch(answer -> answer.isGiven() || answer.isLocked())
-                            ? "All steps are complete. You can submit the lab."
-                            : "Some questions are not answered yet. Answer them before you submit the lab.");
+            end.setText(
+                    sheet.verdicts().stream().anyMatch(Verdict::wasUndone)
+                            ? "A task no longer holds. Restore it before you submit the lab."
+                            : sheet.answers().stream().allMatch(answer -> answer.isGiven() || answer.isLocked())
+                                    ? "All steps are complete. You can submit the lab."
+                                    : "Some questions are not answered yet. Answer them before you submit the lab.");
             end.setVisible(!next.isVisible()
                     && !sheet.handedIn()
                     && of.steps().stream().map(Step::id).allMatch(sheet.done()::contains));

@@ -42,7 +42,8 @@ final class StepText extends Div {
     private final HintsRead hints;
     private final TermMarker terms = new TermMarker();
     private final Paragraph waits = new Paragraph();
-    private String waitsFor = ""; private @Nullable Component retryParagraph;
+    private String waitsFor = "";
+    private @Nullable Component retryParagraph;
     /// How many lines were given before the step was open, and read in it all the same: they do not count here.
     private int early;
 
@@ -83,7 +84,9 @@ final class StepText extends Div {
                 add(list);
             }
             Component part = part(block);
-if (block instanceof TextBlock.Html(String html) && html.contains("<strong>Retry this step</strong>")) { retryParagraph = part; }
+            if (block instanceof TextBlock.Html(String html) && html.contains("<strong>Retry this step</strong>")) {
+                retryParagraph = part;
+            }
             if (task && list != null) {
                 list.add(part);
             } else {
@@ -151,29 +154,35 @@ if (block instanceof TextBlock.Html(String html) && html.contains("<strong>Retry
     }
 
     /// Adds the button below the paragraph that names it, or else at the end.
-void placeRetryButton(Component button) {
-  button.removeFromParent();
-  addComponentAtIndex(retryParagraph == null ? getComponentCount() : indexOf(retryParagraph) + 1, button);
-}
+    void placeRetryButton(Component button) {
+        button.removeFromParent();
+        addComponentAtIndex(retryParagraph == null ? getComponentCount() : indexOf(retryParagraph) + 1, button);
+    }
 
-/// Returns the open steps that this one waits for, directly or through others.
-private List<String> blockingSteps(Sheet sheet) {
-  List<String> needed = new ArrayList<>(step.needs());
-  for (int i = 0; i < needed.size(); i++) {
-    lab.step(needed.get(i)).stream().flatMap(other -> other.needs().stream()).filter(id -> !needed.contains(id)).forEach(needed::add);
-  }
-  return needed.stream().filter(sheet.open()::contains).toList();
-}
+    /// Returns the open steps that this one waits for, directly or through others.
+    private List<String> blockingSteps(Sheet sheet) {
+        List<String> needed = new ArrayList<>(step.needs());
+        for (int i = 0; i < needed.size(); i++) {
+            lab.step(needed.get(i)).stream()
+                    .flatMap(other -> other.needs().stream())
+                    .filter(id -> !needed.contains(id))
+                    .forEach(needed::add);
+        }
+        return needed.stream().filter(sheet.open()::contains).toList();
+    }
 
-boolean isDone(Sheet sheet) {
+    boolean isDone(Sheet sheet) {
         return sheet.done().contains(step.id());
     }
 
     /// @param typed all lines that were given so far, here or in the console: they count as run
     void show(Sheet sheet, List<String> typed, Telling telling) {
         tasks.forEach(task -> task.show(sheet, telling));
-        if (mode == Mode.GUIDED && sheet.open().contains(step.id())) { tasks.forEach(TaskLine::diagnose); }
-hints.show(sheet); String needed = blockingSteps(sheet).stream()
+        if (mode == Mode.GUIDED && sheet.open().contains(step.id())) {
+            tasks.forEach(TaskLine::diagnose);
+        }
+        hints.show(sheet);
+        String needed = blockingSteps(sheet).stream()
                 .map(id -> lab.step(id).map(Step::title).orElse(id))
                 .map(title -> "“" + title + "”")
                 .collect(Collectors.joining(" and "));

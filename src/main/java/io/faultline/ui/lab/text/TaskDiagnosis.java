@@ -1,10 +1,10 @@
 package io.faultline.ui.lab.text;
 
+import com.vaadin.flow.component.html.Paragraph;
+import io.faultline.grading.Verdict;
 import java.util.List;
 import java.util.Map;
-import com.vaadin.flow.component.html.Paragraph;
 import java.util.TreeMap;
-import io.faultline.grading.Verdict;
 
 /// Says what the current task of a guided lab still lacks, once an action has changed what its checks observe.
 final class TaskDiagnosis extends Paragraph {
@@ -21,7 +21,8 @@ final class TaskDiagnosis extends Paragraph {
     void observe(List<Verdict> actions) {
         actions.forEach(verdict -> firstObserved.putIfAbsent(verdict.checkId(), verdict.seen()));
         setText(actions.stream()
-                .filter(verdict -> verdict.state() == Verdict.State.OPEN && !verdict.seen().isEmpty())
+                .filter(verdict ->
+                        verdict.state() == Verdict.State.OPEN && !verdict.seen().isEmpty())
                 .filter(verdict -> !verdict.seen().equals(firstObserved.get(verdict.checkId())))
                 .findFirst()
                 .map(verdict -> "Not complete yet. " + verdict.seen())

@@ -39,7 +39,8 @@ final class TaskLine extends ListItem {
     private final Span time = new Span();
     private final Div seen = new Div();
     private final NativeDetails details = new NativeDetails();
-    private final Div passes = new Div(); private final TaskDiagnosis diagnosis = new TaskDiagnosis();
+    private final Div passes = new Div();
+    private final TaskDiagnosis diagnosis = new TaskDiagnosis();
     private final List<QuestionCard> questions = new ArrayList<>();
     private @Nullable Shown shown;
 
@@ -124,11 +125,16 @@ final class TaskLine extends ListItem {
         return lab.check(verdict.checkId()).flatMap(Check::question).isPresent();
     }
 
-    void diagnose() { if (shown != null) { diagnosis.observe(shown.verdicts().stream().filter(this::isDeed).toList()); } }
+    void diagnose() {
+        if (shown != null) {
+            diagnosis.observe(shown.verdicts().stream().filter(this::isDeed).toList());
+        }
+    }
 
-/// It is its turn.
+    /// It is its turn.
     void now(boolean isNow) {
-        InSight.mark(this, isNow); diagnosis.showIf(isNow);
+        InSight.mark(this, isNow);
+        diagnosis.showIf(isNow);
         if (isNow) {
             getElement().setAttribute("aria-current", "step");
         } else {
@@ -191,8 +197,10 @@ final class TaskLine extends ListItem {
         }
         Optional<String> decided =
                 CheckState.decided(verdicts).map(at -> bench.hasClock() ? Moments.timeOfDay(at, startsAt) : "");
-        if (verdicts.stream().anyMatch(Verdict::wasUndone)) { return "no longer holds"; }
-return decided.orElseGet(() -> switch (CheckState.of(verdicts)) {
+        if (verdicts.stream().anyMatch(Verdict::wasUndone)) {
+            return "no longer holds";
+        }
+        return decided.orElseGet(() -> switch (CheckState.of(verdicts)) {
             case NOT_GRADABLE -> "internal error";
             case NOT_MODELLED -> "not simulated";
             case PASSED, PARTLY, OPEN, DONE, FAILED, WAITING -> "";

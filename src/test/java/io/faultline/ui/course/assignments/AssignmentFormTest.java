@@ -1,8 +1,8 @@
 package io.faultline.ui.course.assignments;
 
-import com.vaadin.flow.component.html.Div;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.radiobutton.RadioButtonGroup;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.course.assignments.AttemptRule;
@@ -27,7 +27,10 @@ class AssignmentFormTest {
         Lab second = lab(folder.resolve("b"), "scoring: { exam: [1.0, 0.5, 0.25] }");
         Lab withoutExam = lab(folder.resolve("c"), "modes: [guided]");
         var form = new AssignmentForm(
-                List.of(first), new ExamFields(List.of(), List.of(), new Div()), new LocalTimes(ZoneOffset.UTC), Instant.EPOCH);
+                List.of(first),
+                new ExamFields(List.of(), List.of(), new Div()),
+                new LocalTimes(ZoneOffset.UTC),
+                Instant.EPOCH);
         chooseExam(form);
         assertThat(rule(form)).isEqualTo(new AttemptRule(1, List.of(1.0, 0.8)));
 

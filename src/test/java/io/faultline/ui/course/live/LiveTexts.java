@@ -19,7 +19,8 @@ public final class LiveTexts {
         var presences = room.get(Attendance.class).at(assignment.id());
         var seats = Room.of(room.courses.roster(assignment.classId()), presences, _ -> 0, Room.BY_NAME, now);
         return room.get(SubmittedGrades.class).applyTo(seats, assignment.classId(), now).seats().stream()
-                .map(seat -> Screens.all(new SeatCard(seat), Span.class).getLast().getText())
+                .map(seat ->
+                        Screens.all(new SeatCard(seat), Span.class).getLast().getText())
                 .toList();
     }
 }

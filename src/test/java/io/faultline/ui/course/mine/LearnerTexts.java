@@ -24,12 +24,16 @@ public final class LearnerTexts {
 
     /// Returns the weight and the grade of each row of My grades in turn.
     public static List<String> cells(CourseRoom room) {
-        return Screens.all(myGrades(room), NativeTableCell.class).stream().map(Screens::text).toList();
+        return Screens.all(myGrades(room), NativeTableCell.class).stream()
+                .map(Screens::text)
+                .toList();
     }
 
     /// Returns the text of an assignment's card on the start page.
     public static String card(CourseRoom room, AssignmentId id) {
-        var one = room.assignments.mine().stream().filter(given -> given.id().equals(id)).toList();
+        var one = room.assignments.mine().stream()
+                .filter(given -> given.id().equals(id))
+                .toList();
         var shelf = new YourAssignments(one, room.get(MineServices.class), TIMES, room.accounts.clock.instant());
         return Screens.all(shelf, Div.class).stream()
                 .filter(part -> part.hasClassName("your-standing"))

@@ -67,11 +67,15 @@ class MineStateTest {
 
     @Test
     void theBriefingGivesTheExactLimitAndSaysWhenTheScoreAppears() {
-        var exam = new ExamConditions(Optional.of(Duration.ofSeconds(90)), Optional.empty(), false, false, false, true, false);
+        var exam = new ExamConditions(
+                Optional.of(Duration.ofSeconds(90)), Optional.empty(), false, false, false, true, false);
         var given = given(OPEN, new LateRule.PerDay(10)).with(OPEN, ClassState.OPEN, exam);
 
         assertThat(ExamBriefing.of(given, Optional.empty(), NOW))
-                .contains("You have 1 min 30 s from", "results are closed until you submit", "hidden until your instructor releases the grades");
+                .contains(
+                        "You have 1 min 30 s from",
+                        "results are closed until you submit",
+                        "hidden until your instructor releases the grades");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.faultline.ui.lab.pane;
 
-import java.util.function.Consumer;
 import io.faultline.fabric.VmId;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.time.ExpectedReturns;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Takes what it is asked for, and remembers it.
 public final class QuietBench implements Bench {
@@ -30,8 +30,6 @@ public final class QuietBench implements Bench {
     public void copy(String line) {
         copied.add(line);
     }
-
-
 
     @Override
     public void answer(String check, String value, Consumer<Boolean> stored) {

@@ -1,11 +1,9 @@
 package io.faultline.ui.lab.text;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import com.vaadin.flow.component.html.Paragraph;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.radiobutton.RadioButtonGroup;
 import com.vaadin.flow.component.textfield.TextArea;
 import com.vaadin.flow.component.textfield.TextField;
@@ -25,7 +23,9 @@ import io.faultline.ui.lab.pane.QuietBench;
 import io.faultline.ui.verdict.Telling;
 import java.nio.file.Path;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

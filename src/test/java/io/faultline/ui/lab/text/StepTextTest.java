@@ -1,6 +1,5 @@
 package io.faultline.ui.lab.text;
 
-import io.faultline.lab.reader.LabLibrary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.Component;
@@ -10,6 +9,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.lab.pane.CommandCode;
@@ -335,16 +335,17 @@ class StepTextTest {
         return Screens.all(text, TaskLine.class).get(index);
     }
 
-@Test void onlyAGuidedLabSaysWhatIsMissingAfterAnInsufficientAction() {
-  for (Mode mode : List.of(Mode.GUIDED, Mode.CHALLENGE)) {
-    PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("no-san"), mode);
-    StepText text = text(played, "create", mode);
-    show(text, played, mode);
-    show(text, played.type("Get-VM"), mode);
-    assertThat(Screens.all(text, TaskDiagnosis.class)).noneMatch(TaskDiagnosis::isVisible);
+    @Test
+    void onlyAGuidedLabSaysWhatIsMissingAfterAnInsufficientAction() {
+        for (Mode mode : List.of(Mode.GUIDED, Mode.CHALLENGE)) {
+            PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("no-san"), mode);
+            StepText text = text(played, "create", mode);
+            show(text, played, mode);
+            show(text, played.type("Get-VM"), mode);
+            assertThat(Screens.all(text, TaskDiagnosis.class)).noneMatch(TaskDiagnosis::isVisible);
 
-    show(text, played.type("New-Cluster CLU1 -Node HV01,HV02,HV03 -StaticAddress 10.0.0.50 -NoStorage"), mode);
-    assertThat(Screens.text(text).contains("Not complete yet.")).isEqualTo(mode == Mode.GUIDED);
-  }
-}
+            show(text, played.type("New-Cluster CLU1 -Node HV01,HV02,HV03 -StaticAddress 10.0.0.50 -NoStorage"), mode);
+            assertThat(Screens.text(text).contains("Not complete yet.")).isEqualTo(mode == Mode.GUIDED);
+        }
+    }
 }
