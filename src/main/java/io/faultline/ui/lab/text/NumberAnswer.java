@@ -24,7 +24,12 @@ final class NumberAnswer implements AnswerField {
         field.addClassName("answer-number");
         field.setAriaLabelledBy(label);
         field.need("Enter a number.");
-        Unsent.keep(field, label, draft);
+        // Automatic submission knows neither the learner's locale nor units, so a draft is stored like an answer.
+        Unsent.keep(
+                field,
+                label,
+                typed ->
+                        draft.accept(field.read().map(BigDecimal::toPlainString).orElse(typed)));
         field.addKeyPressListener(Key.ENTER, press -> give.run());
     }
 
@@ -59,7 +64,10 @@ final class NumberAnswer implements AnswerField {
 
     @Override
     public void resume(String draft) {
-        field.setValue(draft);
+        Numbers.read(draft)
+                .filter(_ -> !draft.contains(","))
+                .map(BigDecimal::valueOf)
+                .ifPresentOrElse(field::show, () -> field.setValue(draft));
     }
 
     @Override
