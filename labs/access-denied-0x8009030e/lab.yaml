@@ -149,6 +149,9 @@ checks:
     before:
       - { event: SignedOut }
       - { event: LiveMigrationCompleted, where: "vm == job.web && to == job.to" }
+    lasts:
+      condition: "hosts[job.from].migrationEnabled && hosts[job.to].migrationEnabled"
+      fail: "Live migration is disabled on {{job.from}} or {{job.to}}."
     pass: "{{seen.vm}} moved to {{seen.to}} while you were signed in only to ADMIN01."
     fail: "{{job.web}} is on {{vms[job.web].owner}}. Signed in to {{job.from}}: {{hosts[job.from].signedIn}}. Signed in to {{job.to}}: {{hosts[job.to].signedIn}}."
     why: "With Kerberos constrained delegation, you can start a live migration from a remote computer."

@@ -100,7 +100,7 @@ checks:
     now: "cluster.witness.kind != 'None' && cluster.witness.online"
     lasts:
       condition: "cluster.witness.kind != 'None'"
-      fail: "The witness is now: {{cluster.witness.kind}} {{cluster.witness.name}}"
+      fail: "The witness type is {{cluster.witness.kind}}."
     pass: "{{cluster.witness.name}} is the witness."
     fail: "The witness type is {{cluster.witness.kind}}, and the cluster has {{cluster.votes.total}} votes."
     why: "With a witness, all four nodes keep their votes, and the total is still odd."

@@ -174,7 +174,7 @@ checks:
     now: "cluster.witness.kind != 'None' && cluster.witness.online && cluster.votes.total == 5 && nodes.all(name, nodes[name].state == 'Up')"
     lasts:
       condition: "cluster.witness.kind != 'None'"
-      fail: "The witness is now: {{cluster.witness.kind}} {{cluster.witness.name}}"
+      fail: "The witness type is {{cluster.witness.kind}}."
     pass: "All four nodes and {{cluster.witness.name}} each have a vote."
     fail: "The witness type is {{cluster.witness.kind}}. Total quorum votes: {{cluster.votes.total}}. Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}."
     why: "With an even number of nodes, the witness has a vote, so every node keeps its vote."

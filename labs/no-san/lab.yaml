@@ -50,7 +50,7 @@ checks:
     now: "cluster.witness.kind in ['FileShare', 'Cloud'] && cluster.witness.online"
     lasts:
       condition: "cluster.witness.kind in ['FileShare', 'Cloud']"
-      fail: "The witness is now: {{cluster.witness.kind}} {{cluster.witness.name}}"
+      fail: "The witness type is {{cluster.witness.kind}}."
     pass: "{{cluster.witness.name}} is the witness."
     fail: "The witness type is {{cluster.witness.kind}}."
     why: "With a witness, four nodes keep quorum when two of them fail at once."
@@ -117,7 +117,7 @@ checks:
     points: 6
     now: "vms['APP01'].volume in virtualDisks && virtualDisks[vms['APP01'].volume].resiliency == 'three-way mirror' && virtualDisks[vms['APP01'].volume].size >= gib(1024 * tb)"
     pass: "The virtual hard disk of APP01 is stored on {{vms['APP01'].volume}}."
-    fail: "The virtual hard disk of APP01 is stored on {{vms['APP01'].volume}}, which is not in the storage pool. It must be on the three-way mirror volume of at least {{tb}} TB."
+    fail: "The virtual hard disk of APP01 is stored on {{vms['APP01'].volume}}. It must be on the three-way mirror volume of at least {{tb}} TB."
     why: "Other nodes cannot access a virtual hard disk on the local storage of {{home}}."
     read: https://learn.microsoft.com/powershell/module/hyper-v/move-vmstorage
 

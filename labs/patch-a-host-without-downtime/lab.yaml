@@ -215,8 +215,8 @@ checks:
     points: 4
     happened: { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == plan.patched" }
     lasts:
-      condition: "vms['SQL01'].owner == plan.patched"
-      fail: "SQL01 is on {{vms['SQL01'].owner}}, not on {{plan.patched}}."
+      condition: "vms['SQL01'].owner == plan.patched && vms['SQL01'].running"
+      fail: "SQL01 is {{vms['SQL01'].state}} on {{vms['SQL01'].owner}}. It must be running on {{plan.patched}}."
     pass: "SQL01 is back on {{seen.to}}. The blackout lasted {{seen.blackoutMillis}} ms."
     fail: "SQL01 is on {{vms['SQL01'].owner}}."
     why: "Automatic failback is disabled by default, so a VM stays on the node that it failed over to."

@@ -168,17 +168,21 @@ checks:
     step: haste
     points: 6
     happened: { event: DrivesLost, where: "slow.next in drives" }
+    while: "!(slow.next in pool.retired)"
     pass: "The pool lost communication with {{slow.next}} at {{seen.at}}."
-    fail: "{{slow.next}} is still in its server. Drives in the pool: {{pool.votes.total - 1}}."
+    fail: "{{slow.next}} has not been pulled while it was in use. Retired drives: {{pool.retired}}."
     why: "Until the repair completes, some data has only two copies instead of three."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-states
 
   - id: healed
     step: haste
     points: 8
-    now: "happened('DrivesLost') && pool.jobs == 0 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    now: "happened('DrivesLost') && (slow.next in pool.retired || !(slow.next in pool.drives)) && pool.jobs == 0 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    lasts:
+      condition: "virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+      fail: "These volumes are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
     pass: "All data has three copies again."
-    fail: "Running storage jobs: {{pool.jobs}}. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
+    fail: "Running storage jobs: {{pool.jobs}}. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}. Leave {{slow.next}} out until its data is rebuilt."
     why: "The repair does not need a hot spare. It uses the free space on all other drives."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/plan-volumes
 

@@ -49,7 +49,7 @@ checks:
     now: "cluster.witness.kind != 'None' && cluster.witness.online"
     lasts:
       condition: "cluster.witness.kind in ['FileShare', 'Cloud']"
-      fail: "The witness is now: {{cluster.witness.kind}} {{cluster.witness.name}}"
+      fail: "The witness type is {{cluster.witness.kind}}."
     pass: "The quorum witness is {{cluster.witness.name}} (type: {{cluster.witness.kind}})."
     fail: "The cluster has no online witness. Witness type: {{cluster.witness.kind}}. Total votes: {{cluster.votes.total}}."
     why: "In a two-node cluster without a witness, the failure of one node can cause loss of quorum."
@@ -91,7 +91,7 @@ checks:
     points: 8
     now: "vms['TILL01'].volume in virtualDisks && virtualDisks[vms['TILL01'].volume].resiliency == 'nested two-way mirror' && virtualDisks[vms['TILL01'].volume].size >= gib(fit.gb)"
     pass: "The virtual hard disk of TILL01 is stored on {{vms['TILL01'].volume}}."
-    fail: "The virtual hard disk of TILL01 is stored on {{vms['TILL01'].volume}}, which is not a nested two-way mirror. It must be on the nested volume of at least {{fit.gb}} GB."
+    fail: "The virtual hard disk of TILL01 is stored on {{vms['TILL01'].volume}}. It must be on the nested volume of at least {{fit.gb}} GB."
     why: "FILE01 stays on the two-way mirror because it is backed up and can tolerate downtime."
     read: https://learn.microsoft.com/powershell/module/hyper-v/move-vmstorage
 

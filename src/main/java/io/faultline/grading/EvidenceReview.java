@@ -24,6 +24,12 @@ final class EvidenceReview {
         if (monitor instanceof KeptMonitor) {
             return verdict;
         }
+        if (verdict.state() == Verdict.State.OPEN
+                && check.tense().isDeed()
+                && steps.find(check.step()).filter(StepWatch::hasBegun).isEmpty()) {
+            // Its own message would claim an observation that nobody has made.
+            return new Ruling(Verdict.State.OPEN, "Not checked: an earlier step is not complete.", null, 0).of(check);
+        }
         if (verdict.state() == Verdict.State.NOT_GRADABLE) {
             return new Ruling(
                             Verdict.State.FAILED,

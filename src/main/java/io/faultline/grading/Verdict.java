@@ -20,6 +20,11 @@ public record Verdict(
         return state == State.FAILED && seen.startsWith(UNDONE);
     }
 
+    /// Returns what is observed instead of the lasting state, if [#wasUndone].
+    public String undoneReason() {
+        return wasUndone() ? seen.substring(UNDONE.length()) : "";
+    }
+
     /// How a check stands.
     public enum State {
         /// It holds. Points of a `never` count only once its step is done.

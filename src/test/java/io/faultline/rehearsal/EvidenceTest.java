@@ -88,6 +88,7 @@ class EvidenceTest {
                 "Move-VMStorage APP01 -DestinationStoragePath C:\\ClusterStorage\\Weak");
         assertThat(verdict(run, "moved").state()).isEqualTo(Verdict.State.OPEN);
         assertThat(verdict(run, "moved").seen()).contains("Weak", "three-way");
+        assertThat(verdict(run, "failed-over").seen()).startsWith("Not checked");
     }
 
     @ParameterizedTest
@@ -187,6 +188,15 @@ class EvidenceTest {
     })
     void aMisplacedKeyIsNamed(int rules, String key, String message) {
         assertThatThrownBy(() -> start(draft(rules, key))).hasMessageContainingAll("lab.yaml:", message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "patch-a-host-without-downtime, Stop-VM SQL01 -TurnOff -Force, moved-back",
+        "access-denied-0x8009030e, Disable-VMMigration -ComputerName HV01, from-the-desk"
+    })
+    void breakingTheResultOfAMigrationLosesItsTask(String lab, String command, String check) {
+        assertThat(undone(type(golden(lab, ""), command))).containsExactly(check);
     }
 
     private DraftLab draft(int rules, String key) {

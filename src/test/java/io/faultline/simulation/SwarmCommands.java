@@ -229,7 +229,7 @@ final class SwarmCommands {
                                 roll > 0.91
                                         ? Witness.Kind.DISK
                                         : pick(List.of(Witness.Kind.values()), dice, "kind", act),
-                                "W1",
+                                "Cluster Disk 1",
                                 true)
                         : null,
                 roll > 0.9 && roll < 0.95);

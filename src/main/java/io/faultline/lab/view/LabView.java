@@ -121,6 +121,7 @@ public record LabView(
             List<String> networks,
             List<String> disks,
             ReplicaServerView replicaServer,
+            boolean migrationEnabled,
             String migrationPerformance,
             List<String> scheduledTasks) {}
 

@@ -185,6 +185,7 @@ final class LabViewFactory {
                         .map(disk -> disk.id().name())
                         .toList(),
                 ReplicaServerView.of(state, host.id()),
+                host.software().hyperV().migration().enabled(),
                 host.software().hyperV().migration().performance().toString(),
                 state.maintenance().tasks().all().stream()
                         .map(ScheduledTask::name)

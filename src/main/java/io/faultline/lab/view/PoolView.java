@@ -4,6 +4,7 @@ import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Drive;
+import io.faultline.fabric.storage.DriveUsage;
 import io.faultline.fabric.storage.StorageJob;
 import io.faultline.fabric.storage.StoragePool;
 import io.faultline.fabric.storage.VirtualDisk;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 /// @param maintenance those of them whose drives are in storage maintenance mode
 /// @param jobs        storage jobs that are running
 /// @param drives      its members by name
+/// @param retired     those of them that are retired
 public record PoolView(
         String name,
         boolean online,
@@ -37,9 +39,10 @@ public record PoolView(
         List<String> servers,
         List<String> maintenance,
         long jobs,
-        List<String> drives) {
-    static final PoolView NONE =
-            new PoolView("", false, new LabView.VotesView(0, 0, 0), 0, 0, 0, List.of(), List.of(), 0, List.of());
+        List<String> drives,
+        List<String> retired) {
+    static final PoolView NONE = new PoolView(
+            "", false, new LabView.VotesView(0, 0, 0), 0, 0, 0, List.of(), List.of(), 0, List.of(), List.of());
 
     /// A virtual disk; it has the name of its volume.
     ///
@@ -79,7 +82,11 @@ public record PoolView(
                         .filter(StorageJob::isUnderWay)
                         .filter(job -> state.storage().disk(job.disk()).pool().equals(pool.id()))
                         .count(),
-                drives.stream().map(drive -> drive.id().name()).toList());
+                drives.stream().map(drive -> drive.id().name()).toList(),
+                drives.stream()
+                        .filter(drive -> drive.usage() == DriveUsage.RETIRED)
+                        .map(drive -> drive.id().name())
+                        .toList());
     }
 
     private static List<String> names(List<HostId> hosts) {

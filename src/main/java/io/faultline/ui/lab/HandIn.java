@@ -10,6 +10,7 @@ import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
 import io.faultline.ui.lab.forms.SafeDialog;
 import io.faultline.ui.shell.Later;
+import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,9 @@ final class HandIn extends NativeButton {
         if (sheet != null) {
             new SafeDialog(
                             "Submit this attempt?",
-                            told(OpenWork.of(attempt.lab().orElse(lab), sheet)),
+                            told(
+                                    OpenWork.of(attempt.lab().orElse(lab), sheet),
+                                    OpenWork.undoneTasks(attempt.lab().orElse(lab), sheet, Telling.of(attempt, false))),
                             "Submit lab",
                             "Keep working",
                             this::handIn)
@@ -47,18 +50,18 @@ final class HandIn extends NativeButton {
         }
     }
 
-    private static Div told(OpenWork open) {
+    private static Div told(OpenWork open, List<String> undone) {
         Div told = new Div();
         told.addClassName("hand-in");
-        if (open.isNothing()) {
+        if (open.isNothing() && undone.isEmpty()) {
             told.add(new Paragraph("All steps are complete and all questions are answered."));
         }
         list(
                 told,
-                open.undone().size() == 1
+                undone.size() == 1
                         ? "This task no longer holds and earns no points"
                         : "These tasks no longer hold and earn no points",
-                open.undone());
+                undone);
         list(
                 told,
                 open.steps().size() == 1 ? "This step is not complete" : "These steps are not complete",

@@ -7,14 +7,14 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.verdict.Asking;
 import io.faultline.ui.verdict.TaskWords;
+import io.faultline.ui.verdict.Telling;
 import java.util.List;
 
 /// What is left undone when somebody wants to hand in.
 ///
 /// @param steps     titles of steps that are not done
 /// @param questions that nobody has answered, as they are asked
-/// @param undone    tasks that no longer hold; the sheet of an exam does not show them
-record OpenWork(List<String> steps, List<String> questions, List<String> undone) {
+record OpenWork(List<String> steps, List<String> questions) {
 
     static OpenWork of(Lab lab, Sheet sheet) {
         return new OpenWork(
@@ -29,14 +29,20 @@ record OpenWork(List<String> steps, List<String> questions, List<String> undone)
                                 .isPresent())
                         .flatMap(check -> check.question().stream()
                                 .map(question -> Asking.where(lab, check.id()) + question.ask()))
-                        .toList(),
-                lab.checks().stream()
-                        .filter(check -> sheet.verdict(check.id())
-                                .filter(Verdict::wasUndone)
-                                .isPresent())
-                        .map(check -> TaskWords.plain(TaskWords.html(lab, check)))
-                        .distinct()
                         .toList());
+    }
+
+    /// Returns the tasks that no longer hold. The sheet of an exam shows none.
+    static List<String> undoneTasks(Lab lab, Sheet sheet, Telling telling) {
+        return lab.checks().stream()
+                .flatMap(check -> sheet
+                        .verdict(check.id())
+                        .filter(Verdict::wasUndone)
+                        .map(verdict -> TaskWords.plain(TaskWords.html(lab, check))
+                                + (telling.seen() ? " Now: " + verdict.undoneReason() : ""))
+                        .stream())
+                .distinct()
+                .toList();
     }
 
     private static boolean isOver(Answered answered) {
@@ -44,6 +50,6 @@ record OpenWork(List<String> steps, List<String> questions, List<String> undone)
     }
 
     boolean isNothing() {
-        return steps.isEmpty() && questions.isEmpty() && undone.isEmpty();
+        return steps.isEmpty() && questions.isEmpty();
     }
 }

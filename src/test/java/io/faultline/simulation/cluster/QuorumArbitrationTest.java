@@ -70,7 +70,7 @@ class QuorumArbitrationTest {
             Witness.Kind kind, int nodes, int dynamicQuorum, boolean forms) {
         Story story = Story.of(cluster(nodes));
         ClusterId cluster = story.state().clusters().getFirst().id();
-        story.when(new OperatorCommand.SetQuorum(cluster, new Witness(kind, "W", true)))
+        story.when(new OperatorCommand.SetQuorum(cluster, new Witness(kind, "Cluster Disk 1", true)))
                 .when(new OperatorCommand.SetClusterProperty(cluster, ClusterProperty.DYNAMIC_QUORUM, dynamicQuorum));
         for (int node = 1; node <= nodes; node++) {
             story.failsPower("HV0" + node).settle();

@@ -52,7 +52,7 @@ class QuorumByHandTest {
         Story story = Story.of(Fabrics.cluster(nodes));
         if (witness) {
             story.when(new OperatorCommand.SetQuorum(
-                    story.state().clusters().getFirst().id(), new Witness(Witness.Kind.DISK, "W", true)));
+                    story.state().clusters().getFirst().id(), new Witness(Witness.Kind.DISK, "Cluster Disk 1", true)));
         }
         return new Stand(nodes, witness, story.simulation().snapshot(), List.of(), true);
     }

@@ -83,7 +83,7 @@ class QuorumWithWitnessByHandTest {
     private static Stand begun(int nodes, Way way) {
         Story story = Story.of(Fabrics.cluster(nodes, way.version, Sizes.gib(64)));
         story.when(new OperatorCommand.SetQuorum(
-                id(story), new Witness(Witness.Kind.DISK, "W", true), way == Way.DISK_ONLY));
+                id(story), new Witness(Witness.Kind.DISK, "Cluster Disk 1", true), way == Way.DISK_ONLY));
         if (way == Way.FIXED) {
             story.when(new OperatorCommand.SetClusterProperty(id(story), ClusterProperty.DYNAMIC_QUORUM, 0));
         }

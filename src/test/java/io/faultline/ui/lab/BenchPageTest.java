@@ -20,7 +20,7 @@ class BenchPageTest extends BrowserlessTest {
     void aReportCollapsesAtTheNextCommandAndCausesCanBeHidden() {
         try (Seat seat = Seat.at("patch-a-host-without-downtime")) {
             OpenBench bench = open(seat, "logical");
-            seat.attempt().answer("stand-still", "blink");
+            var _ = seat.attempt().answer("stand-still", "blink");
             bench.type("Move-ClusterVirtualMachineRole SQL01 HV02");
             seat.pass(Duration.ofMinutes(3));
             assertThat(isExpanded(bench, "migration")).isTrue();

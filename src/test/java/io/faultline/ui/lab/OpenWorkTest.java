@@ -44,10 +44,15 @@ class OpenWorkTest {
     void submitWarnsOfATaskThatNoLongerHolds() {
         PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.GUIDED)
                 .type("Set-ClusterQuorum -CloudWitness -AccountName branch -AccessKey key");
-        assertThat(OpenWork.of(played.lab(), played.sheet()).undone()).isEmpty();
+        assertThat(OpenWork.undoneTasks(played.lab(), played.sheet(), Telling.ALL))
+                .isEmpty();
 
         played.type("Set-ClusterQuorum -NoWitness");
-        assertThat(OpenWork.of(played.lab(), played.sheet()).undone())
+        assertThat(OpenWork.undoneTasks(played.lab(), played.sheet(), Telling.ALL))
+                .singleElement()
+                .asString()
+                .contains("Now: The witness type is None.");
+        assertThat(OpenWork.undoneTasks(played.lab(), played.sheet(), Telling.of(Mode.CHALLENGE, false)))
                 .containsExactly("Configure a quorum witness for the cluster.");
     }
 }

@@ -192,8 +192,8 @@ final class StepText extends Div {
             waits.setVisible(!needed.isEmpty());
             waits.setText(
                     creditsEarlyWork
-                            ? "You can work ahead and enter predictions. Your work counts, and this step is complete"
-                                    + " only after you finish " + needed + "."
+                            ? "You can enter predictions and work one step ahead; work further ahead may not count."
+                                    + " This step is complete only after you finish " + needed + "."
                             : "You can read ahead. These tasks are marked complete only after you finish " + needed
                                     + ".");
         }

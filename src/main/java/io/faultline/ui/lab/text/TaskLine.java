@@ -198,7 +198,7 @@ final class TaskLine extends ListItem {
         Optional<String> decided =
                 CheckState.decided(verdicts).map(at -> bench.hasClock() ? Moments.timeOfDay(at, startsAt) : "");
         if (verdicts.stream().anyMatch(Verdict::wasUndone)) {
-            return "no longer holds";
+            return "undone";
         }
         return decided.orElseGet(() -> switch (CheckState.of(verdicts)) {
             case NOT_GRADABLE -> "internal error";
