@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class LabPageAdmission implements VaadinServiceInitListener, VaadinRequestInterceptor {
     private static final long serialVersionUID = 1L;
 
+    /// Marks the lab page. If this listener named its class, Vaadin would load the lab's scripts on every page.
+    interface Limited {}
+
     /// Whether the request of this thread has a permit; no value outside a request.
     private final transient ThreadLocal<@Nullable Boolean> admitted = new ThreadLocal<>();
 
@@ -43,7 +46,7 @@ final class LabPageAdmission implements VaadinServiceInitListener, VaadinRequest
         service.addVaadinRequestInterceptor(this);
         service.getSource()
                 .addUIInitListener(init -> init.getUI().addBeforeEnterListener(navigation -> {
-                    if (navigation.getNavigationTarget() == BenchScreen.class) {
+                    if (Limited.class.isAssignableFrom(navigation.getNavigationTarget())) {
                         var _ = admit();
                     }
                 }));
