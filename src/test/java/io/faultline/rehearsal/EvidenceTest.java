@@ -199,6 +199,25 @@ class EvidenceTest {
         assertThat(undone(type(golden(lab, ""), command))).containsExactly(check);
     }
 
+    @Test
+    void anOlderLabThatDeletesWhatItConfiguredGetsOnlyWarnings() {
+        DraftLab draft = draft(3, "").with("solutions/golden.yaml", "- Suspend", """
+                - (Get-ClusterGroup DC01).Priority = 1000
+                - Move-ClusterVirtualMachineRole DC01 HV03
+                - settle
+                - Stop-VM DC01 -TurnOff
+                - Start-VM DC01
+                - Stop-VM DC01 -TurnOff
+                - Remove-ClusterGroup DC01 -RemoveResources -Force
+                - Remove-VM DC01 -Force
+                - Suspend""");
+        var files = draft.library().folder(DraftLab.ID);
+        var lab = draft.library().lab(DraftLab.ID);
+        Findings findings = new Findings(files);
+        LabLintCareless.check(lab, LabSolution.read(files, "golden.yaml", lab), LabLint.SEEDS, findings);
+        assertThat(findings.all()).extracting(Finding::code).containsOnly("W024");
+    }
+
     private DraftLab draft(int rules, String key) {
         return DraftLab.in(folder)
                 .with("lab.yaml", "equallyValid:", "#")
