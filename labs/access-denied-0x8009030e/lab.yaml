@@ -36,8 +36,8 @@ steps:
   - { id: sign-in, text: text/20-sign-in.md, needs: [refused] }
   - { id: delegate, text: text/30-delegate.md, needs: [sign-in] }
   - { id: back, text: text/40-back.md, needs: [delegate] }
-  - { id: disks, text: text/50-disks.md, needs: [back] }
-  - { id: cluster, text: text/60-cluster.md, needs: [disks] }
+  - { id: disks, text: text/50-disks.md, needs: [back], countsFrom: delegate }
+  - { id: cluster, text: text/60-cluster.md, needs: [disks], countsFrom: refused }
   - { id: help, text: text/70-help.md, needs: [cluster] }
 
 checks:

@@ -41,8 +41,8 @@ steps:
   - { id: look, text: text/10-look.md }
   - { id: first, text: text/20-first.md, needs: [look] }
   - { id: role, text: text/30-role.md, needs: [first] }
-  - { id: broken, text: text/40-broken.md, needs: [role] }
-  - { id: rest, text: text/50-rest.md, needs: [broken] }
+  - { id: broken, text: text/40-broken.md, needs: [role], countsFrom: look }
+  - { id: rest, text: text/50-rest.md, needs: [broken], countsFrom: look }
   - { id: leave, text: text/60-leave.md, needs: [rest] }
   - { id: report, text: text/70-report.md, needs: [leave] }
 

@@ -47,10 +47,10 @@ set:
 steps:
   - { id: copy, text: text/10-copy.md }
   - { id: busy, text: text/20-busy.md, needs: [copy] }
-  - { id: two, text: text/30-two.md, needs: [busy] }
+  - { id: two, text: text/30-two.md, needs: [busy], countsFrom: copy }
   - { id: neighbour, text: text/40-neighbour.md, needs: [two] }
-  - { id: wire, text: text/50-wire.md, needs: [neighbour] }
-  - { id: full, text: text/60-full.md, needs: [wire] }
+  - { id: wire, text: text/50-wire.md, needs: [neighbour], countsFrom: copy }
+  - { id: full, text: text/60-full.md, needs: [wire], countsFrom: copy }
   - { id: space, text: text/70-space.md, needs: [full] }
   - { id: noon, text: text/80-noon.md, needs: [space] }
 

@@ -47,8 +47,8 @@ set:
 steps:
   - { id: newer, text: text/10-newer.md }
   - { id: older, text: text/20-older.md, needs: [newer] }
-  - { id: mode, text: text/30-mode.md, needs: [older] }
-  - { id: version, text: text/40-version.md, needs: [mode] }
+  - { id: mode, text: text/30-mode.md, needs: [older], countsFrom: newer }
+  - { id: version, text: text/40-version.md, needs: [mode], countsFrom: newer }
   - { id: maker, text: text/50-maker.md, needs: [version] }
   - { id: crash, text: text/60-crash.md, needs: [maker] }
   - { id: joins, text: text/70-joins.md, needs: [crash] }

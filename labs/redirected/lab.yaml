@@ -41,7 +41,7 @@ steps:
   - { id: path, text: text/20-path.md, needs: [direct] }
   - { id: slow, text: text/30-slow.md, needs: [path] }
   - { id: coordinator, text: text/40-coordinator.md, needs: [slow] }
-  - { id: lost, text: text/50-lost.md, needs: [coordinator] }
+  - { id: lost, text: text/50-lost.md, needs: [coordinator], countsFrom: direct }
   - { id: too-long, text: text/60-too-long.md, needs: [lost] }
   - { id: without, text: text/70-without.md, needs: [too-long] }
   - { id: race, text: text/80-race.md, needs: [without] }

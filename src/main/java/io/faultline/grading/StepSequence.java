@@ -135,7 +135,7 @@ final class StepSequence {
                 if (allNeeded(
                         step, need -> need.actionsFinished().or(need::done).isPresent())) {
                     step.begin(state, moment.quietIn(state), lastLine, moments);
-                } else if (rules.creditsEarlyWork() && allNeeded(step, this::isReachedOrSkippable)) {
+                } else if (rules.creditsEarlyWork() && acceptsEarlyWork(step)) {
                     step.becomeNext(state, moment.at(), moments);
                 }
             }
@@ -145,6 +145,15 @@ final class StepSequence {
         }
         watched = steps.values().stream().filter(StepWatch::isWatched).toList();
         next = steps.values().stream().filter(StepWatch::isNext).toList();
+    }
+
+    private boolean acceptsEarlyWork(StepWatch step) {
+        return allNeeded(step, this::isReachedOrSkippable)
+                || step.step
+                        .countsFrom()
+                        .flatMap(this::find)
+                        .filter(this::isReachedOrSkippable)
+                        .isPresent();
     }
 
     /// A step of questions only puts no distance between the actions before it and those after it.

@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param scenario which of the drawn situations it is about, from 1; 0 for none
 /// @param view the view of the environment that its text refers to, one of [#VIEWS]
 /// @param hidden whether it is only a placeholder, because an exam does not show the step yet
+/// @param countsFrom an earlier step from which work on this one counts, because the steps between do not affect it
 public record Step(
         String id,
         String title,
@@ -20,7 +21,8 @@ public record Step(
         List<String> needs,
         int scenario,
         Optional<String> view,
-        boolean hidden) {
+        boolean hidden,
+        Optional<String> countsFrom) {
     /// The values of the `::view` directive.
     public static final List<String> VIEWS = List.of("logical", "list", "storage", "replica");
 
@@ -30,19 +32,19 @@ public record Step(
     }
 
     public Step(String id, String title, String file, List<TextBlock> text, List<String> needs, int scenario) {
-        this(id, title, file, text, needs, scenario, Optional.empty(), false);
+        this(id, title, file, text, needs, scenario, Optional.empty(), false, Optional.empty());
     }
 
     /// Returns the step with only the commands that a mode shows, and their lead-in sentences.
     public Step inMode(Mode mode) {
-        return new Step(id, title, file, CommandFilter.apply(text, mode), needs, scenario, view, hidden);
+        return new Step(id, title, file, CommandFilter.apply(text, mode), needs, scenario, view, hidden, countsFrom);
     }
 
     /// Returns a placeholder that has nothing of the step's text.
     ///
     /// @param number the position of the step in its lab, from 1
     public Step placeholder(int number) {
-        return new Step(id, "Step " + number, "", List.of(), needs, 0, Optional.empty(), true);
+        return new Step(id, "Step " + number, "", List.of(), needs, 0, Optional.empty(), true, Optional.empty());
     }
 
     Step filled(Variant variant) {
@@ -54,6 +56,7 @@ public record Step(
                 needs,
                 scenario,
                 view,
-                hidden);
+                hidden,
+                countsFrom);
     }
 }

@@ -60,7 +60,7 @@ final class StepReader {
     }
 
     private Step step(String name, YamlNode node, List<String> checkIds) {
-        node.onlyKeys("id", "text", "needs", "scenario");
+        node.onlyKeys("id", "text", "needs", "scenario", "countsFrom");
         YamlNode file = node.required("text");
         String text = folder.read(file.text()).orElse("");
         if (text.isEmpty() && folder.read(file.text()).isPresent()) {
@@ -105,7 +105,16 @@ final class StepReader {
                 needs,
                 node.optional("scenario").map(this::scenario).orElse(0),
                 content.view(),
-                false);
+                false,
+                node.optional("countsFrom").map(from -> earlierStep(from, name)));
+    }
+
+    private String earlierStep(YamlNode from, String own) {
+        List<String> earlier = ids().subList(0, ids().indexOf(own));
+        if (!earlier.contains(from.text())) {
+            from.reportUnknown("The earlier step", earlier);
+        }
+        return from.text();
     }
 
     private void nothingRuns(String file, String text, TextBlock block) {

@@ -13,6 +13,7 @@ import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Purpose;
 import java.util.Optional;
 
@@ -27,6 +28,7 @@ final class BenchHead extends Div implements Pane {
     private final Anchor result;
     private String shownSaved = "";
     private boolean replaced;
+    private boolean commandsQueued;
 
     BenchHead(Attempt attempt) {
         this.attempt = attempt;
@@ -77,6 +79,7 @@ final class BenchHead extends Div implements Pane {
         boolean handedIn = sheet.filter(Sheet::handedIn).isPresent();
         boolean late = glance.view().isSavingDelayed();
         replaced = glance.view().isReplaced();
+        commandsQueued = glance.view().notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.QUEUED);
         save(late ? "not saved yet" : handedIn ? "submitted" : "saved");
         lab.ifPresent(of -> sheet.ifPresent(now -> show(of, now)));
     }
@@ -93,7 +96,7 @@ final class BenchHead extends Div implements Pane {
         result.setVisible(sheet.handedIn());
         handIn.ifPresent(button -> {
             button.setVisible(!sheet.handedIn() && !replaced);
-            button.show(sheet);
+            button.show(sheet, commandsQueued);
         });
     }
 

@@ -22,6 +22,7 @@ final class HandIn extends NativeButton {
     private final Attempt attempt;
     private final Lab lab;
     private @Nullable Sheet last;
+    private boolean commandsQueued;
 
     HandIn(Attempt attempt, Lab lab) {
         this.attempt = attempt;
@@ -31,8 +32,9 @@ final class HandIn extends NativeButton {
         addClickListener(click -> ask());
     }
 
-    void show(Sheet sheet) {
+    void show(Sheet sheet, boolean commandsQueued) {
         last = sheet;
+        this.commandsQueued = commandsQueued;
     }
 
     private void ask() {
@@ -50,7 +52,7 @@ final class HandIn extends NativeButton {
         }
     }
 
-    private static Div told(OpenWork open, List<String> undone) {
+    private Div told(OpenWork open, List<String> undone) {
         Div told = new Div();
         told.addClassName("hand-in");
         if (open.isNothing() && undone.isEmpty()) {
@@ -70,6 +72,9 @@ final class HandIn extends NativeButton {
                 told,
                 open.questions().size() == 1 ? "This question is not answered" : "These questions are not answered",
                 open.questions());
+        if (commandsQueued) {
+            told.add(new Paragraph("Commands are still queued in the console. If you submit now, they will not run."));
+        }
         told.add(new Paragraph(
                 "You cannot change the attempt after you submit it. You will get a receipt and can view your result."));
         return told;

@@ -37,6 +37,10 @@ record HintOffer(Optional<Hint> ready, int cost, String note, Duration again) {
         if (ready.isPresent()) {
             return new HintOffer(ready, mode.costOf(ready.get().cost()), "", Duration.ZERO);
         }
+        if (!isOpen && !sheet.done().contains(step.id())) {
+            return new HintOffer(
+                    Optional.empty(), 0, "Hints follow when the earlier steps are complete.", Duration.ZERO);
+        }
         return isOpen ? later(unread.getFirst(), mode, spent) : NONE;
     }
 

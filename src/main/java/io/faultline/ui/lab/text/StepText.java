@@ -171,6 +171,13 @@ final class StepText extends Div {
         return needed.stream().filter(sheet.open()::contains).toList();
     }
 
+    private String earlyWorkNote() {
+        return step.countsFrom()
+                .flatMap(lab::step)
+                .map(from -> "You can do these tasks at any time after you reach “" + from.title() + "”.")
+                .orElse("You can enter predictions and work one step ahead; work further ahead may not count.");
+    }
+
     boolean isDone(Sheet sheet) {
         return sheet.done().contains(step.id());
     }
@@ -192,8 +199,7 @@ final class StepText extends Div {
             waits.setVisible(!needed.isEmpty());
             waits.setText(
                     creditsEarlyWork
-                            ? "You can enter predictions and work one step ahead; work further ahead may not count."
-                                    + " This step is complete only after you finish " + needed + "."
+                            ? earlyWorkNote() + " This step is complete only after you finish " + needed + "."
                             : "You can read ahead. These tasks are marked complete only after you finish " + needed
                                     + ".");
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.lab.Hint;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,16 @@ class HintOfferTest {
         assertThat(HintOffer.of(played.lab(), played.step("back"), Mode.ASSISTED, played.sheet(), Duration.ZERO)
                         .isThere())
                 .isFalse();
+    }
+
+    @Test
+    void aLaterStepSaysWhyItOffersNoHintYet() {
+        PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("access-denied-0x8009030e"), Mode.GUIDED);
+
+        HintOffer offer = HintOffer.of(played.lab(), played.step("back"), Mode.GUIDED, played.sheet(), Duration.ZERO);
+
+        assertThat(offer.ready()).isEmpty();
+        assertThat(offer.note()).contains("earlier steps");
     }
 
     private static HintOffer offer(PlayedLab played, Mode mode) {
