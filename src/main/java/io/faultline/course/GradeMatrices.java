@@ -96,7 +96,10 @@ final class GradeMatrices {
         var dates = own.isEmpty()
                 ? schedule.beforeStart(row.learner().person().id(), allowance).dates()
                 : schedule.of(own.getLast().attempt(), allowance).dates();
-        return GradeCell.of(withoutGrade(row.learner(), !own.isEmpty(), isPastDeadline(courseClass, dates, now)));
+        boolean missedExam = own.isEmpty()
+                && schedule.isEndedByRelease(row.learner().person().id());
+        return GradeCell.of(
+                withoutGrade(row.learner(), !own.isEmpty(), missedExam || isPastDeadline(courseClass, dates, now)));
     }
 
     /// An ungraded answer also matters in an attempt that does not count yet, if it can make that attempt the best.

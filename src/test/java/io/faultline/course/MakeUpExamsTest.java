@@ -11,11 +11,14 @@ import io.faultline.course.assignments.ExamConditions;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
+import io.faultline.course.exams.ExamPolicy;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.ExamStatus;
+import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.MyGrade;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.RestrictedException;
+import io.faultline.workbench.model.Restrictions;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -113,6 +116,41 @@ class MakeUpExamsTest {
         makeUps.grant(exam.id(), zoe, 1, "Ill");
         school.pass(60);
         assertThat(start()).isEqualTo(new StartResult.Closed(school.at(60)));
+    }
+
+    @Test
+    void aReleasedExamIsMissingForAnAbsentLearnerUntilAMakeUpIsGranted() {
+        assertThat(cell()).isEqualTo(GradeCell.Status.NOT_DUE);
+        room.gradebook.release(exam.id());
+        assertThat(cell()).isEqualTo(GradeCell.Status.MISSING);
+        makeUps.grant(exam.id(), zoe, 1, "Ill");
+        assertThat(cell()).isEqualTo(GradeCell.Status.NOT_DUE);
+    }
+
+    @Test
+    void aWithheldLabIsClosedToGuestsOnlyWhileAMakeUpIsInProgress() {
+        Assignment withheld = school.exam(new ExamSettings(Optional.empty(), true, true, true, true));
+        ExamPolicy policy = room.get(ExamPolicy.class);
+        room.gradebook.release(withheld.id());
+        makeUps.grant(withheld.id(), zoe, 1, "Ill");
+        assertThat(policy.restrictionsOfGuests()).isEqualTo(Restrictions.NONE);
+
+        AttemptId attempt = school.start(withheld, school.zoe).id();
+        assertThat(policy.restrictionsOfGuests().toString())
+                .contains(withheld.lab().id(), "closed to guests");
+
+        room.bench.handIn(attempt);
+        assertThat(policy.restrictionsOfGuests()).isEqualTo(Restrictions.NONE);
+    }
+
+    private GradeCell.Status cell() {
+        return room.gradebook
+                .matrix(exam.classId())
+                .rows()
+                .getFirst()
+                .cells()
+                .getFirst()
+                .status();
     }
 
     private StartResult start() {

@@ -202,7 +202,8 @@ class OneGradeTest {
     }
 
     private static boolean isDue(DrawnTerm term, Assignment assignment) {
-        return term.now().isAfter(assignment.dates().dueAt().orElseThrow());
+        return term.now().isAfter(assignment.dates().dueAt().orElseThrow())
+                || (assignment.mode() == Mode.EXAM && term.assignments.get(assignment).released);
     }
 
     private static String text(BigDecimal points, ExpectedGrades expected) {

@@ -28,7 +28,11 @@ final class RestrictionQuery {
                 (a.removed_at is null and coalesce(s.close_other_attempts, true)) as close_others,
                 (a.released_at is null and coalesce(s.withhold_lab, true)
                     and (not c.copied or exists (select 1 from assignment b
-                        where b.class_id = c.id and b.taken_back_at is null and b.opens_at <= :now))) as withholds
+                        where b.class_id = c.id and b.taken_back_at is null and b.opens_at <= :now))) as withholds,
+                (coalesce(s.withhold_lab, true) and exists (
+                    select 1 from assigned_attempt t where t.assignment_id = a.id and t.make_up_closes_at > :now
+                        and (select p.handed_in_at from attempt p where p.id = t.attempt_id) is null
+                )) as make_up_running
             from assignment a join course_class c on c.id = a.class_id
                 left join exam_settings s on s.assignment_id = a.id
             where a.taken_back_at is null and c.archived_at is null and c.deleted_at is null
@@ -42,6 +46,7 @@ final class RestrictionQuery {
             String lab,
             String title,
             boolean withholds,
+            boolean makeUpRunning,
             boolean others,
             boolean advisor,
             boolean sandbox) {}
@@ -114,6 +119,9 @@ final class RestrictionQuery {
                     notSubmitted.add(source.lab());
                 }
             }
+            if (guest && source.makeUpRunning()) {
+                withheld.putIfAbsent(source.lab(), "This lab is closed to guests while an exam is in progress.");
+            }
             for (OwnedAttempt attempt : open) {
                 if (attempt.assignment() == source.id()) {
                     exams.add(new OpenExam(attempt.id(), source.lab(), source.title(), source.others()));
@@ -139,6 +147,7 @@ final class RestrictionQuery {
                         row.getString("lab_id"),
                         row.getString("title"),
                         row.getBoolean("withholds"),
+                        row.getBoolean("make_up_running"),
                         row.getBoolean("close_others"),
                         row.getBoolean("close_advisor"),
                         row.getBoolean("close_sandbox")))

@@ -1,5 +1,6 @@
 package io.faultline.ui.shell;
 
+import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -32,7 +33,9 @@ class RestrictedView extends Div implements HasErrorParameter<RestrictedExceptio
         removeAll();
         var back = new Anchor("/", "Go to labs and assignments");
         back.addClassNames("btn", "primary", "big");
-        var actions = new Div(back);
+        var reload = new NativeButton("Check again", _ -> event.getUI().getPage().reload());
+        reload.addClassNames("btn", "big");
+        var actions = new Div(back, reload);
         actions.addClassName("act");
         for (OpenExam exam : workbench.restrictions().openExams()) {
             var resume = new Anchor("/bench/" + exam.attempt(), "Continue “" + exam.title() + "”");

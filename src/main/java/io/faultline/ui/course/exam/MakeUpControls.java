@@ -37,11 +37,17 @@ final class MakeUpControls extends Div {
         grant.addClassName("btn");
         var revoke = new NativeButton("Revoke make-up", _ -> revoke());
         revoke.addClassName("btn");
-        var hint = new Span("The grades are released, so a new attempt needs a make-up: one attempt with the time "
-                + "limit and the credit per attempt of this exam. Learners may already have seen the correct answers.");
+        var hint = new Span(
+                "The grades are released, so a new attempt needs a make-up: one attempt with the time "
+                        + "limit of this exam. It earns " + credit(1) + " as a first attempt and " + credit(2)
+                        + " as a second; edit the assignment to change that. Learners may already have seen the correct answers.");
         hint.addClassNames("dim", "s");
         reason.addClassName("reason");
         add(hours, reason, grant, revoke, hint);
+    }
+
+    private String credit(int attempt) {
+        return Count.points(exam.attempts().factor(attempt).movePointRight(2)) + "%";
     }
 
     private void grant() {

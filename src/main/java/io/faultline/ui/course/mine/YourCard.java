@@ -91,7 +91,8 @@ final class YourCard extends Article {
             standing.add(state());
         }
         MineState.lastHandedIn(given).flatMap(this::receipt).ifPresent(receipt -> {
-            var words = new Span("submitted " + times.words(receipt.at(), now) + ", receipt ");
+            String prefix = grade.isEmpty() && given.open().isEmpty() ? "" : "submitted ";
+            var words = new Span(prefix + times.words(receipt.at(), now) + ", receipt ");
             var code = new Span(receipt.code());
             code.addClassNames("num", "code");
             var both = new Span(words, code);
