@@ -13,6 +13,7 @@ import io.faultline.fabric.Refusal;
 import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A running line or script. It runs until a cmdlet acts or asks a question, and continues with the state that the
@@ -30,6 +31,7 @@ public final class ScriptRun {
     private final Variables variables;
     private final Budget budget;
     private final String text;
+    private final Optional<Block> parsed;
     private @Nullable Evaluator evaluator;
     private @Nullable Coroutine coroutine;
     private SimTime begun = SimTime.ZERO;
@@ -40,6 +42,11 @@ public final class ScriptRun {
 
     /// @param variables remember what it assigns; the next script of the same console has them, too
     public ScriptRun(Variables variables, String text) {
+        this(variables, text, Optional.empty());
+    }
+
+    ScriptRun(Variables variables, String text, Optional<Block> parsed) {
+        this.parsed = parsed;
         this.variables = variables;
         this.text = text;
         this.budget = variables.newBudget();
@@ -132,7 +139,7 @@ public final class ScriptRun {
         variables.scriptStarted(running);
         metered(running, () -> {
             Budget.work((long) PARSE * text.length());
-            Block script = Syntax.read(text);
+            Block script = parsed.orElseGet(() -> Syntax.read(text));
             Budget.allocate((long) SizeEstimator.SYNTAX_BYTES * text.length());
             ScriptPlan plan = new Checker(variables).plan(script);
             catchUp(moment);

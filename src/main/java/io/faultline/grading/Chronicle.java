@@ -1,5 +1,6 @@
 package io.faultline.grading;
 
+import io.faultline.fabric.VmId;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.MigrationEvent;
 import io.faultline.fabric.migration.Migration;
@@ -9,9 +10,10 @@ import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Past;
-import io.faultline.lab.view.EventFields;
-import io.faultline.lab.view.GuestInterrupted;
 import io.faultline.lab.view.LabView;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,8 +21,10 @@ import java.util.TreeMap;
 /// What has come to pass since a step opened, kept entry by entry. A guest answers while its VM runs, has
 /// booted, has a host, and does not stand still in the blackout of a migration.
 final class Chronicle implements Past {
-    private final Map<String, SimTime> last = new TreeMap<>();
-    private final Map<String, Away> away = new TreeMap<>();
+    /// By event and subject; the empty subject stands for any.
+    private final Map<String, Map<String, SimTime>> last = new LinkedHashMap<>();
+
+    private final Map<String, Away> away = new LinkedHashMap<>();
     private final Map<String, Double> blackouts = new TreeMap<>();
     private final Map<String, LabView> moments;
     private SimTime now;
@@ -42,12 +46,10 @@ final class Chronicle implements Past {
         private long lastLength;
     }
 
-    /// @param after       the state when the instant of this entry is over
-    /// @param interrupted guests that do not answer any more
-    void see(Recorded<Event> entry, FabricState after, List<GuestInterrupted> interrupted) {
+    /// @param after the state when the instant of this entry is over
+    void see(Recorded<Event> entry, FabricState after, Moment moment) {
         now = entry.at();
-        remember(entry.event().name(), entry.event());
-        interrupted.forEach(guest -> remember(GuestInterrupted.NAME, guest));
+        moment.forEachEvent(this::remember);
         if (entry.event() instanceof MigrationEvent.LiveMigrationCompleted done) {
             blackouts.put(done.vm().name(), done.blackoutMillis() / 1_000.0);
         }
@@ -59,9 +61,12 @@ final class Chronicle implements Past {
         lastSeen = after;
     }
 
-    private void remember(String name, Object event) {
-        last.put(name, now);
-        EventFields.subjects(event).forEach(subject -> last.put(name + " " + subject, now));
+    private void remember(String name, List<String> subjects) {
+        Map<String, SimTime> bySubject = last.computeIfAbsent(name, _ -> new LinkedHashMap<>());
+        bySubject.put("", now);
+        for (String subject : subjects) {
+            bySubject.put(subject, now);
+        }
     }
 
     /// Time has passed, and nothing happened.
@@ -70,9 +75,10 @@ final class Chronicle implements Past {
     }
 
     private void look(FabricState state) {
+        List<VmId> inBlackout = inBlackout(state);
         for (Vm vm : state.vms()) {
             Away one = away.computeIfAbsent(vm.id().name(), _ -> new Away());
-            boolean blackout = isInBlackout(state, vm);
+            boolean blackout = inBlackout.contains(vm.id());
             boolean answers = !blackout && Guests.answers(state, vm);
             if (answers && one.since >= 0) {
                 long length = now.micros() - one.since;
@@ -90,28 +96,25 @@ final class Chronicle implements Past {
         }
     }
 
-    private static boolean isInBlackout(FabricState state, Vm vm) {
+    private static List<VmId> inBlackout(FabricState state) {
+        List<VmId> vms = new ArrayList<>();
         for (Migration migration : state.migrations()) {
-            if (migration.vm().equals(vm.id()) && migration.phase() == MigrationPhase.BLACKOUT) {
-                return true;
+            if (migration.phase() == MigrationPhase.BLACKOUT) {
+                vms.add(migration.vm());
             }
         }
-        return false;
+        return vms;
     }
 
     @Override
     public boolean happened(String event, String subject) {
-        return last.containsKey(key(event, subject));
+        return last.getOrDefault(event, Collections.emptyMap()).containsKey(subject);
     }
 
     @Override
     public double since(String event, String subject) {
-        SimTime seen = last.get(key(event, subject));
+        SimTime seen = last.getOrDefault(event, Collections.emptyMap()).get(subject);
         return seen == null ? Double.POSITIVE_INFINITY : now.microsSince(seen) / 1e6;
-    }
-
-    private static String key(String event, String subject) {
-        return subject.isEmpty() ? event : event + " " + subject;
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 final class DeedMonitor implements Monitor {
     private final Check check;
+    private final List<EventPattern> patterns;
     private final MarkingRules rules;
     private final CachedEvaluation<String> failMessage;
     private @Nullable CachedEvaluation<Boolean> condition;
@@ -33,6 +34,7 @@ final class DeedMonitor implements Monitor {
     DeedMonitor(Check check, MarkingRules rules) {
         this.rules = rules;
         this.check = check;
+        this.patterns = check.tense().patterns();
         this.failMessage = new CachedEvaluation<>(check.fail()::about);
     }
 
@@ -74,7 +76,7 @@ final class DeedMonitor implements Monitor {
         return ruling.isOpen()
                 && (check.tense() instanceof Tense.Now now
                         ? moment.isNamedIn(now.condition())
-                        : moment.matches(check.tense().patterns()));
+                        : moment.matches(patterns));
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// An instant with the state that it led to, and mostly one entry of the history. The lab view is made once,
@@ -29,7 +30,7 @@ final class Moment {
     private final LocalTime startsAt;
     private final @Nullable Recorded<Event> entry;
     private final boolean byLearner;
-    private final List<GuestInterrupted> interrupted;
+
     private final List<Fact> facts = new ArrayList<>();
     private boolean repeats;
 
@@ -46,7 +47,7 @@ final class Moment {
         this.views = views;
         this.startsAt = startsAt;
         this.entry = entry;
-        this.interrupted = interrupted;
+
         this.byLearner = byLearner;
         if (entry != null) {
             facts.add(new Fact(entry.event().name(), entry.event()));
@@ -111,9 +112,12 @@ final class Moment {
 
     /// Returns whether an expression names the entry's event, as in `happened('NodeDown')`.
     boolean isNamedIn(Expression expression) {
-        String text = expression.toString();
-        return facts.stream()
-                .anyMatch(fact -> text.contains("'" + fact.name + "'") || text.contains('"' + fact.name + '"'));
+        for (Fact fact : facts) {
+            if (expression.quotes(fact.name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Returns the same instant with another state and without the entry.
@@ -121,8 +125,14 @@ final class Moment {
         return quiet(at, other, views);
     }
 
-    List<GuestInterrupted> interrupted() {
-        return interrupted;
+    /// Passes on the name of each event of this moment, with the VMs and hosts that it is about.
+    void forEachEvent(BiConsumer<String, List<String>> action) {
+        for (Fact fact : facts) {
+            if (fact.subjects == null) {
+                fact.subjects = EventFields.subjects(fact.event);
+            }
+            action.accept(fact.name, fact.subjects);
+        }
     }
 
     /// Whether any pattern matches the entry, or what it did to a guest.
@@ -146,6 +156,7 @@ final class Moment {
         private final String name;
         private final Object event;
         private @Nullable Scene told;
+        private @Nullable List<String> subjects;
 
         Fact(String name, Object event) {
             this.name = name;

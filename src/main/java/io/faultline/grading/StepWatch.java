@@ -177,13 +177,18 @@ final class StepWatch {
 
     /// Returns whether its unfinished actions account for an event.
     boolean claims(Moment moment) {
-        return actionsFinished == null && monitors.stream().anyMatch(monitor -> monitor.awaits(moment));
+        for (Monitor monitor : monitors) {
+            if (actionsFinished == null && monitor.awaits(moment)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Sees an event while it is next.
     void seeEarly(Recorded<Event> entry, FabricState after, Moment moment) {
         if (chronicle != null) {
-            chronicle.see(entry, after, moment.interrupted());
+            chronicle.see(entry, after, moment);
         }
         for (Monitor monitor : monitors) {
             workedAhead |= monitor.seeEarly(moment, past());
@@ -201,7 +206,7 @@ final class StepWatch {
             outcome = moment.quietIn(before); // a step of questions only is about the state before the next command
         }
         if (chronicle != null && !isFrozen()) {
-            chronicle.see(entry, after, moment.interrupted());
+            chronicle.see(entry, after, moment);
         }
         for (Monitor monitor : monitors) {
             if (!isFrozen() || monitor instanceof AnswerMonitor) {

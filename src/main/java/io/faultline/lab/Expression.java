@@ -3,6 +3,7 @@ package io.faultline.lab;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelVariableResolver;
 import dev.cel.runtime.Program;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -12,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 /// labs that come with the program, when that was built; what can still go wrong is a name that the fabric does not
 /// have, and that is the lab's fault, never the learner's.
 public final class Expression {
+    private static final Pattern QUOTED_WORD = Pattern.compile("(['\"])(\\w+)\\1");
     private static final Pattern NOW = Pattern.compile("\\bnow\\b");
 
     private final String text;
+    private final List<String> quotedWords;
     private final Supplier<Program> compiler;
     private volatile @Nullable Program compiled;
     private final boolean asksThePast;
@@ -24,6 +27,8 @@ public final class Expression {
     Expression(String text, Supplier<Program> compiler) {
         this.text = text;
         this.compiler = compiler;
+        this.quotedWords =
+                QUOTED_WORD.matcher(text).results().map(word -> word.group(2)).toList();
         this.asksThePast = Functions.NAMES.stream().anyMatch(name -> text.contains(name + "("));
         this.asksForAdvice = Advising.NAMES.stream().anyMatch(name -> text.contains(name + "("));
     }
@@ -86,6 +91,11 @@ public final class Expression {
     /// Whether its value can change while the fabric does not: it asks what has come to pass.
     public boolean asksThePast() {
         return asksThePast;
+    }
+
+    /// Returns whether a word occurs in it as a string literal.
+    public boolean quotes(String word) {
+        return quotedWords.contains(word);
     }
 
     /// Whether its value can change by time alone.

@@ -1,21 +1,46 @@
 package io.faultline.bench;
 
 import io.faultline.course.DeskLoad;
+import io.faultline.course.RegradeWorkload;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /// What the instructor of a large class waits for.
 final class DeskBench {
+    private static final String HOW_TO_GET_A_BASELINE = """
+            To compare with a release:
+              git worktree add ../baseline d2f01924
+              (cd ../baseline && ./faultline simulate --help && ./mvnw test-compile)
+              ./faultline bench desk --baseline ../baseline""";
+
     private DeskBench() {}
 
     static void run(Options options) throws IOException, InterruptedException {
         int times = options.number("--times", FreshJvm.TIMES);
         int attempts = options.number("--attempts", 1_000);
-        double[] regrade = FreshJvm.medians(times, DeskLoad.class, "regrade", attempts);
+        Optional<String> baseline = options.value("--baseline").map(Path::of).map(DeskBench::classPathOf);
+        List<double[]> previous = new ArrayList<>();
+        List<double[]> current = new ArrayList<>();
+        for (int turn = 0; turn < times; turn++) {
+            if (baseline.isPresent()) {
+                previous.add(FreshJvm.numbers(baseline.get(), RegradeWorkload.class, attempts));
+            }
+            current.add(FreshJvm.numbers(System.getProperty("java.class.path"), RegradeWorkload.class, attempts));
+        }
+        double[] regrade = FreshJvm.medians(current);
         double[] grid = FreshJvm.medians(times, DeskLoad.class, "grid");
         double[] csv = FreshJvm.medians(times, DeskLoad.class, "csv");
         double[] matrix = FreshJvm.medians(times, DeskLoad.class, "matrix");
         Table table = new Table("the desk, s", "first", "again");
         table.row("regrade of " + attempts + " attempts of 30 minutes", regrade[0], 0);
+        if (baseline.isPresent()) {
+            table.row("the same in the baseline", FreshJvm.medians(previous)[0], 0);
+        }
         table.row("what publishing it would do", regrade[1], regrade[2]);
         table.row("publishing it", regrade[3], 0);
         table.row("gradebook of 2,000 attempts", grid[0], grid[1]);
@@ -25,9 +50,22 @@ final class DeskBench {
         table.row("gradebook of 100 learners x 30 assignments", matrix[0], matrix[1]);
         table.row("gradebook of 1,000 learners x 30 assignments", matrix[2], matrix[3]);
         table.print();
-        Goal.atMost("regrade of " + attempts + " attempts, s", regrade[0], 10);
+        if (baseline.isPresent()) {
+            Goal.atMost("regrade time, to the baseline", regrade[0] / FreshJvm.medians(previous)[0], 0.5);
+        } else {
+            System.out.println("The regrade goal was not checked. " + HOW_TO_GET_A_BASELINE);
+        }
         Goal.atMost("gradebook of 2,000 attempts, sorted and filtered, s", grid[0] + grid[2], 1);
         Goal.atMost("CSV of 2,000 x 20, s", csv[0], 3);
         Goal.atMost("gradebook of 1,000 learners / gradebook of 100", matrix[3] / matrix[1], 12);
+    }
+
+    /// The baseline's own test classes wire its services.
+    private static String classPathOf(Path checkout) {
+        Path fixtures = checkout.resolve("target/test-classes");
+        if (!Files.isDirectory(fixtures)) {
+            throw new IllegalArgumentException(fixtures + " does not exist. " + HOW_TO_GET_A_BASELINE);
+        }
+        return fixtures + File.pathSeparator + FabricBench.classPathOf(checkout, HOW_TO_GET_A_BASELINE);
     }
 }

@@ -23,8 +23,12 @@ final class FreshJvm {
     static double[] medians(int times, Class<?> main, Object... args) throws IOException, InterruptedException {
         List<double[]> rows = new ArrayList<>();
         for (int i = 0; i < times; i++) {
-            rows.add(numbers(main, args));
+            rows.add(numbers(System.getProperty("java.class.path"), main, args));
         }
+        return medians(rows);
+    }
+
+    static double[] medians(List<double[]> rows) {
         double[] medians = new double[rows.getFirst().length];
         for (int column = 0; column < medians.length; column++) {
             int at = column;
@@ -34,9 +38,8 @@ final class FreshJvm {
         return medians;
     }
 
-    private static double[] numbers(Class<?> main, Object... args) throws IOException, InterruptedException {
-        String last = output(List.of(), System.getProperty("java.class.path"), main, args)
-                .getLast();
+    static double[] numbers(String classPath, Class<?> main, Object... args) throws IOException, InterruptedException {
+        String last = output(List.of(), classPath, main, args).getLast();
         return Arrays.stream(last.split(" ")).mapToDouble(Double::parseDouble).toArray();
     }
 

@@ -15,8 +15,6 @@ import io.faultline.course.grades.GradeMatrix;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.course.marks.ManualMark;
 import io.faultline.course.marks.MarkGiven;
-import io.faultline.course.regrades.RegradePolicy;
-import io.faultline.course.regrades.RegradeResult;
 import io.faultline.grading.Verdict;
 import io.faultline.workbench.model.AttemptId;
 import java.math.BigDecimal;
@@ -41,7 +39,7 @@ public final class DeskLoad {
 
     private DeskLoad() {}
 
-    /// @param args `regrade attempts`, `grid`, `csv` or `matrix`
+    /// @param args `grid`, `csv` or `matrix`
     public static void main(String[] args) {
         ((Logger) LoggerFactory.getLogger("ROOT")).setLevel(Level.WARN);
         var room = new CourseRoom().started();
@@ -51,7 +49,6 @@ public final class DeskLoad {
         }
         var people = learners(room, LEARNERS);
         switch (args[0]) {
-            case "regrade" -> regrade(room, people, Integer.parseInt(args[1]));
             case "grid" -> grid(room, people);
             case "csv" -> csv(room, people);
             default -> throw new IllegalArgumentException("Unknown question " + args[0] + ".");
@@ -105,26 +102,6 @@ public final class DeskLoad {
                 throw new IllegalStateException("The gradebook of " + size + " learners is incomplete.");
             }
         };
-    }
-
-    private static void regrade(CourseRoom room, List<Person> people, int count) {
-        var assignment = room.assign(room.plan());
-        for (int i = 0; i < count; i++) {
-            var attempt = judged(room, assignment, people.get(i % LEARNERS), 1 + i / LEARNERS);
-            room.bench.halfAnHour(attempt);
-        }
-        var job = ((RegradeResult.Begun)
-                        room.regrades.dryRun(assignment.id(), assignment.lab().hash()))
-                .job();
-        double run = seconds(room::work);
-        double first = seconds(() -> room.regrades.rows(job.id(), RegradePolicy.EXACT));
-        double again = again(() -> room.regrades.rows(job.id(), RegradePolicy.RAISE_ONLY));
-        double publish =
-                seconds(() -> room.regrades.publish(job.id(), RegradePolicy.EXACT, "To see how long it takes."));
-        if (room.regrades.find(job.id()).diverged() > 0) {
-            throw new IllegalStateException(room.regrades.find(job.id()).toString());
-        }
-        System.out.println(run + " " + first + " " + again + " " + publish);
     }
 
     private static void grid(CourseRoom room, List<Person> people) {

@@ -3,7 +3,6 @@ package io.faultline.workbench;
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Oversight;
 import io.faultline.course.exams.ExamPolicy;
-import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.simulation.FabricSimulation;
@@ -15,14 +14,10 @@ import io.faultline.workbench.live.ScriptMemoryPool;
 import io.faultline.workbench.live.ScriptScheduler;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Receipt;
 import io.faultline.workbench.model.Wall;
-import io.faultline.workbench.model.Write;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Tasks;
-import io.faultline.workbench.store.AcknowledgedWork;
-import io.faultline.workbench.store.AttemptLease;
 import io.faultline.workbench.store.AttemptLeases;
 import io.faultline.workbench.store.AttemptTables;
 import io.faultline.workbench.store.Journal;
@@ -30,7 +25,6 @@ import io.faultline.workbench.store.JournalTables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -42,7 +36,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// once, the clock of an attempt goes from event to event when told to, and commits are made when told to.
 public final class BenchRoom {
     private static final int MOST_STEPS = 60;
-    private static final int MINUTES = 30;
 
     private final Surroundings around;
     private final OpenAttempts attempts;
@@ -131,36 +124,6 @@ public final class BenchRoom {
         var receipt = workbench.enter(id).handIn();
         commit();
         return receipt.join();
-    }
-
-    /// Writes half an hour of work into the journal of an attempt that is in nobody's memory, a line every
-    /// twenty seconds, and hands it in.
-    public void halfAnHour(AttemptId id) {
-        List<Write> writes = new ArrayList<>();
-        for (int i = 0; i < MINUTES * 3; i++) {
-            String line = LabLines.line(i);
-            if (!line.startsWith("Get-")) {
-                writes.add(new Write.AddLine(
-                        id,
-                        JournalLine.of(
-                                writes.size() + 1, SimTime.ofSeconds((i + 1) * 20), JournalLine.Kind.COMMAND, line)));
-            }
-        }
-        writes.add(new Write.AddLine(
-                id,
-                JournalLine.of(
-                        writes.size() + 1, SimTime.ofSeconds(MINUTES * 60), JournalLine.Kind.HAND_IN, "ABCD-EFGH")));
-        writes.add(new Write.HandIn(
-                id, new Receipt("ABCD-EFGH", around.wall().instant(), SimTime.ofSeconds(MINUTES * 60))));
-        around.journal()
-                .writer(
-                        new AttemptLease(id, 0),
-                        new AcknowledgedWork(id, around.lines().written(id), Optional.empty()),
-                        failure -> {
-                            throw new AssertionError(failure);
-                        })
-                .append(writes, () -> {});
-        commit();
     }
 
     /// Lets the simulation of the attempts that are watched run for a second of wall time.

@@ -42,7 +42,7 @@ public final class VmNames {
     /// @param side which of the two VMs of a replication is meant
     static List<VmId> find(Call call, String name, Function<Replication, VmId> side) {
         boolean goes = call.cmdlet().name().equals("Import-VM");
-        List<VmId> there = goes ? List.of() : on(call, name);
+        List<VmId> there = goes || call.texts(COMPUTER).isEmpty() ? List.of() : on(call, name);
         boolean moves = call.cmdlet().name().equals("Move-VM");
         if (!there.isEmpty() || !goes && !moves && !call.texts(COMPUTER).isEmpty()) {
             return there;

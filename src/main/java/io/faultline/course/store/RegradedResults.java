@@ -31,9 +31,11 @@ public final class RegradedResults {
                             entry.getKey().value()
                         })
                         .toList());
-        sql.sql("""
-                        update assigned_attempt set judged_by = :job
-                        where attempt_id in (select attempt_id from regrade_result where job_id = :job)""").param("job", job.value()).update();
+        batches.batchUpdate(
+                "update assigned_attempt set judged_by = ? where attempt_id = ?",
+                results.keySet().stream()
+                        .map(attempt -> new Object[] {job.value(), attempt.value()})
+                        .toList());
     }
 
     public void undo(RegradeId job) {

@@ -202,11 +202,9 @@ public final class Run {
     }
 
     private static Command command(String text, FabricState state, SimTime now) {
-        Reply reply = Shell.interpret(state, now, text);
-        if (reply instanceof Reply.Commands(var commands, var _, var _) && commands.size() == 1) {
-            return commands.getFirst();
-        }
-        throw new Unreadable(text, reply);
+        return ParsedLines.get(text)
+                .resolve(state, now)
+                .orElseThrow(() -> new Unreadable(text, Shell.interpret(state, now, text)));
     }
 
     /// The fabric as it was: the nearest snapshot before, and a short replay. This run is not touched.
