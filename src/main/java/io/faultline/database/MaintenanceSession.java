@@ -81,7 +81,6 @@ final class MaintenanceSession implements AutoCloseable {
         Properties properties = settings.properties();
         properties.setProperty("ApplicationName", "faultline maintenance");
         properties.setProperty("reWriteBatchedInserts", "true");
-        properties.setProperty("logServerErrorDetail", "false");
         properties.setProperty("socketTimeout", "600");
         try {
             return DriverManager.getConnection(settings.url(), properties);

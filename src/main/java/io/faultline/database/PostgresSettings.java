@@ -116,6 +116,7 @@ public record PostgresSettings(
         properties.setProperty("targetServerType", "primary");
         properties.setProperty("connectTimeout", "3");
         properties.setProperty("tcpKeepAlive", "true");
+        properties.setProperty("logServerErrorDetail", "false"); // the details quote learners' text
         return properties;
     }
 
