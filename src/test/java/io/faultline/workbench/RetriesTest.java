@@ -7,6 +7,7 @@ import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptTry;
 import io.faultline.workbench.model.Notice;
@@ -58,6 +59,24 @@ class RetriesTest {
         assertThat(second.view().now()).isEqualTo(first.verdict("moved").at());
         assertThat(second.view().pace().running()).isFalse();
         assertThat(second.view().state().vmsCalled("WEB01")).allMatch(vm -> vm.isRunning());
+    }
+
+    @Test
+    void retryingAStepUndoesWorkThatWasDoneBeforeItOpened() {
+        var lab = LabLibrary.shipped().lab("compare-quorum-designs");
+        BENCH.labs(_ -> lab);
+        LabSession first = open(new Task.OfLab(lab.id()), Mode.GUIDED)
+                .answer("without-witness", "stop")
+                .answer("with-witness", "300")
+                .run("Invoke-Fault -Site Lyon")
+                .fastForward(1)
+                .answer("turin-votes", "1");
+        assertThat(first.view().state().hosts()).anyMatch(host -> !host.isRunning());
+
+        LabSession second = retry(first, new RetryPoint.StepStart("failure"));
+
+        assertThat(second.view().state().hosts()).allMatch(host -> host.isRunning());
+        assertThat(second.sheet().done()).contains("votes");
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.faultline.ui.shell;
 
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.ErrorParameter;
@@ -33,7 +33,8 @@ class RestrictedView extends Div implements HasErrorParameter<RestrictedExceptio
         removeAll();
         var back = new Anchor("/", "Go to labs and assignments");
         back.addClassNames("btn", "primary", "big");
-        var reload = new NativeButton("Check again", _ -> event.getUI().getPage().reload());
+        var reload =
+                new NativeButton("Check again", _ -> event.getUI().getPage().reload());
         reload.addClassNames("btn", "big");
         var actions = new Div(back, reload);
         actions.addClassName("act");

@@ -52,6 +52,15 @@ class FigureFieldTest extends BrowserlessTest {
     }
 
     @Test
+    void aRateMayBeAbbreviatedButBytesAreNotBits() {
+        var rate = new FigureField("Bandwidth", 0, 10_000).in("Mbit/s");
+        rate.setValue("24 Mbps");
+        assertThat(rate.read()).contains(new BigDecimal(24));
+        rate.setValue("24 MBps");
+        assertThat(rate.fault()).isPresent();
+    }
+
+    @Test
     void severalFiguresAreCounted() {
         var worth = new FiguresField("Worth", 100, 20);
         worth.show(List.of(new BigDecimal(100), new BigDecimal("62.5")));
