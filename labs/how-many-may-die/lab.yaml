@@ -101,10 +101,10 @@ checks:
   - id: server-failed
     step: server
     points: 3
-    now: "nodes[plan.first].state == 'Down'"
+    now: "nodes[plan.first].state == 'Down' && since('NodeUp', plan.first) <= since('NodeStopBegan', plan.first)"
     lasts: false
     pass: "{{plan.first}} is Down. The pool has {{pool.votes.held}} of {{pool.votes.total}} votes."
-    fail: "{{plan.first}} is {{nodes[plan.first].state}}."
+    fail: "{{plan.first}} is {{nodes[plan.first].state}}. A node that you stopped first has not failed."
     why: "The drives of a failed server still count toward the pool's total votes."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
 
@@ -127,10 +127,10 @@ checks:
   - id: mixed-failed
     step: mixed
     points: 4
-    now: "!('HV04' in cluster.members) && happened('DriveConditionChanged') && !virtualDisks['Test'].online"
+    now: "!('HV04' in cluster.members) && happened('DriveConditionChanged') && !virtualDisks['Test'].online && since('NodeUp', 'HV04') <= since('NodeStopBegan', 'HV04')"
     lasts: false
     pass: "Data is {{virtualDisks['Data'].status}}, and Test is {{virtualDisks['Test'].status}}."
-    fail: "Active nodes: {{cluster.members}}. Data is {{virtualDisks['Data'].status}}, and Test is {{virtualDisks['Test'].status}}."
+    fail: "Active nodes: {{cluster.members}}. Data is {{virtualDisks['Data'].status}}, and Test is {{virtualDisks['Test'].status}}. A node that you stopped first has not failed."
     why: "While one server is down, a drive in another server can hold the only available copy of some data."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/fault-tolerance
 
@@ -163,10 +163,10 @@ checks:
   - id: two-failed
     step: two
     points: 4
-    now: "!('HV04' in cluster.members) && nodes[plan.second].state == 'Down' && !virtualDisks['Test'].online"
+    now: "!('HV04' in cluster.members) && nodes[plan.second].state == 'Down' && !virtualDisks['Test'].online && since('NodeUp', 'HV04') <= since('NodeStopBegan', 'HV04') && since('NodeUp', plan.second) <= since('NodeStopBegan', plan.second)"
     lasts: false
     pass: "The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}. Data is {{virtualDisks['Data'].status}}."
-    fail: "Active nodes: {{cluster.members}}. Test is {{virtualDisks['Test'].status}}."
+    fail: "Active nodes: {{cluster.members}}. Test is {{virtualDisks['Test'].status}}. A node that you stopped first has not failed."
     why: "The drives of two of the four servers, plus the vote of the pool resource owner, are just enough for pool quorum."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
 
@@ -189,10 +189,10 @@ checks:
   - id: three-failed
     step: three
     points: 3
-    now: "['HV04', plan.first, plan.second].all(name, nodes[name].state == 'Down') && !virtualDisks['Data'].online"
+    now: "['HV04', plan.first, plan.second].all(name, nodes[name].state == 'Down') && !virtualDisks['Data'].online && since('NodeUp', plan.first) <= since('NodeStopBegan', plan.first)"
     lasts: false
     pass: "Data is {{virtualDisks['Data'].status}}."
-    fail: "Nodes that are Down: {{nodes.filter(name, nodes[name].state == 'Down')}}. Data is {{virtualDisks['Data'].status}}."
+    fail: "Nodes that are Down: {{nodes.filter(name, nodes[name].state == 'Down')}}. Data is {{virtualDisks['Data'].status}}. A node that you stopped first has not failed."
     why: "No data is lost. The volume comes back online when the servers do."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-states
 
@@ -260,10 +260,10 @@ checks:
   - id: last-failed
     step: last
     points: 4
-    now: "nodes[plan.first].state == 'Down' && nodes[plan.second].state == 'Down' && !pool.online"
+    now: "nodes[plan.first].state == 'Down' && nodes[plan.second].state == 'Down' && !pool.online && since('NodeUp', plan.first) <= since('NodeStopBegan', plan.first) && since('NodeUp', plan.second) <= since('NodeStopBegan', plan.second)"
     lasts: false
     pass: "Only {{plan.safe}} is Up. The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}."
-    fail: "{{plan.first}} is {{nodes[plan.first].state}}, and {{plan.second}} is {{nodes[plan.second].state}}."
+    fail: "{{plan.first}} is {{nodes[plan.first].state}}, and {{plan.second}} is {{nodes[plan.second].state}}. A node that you stopped first has not failed."
     why: "VMs stored on the pool are paused until their storage is available again."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
 

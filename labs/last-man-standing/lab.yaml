@@ -60,10 +60,10 @@ checks:
   - id: lost-first
     step: first
     points: 5
-    now: "nodes[fall.first].state == 'Down' && cluster.up"
+    now: "nodes[fall.first].state == 'Down' && cluster.up && since('NodeUp', fall.first) <= since('NodeStopBegan', fall.first)"
     lasts: false
     pass: "{{fall.first}} is Down. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
-    fail: "{{fall.first}} is {{nodes[fall.first].state}}. Its power state is {{hosts[fall.first].power}}."
+    fail: "{{fall.first}} is {{nodes[fall.first].state}}. Its power state is {{hosts[fall.first].power}}. A node that you stopped first has not failed."
     why: "Dynamic quorum adjusts the votes after each failure, so quorum is based on a smaller total when the next node fails."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.dynamic]
@@ -71,10 +71,10 @@ checks:
   - id: lost-second
     step: second
     points: 5
-    now: "nodes[fall.first].state == 'Down' && nodes[fall.second].state == 'Down' && cluster.up"
+    now: "nodes[fall.first].state == 'Down' && nodes[fall.second].state == 'Down' && cluster.up && since('NodeUp', fall.second) <= since('NodeStopBegan', fall.second)"
     lasts: false
     pass: "Two of four nodes are Down. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
-    fail: "{{fall.first}} is {{nodes[fall.first].state}}, and {{fall.second}} is {{nodes[fall.second].state}}."
+    fail: "{{fall.first}} is {{nodes[fall.first].state}}, and {{fall.second}} is {{nodes[fall.second].state}}. A node that you stopped first has not failed."
     why: "Without dynamic quorum, two of four votes are not a majority, and the cluster would stop here."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.dynamic]
@@ -99,10 +99,10 @@ checks:
   - id: one-left
     step: last
     points: 7
-    now: "cluster.up && cluster.members.size() == 1 && happened('NodeDown')"
+    now: "cluster.up && cluster.members.size() == 1 && nodes.exists(name, happened('NodeDown', name) && since('NodeUp', name) <= since('NodeStopBegan', name))"
     lasts: false
     pass: "The cluster runs on one node: {{cluster.members}}."
-    fail: "The cluster runs on {{cluster.members}}. {{fall.one}} is {{nodes[fall.one].state}}, and {{fall.other}} is {{nodes[fall.other].state}}."
+    fail: "The cluster runs on {{cluster.members}}. {{fall.one}} is {{nodes[fall.one].state}}, and {{fall.other}} is {{nodes[fall.other].state}}. A node that you stopped first has not failed."
     why: "If nodes fail one at a time, dynamic quorum can keep the cluster running on its last node. This is known as last man standing."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.dynamic]
@@ -160,10 +160,10 @@ checks:
   - id: both-lost
     step: two
     points: 6
-    now: "happened('HostPowerLost', pair.a) && happened('HostPowerLost', pair.b) && since('HostPowerLost', pair.a) - since('HostPowerLost', pair.b) < 5.0 && since('HostPowerLost', pair.b) - since('HostPowerLost', pair.a) < 5.0 && (happened('QuorumLost') || (happened('NodeDown', pair.a) && happened('NodeDown', pair.b)))"
+    now: "happened('HostPowerLost', pair.a) && happened('HostPowerLost', pair.b) && since('HostPowerLost', pair.a) - since('HostPowerLost', pair.b) < 5.0 && since('HostPowerLost', pair.b) - since('HostPowerLost', pair.a) < 5.0 && (happened('QuorumLost') || (happened('NodeDown', pair.a) && happened('NodeDown', pair.b))) && since('NodeUp', pair.a) <= since('NodeStopBegan', pair.a) && since('NodeUp', pair.b) <= since('NodeStopBegan', pair.b)"
     lasts: false
     pass: "Both nodes failed simultaneously. Cluster running: {{cluster.up}}."
-    fail: "{{pair.a}} and {{pair.b}} have not failed simultaneously yet. The power state of {{pair.a}} is {{hosts[pair.a].power}}, and the power state of {{pair.b}} is {{hosts[pair.b].power}}."
+    fail: "{{pair.a}} and {{pair.b}} have not failed simultaneously yet. The power state of {{pair.a}} is {{hosts[pair.a].power}}, and the power state of {{pair.b}} is {{hosts[pair.b].power}}. A node that you stopped first has not failed."
     why: "Hosts that share a power circuit are in the same fault domain and fail together."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.node-majority]
@@ -196,10 +196,10 @@ checks:
   - id: both-again
     step: two-again
     points: 7
-    now: "nodes[pair.a].state == 'Down' && nodes[pair.b].state == 'Down' && cluster.up && since('HostPowerLost', pair.a) - since('HostPowerLost', pair.b) < 5.0 && since('HostPowerLost', pair.b) - since('HostPowerLost', pair.a) < 5.0"
+    now: "nodes[pair.a].state == 'Down' && nodes[pair.b].state == 'Down' && cluster.up && since('HostPowerLost', pair.a) - since('HostPowerLost', pair.b) < 5.0 && since('HostPowerLost', pair.b) - since('HostPowerLost', pair.a) < 5.0 && since('NodeUp', pair.a) <= since('NodeStopBegan', pair.a) && since('NodeUp', pair.b) <= since('NodeStopBegan', pair.b)"
     lasts: false
     pass: "Both nodes failed simultaneously. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
-    fail: "{{pair.a}} is {{nodes[pair.a].state}}, and {{pair.b}} is {{nodes[pair.b].state}}. Cluster running: {{cluster.up}}."
+    fail: "{{pair.a}} is {{nodes[pair.a].state}}, and {{pair.b}} is {{nodes[pair.b].state}}. Cluster running: {{cluster.up}}. A node that you stopped first has not failed."
     why: "The witness vote gives the two remaining nodes a majority."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.witness]
@@ -220,8 +220,9 @@ checks:
     step: fixed
     points: 7
     happened: { event: QuorumLost, where: "votes == 2 && needed == 3" }
+    while: "since('NodeUp') <= since('NodeStopBegan')"
     pass: "At {{seen.at}} the cluster lost quorum (votes available: {{seen.votes}}, required: {{seen.needed}}). Stopped VMs: {{seen.stopped}}."
-    fail: "Cluster running: {{cluster.up}}. It has {{cluster.votes.held}} of {{cluster.votes.total}} votes, and DynamicQuorum is {{cluster.settings['DynamicQuorum']}}."
+    fail: "Cluster running: {{cluster.up}}. It has {{cluster.votes.held}} of {{cluster.votes.total}} votes, and DynamicQuorum is {{cluster.settings['DynamicQuorum']}}. A node that you stopped first has not failed."
     why: "With dynamic quorum, the last node and the witness would have had a majority."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.node-majority, quorum.lost]

@@ -186,7 +186,7 @@ checks:
         - { id: fixed, text: "The fixed minimum set" }
         - { id: all, text: "All features of HV03" }
       lockBefore: [ { event: VmShutdownBegan, where: "vm == 'OLD01'" }, { event: VmVersionUpdated } ]
-    truth: "size(at('mode').vms['OLD01'].features) < size(at('mode').vms['SQL01'].features) ? 'fixed' : size(at('mode').vms['OLD01'].features) > size(at('mode').vms['SQL01'].features) ? 'all' : 'common'"
+    truth: "'fixed'"
     pass: "It used the fixed minimum feature set. No cmdlet reports an error in this case."
     fail: "You answered “{{answer}}”. OLD01 had {{size(at('mode').vms['OLD01'].features)}} processor features, and SQL01 had {{size(at('mode').vms['SQL01'].features)}}."
     why: "CommonClusterFeatureSet requires VM configuration version 10.0 or later. Older VMs use the minimum feature set instead."
@@ -197,7 +197,9 @@ checks:
     step: version
     points: 6
     now: "happened('VmVersionUpdated', 'OLD01') && size(vms['OLD01'].features) == size(vms['SQL01'].features) && vms['OLD01'].heartbeat"
-    lasts: false
+    lasts:
+      condition: "vms['OLD01'].compatibility == 'CommonClusterFeatureSet'"
+      fail: "The compatibility mode of OLD01 is {{vms['OLD01'].compatibility}}, not CommonClusterFeatureSet."
     pass: "OLD01 uses the same processor features as SQL01."
     fail: "OLD01 is {{vms['OLD01'].state}} and has {{size(vms['OLD01'].features)}} processor features. SQL01 has {{size(vms['SQL01'].features)}}."
     why: "You can upgrade the configuration version only while the VM is off, and you cannot undo it."
@@ -226,7 +228,9 @@ checks:
     step: maker
     points: 5
     now: "vms[who.file].owner == 'HV04' && vms[who.file].heartbeat"
-    lasts: false
+    lasts:
+      condition: "vms[who.file].owner == 'HV04'"
+      fail: "{{who.file}} is on {{vms[who.file].owner}}, not on HV04."
     pass: "{{who.file}} is online on {{vms[who.file].owner}}."
     fail: "{{who.file}} is {{vms[who.file].state}} on {{vms[who.file].owner}}."
     why: "Shut down the VM, move it and start it. The guest then detects the features of the new processor."
@@ -255,7 +259,7 @@ checks:
     step: crash
     points: 4
     before:
-      - { event: HostPowerLost, where: "host == 'HV02'" }
+      - { event: HostPowerLost, where: "host == 'HV02' && 'CRM01' in vms" }
       - { event: VmHeartbeatOk, where: "vm == 'CRM01' && host == 'HV04'" }
     pass: "CRM01 was back online after {{int(rto('CRM01'))}} s."
     fail: "CRM01 is {{vms['CRM01'].state}} on {{vms['CRM01'].owner}}. The power state of HV02 is {{hosts['HV02'].power}}."

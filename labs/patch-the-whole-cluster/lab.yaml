@@ -157,7 +157,9 @@ checks:
     step: low
     points: 5
     now: "nodes[plan.two].state == 'Up' && vms['MON01'].owner == plan.two && vms['MON01'].priority >= 2000"
-    lasts: false
+    lasts:
+      condition: "vms['MON01'].priority >= 2000"
+      fail: "The priority of MON01 is {{vms['MON01'].priority}}; it must be at least 2000."
     pass: "{{plan.two}} is {{nodes[plan.two].state}}, and MON01 runs on it."
     fail: "{{plan.two}} is {{nodes[plan.two].state}}, and MON01 is on {{vms['MON01'].owner}}."
     why: "Roles cannot move to a paused node, so the other nodes host its VMs until you resume it."

@@ -20,13 +20,14 @@ storage:
       - { name: CSV1, size: 4TB, bandwidth: 2GB/s, coordinator: HV01, fileSystem: NTFS }
       - { name: DISK2, size: 1TB, bandwidth: 2GB/s, coordinator: HV04, csv: no }
 
+# Preferred owners return these VMs to their nodes after the long storage outage, where a later step needs them.
 vms:
   - { name: DC01, on: HV01, priority: High, volume: CSV1 }
-  - { name: SQL01, on: HV02, priority: High, volume: CSV1, io: 40MB/s }
-  - { name: WEB01, on: HV02, volume: CSV1, io: 30MB/s }
+  - { name: SQL01, on: HV02, preferredOwners: [HV02], priority: High, volume: CSV1, io: 40MB/s }
+  - { name: WEB01, on: HV02, preferredOwners: [HV02], volume: CSV1, io: 30MB/s }
   - { name: FILE02, on: HV02, memory: 8GB, volume: CSV1 }
-  - { name: APP01, on: HV03, priority: High, volume: CSV1, io: 40MB/s }
-  - { name: WEB02, on: HV03, volume: CSV1, io: 30MB/s }
+  - { name: APP01, on: HV03, preferredOwners: [HV03], priority: High, volume: CSV1, io: 40MB/s }
+  - { name: WEB02, on: HV03, preferredOwners: [HV03], volume: CSV1, io: 30MB/s }
   - { name: FILE01, on: HV03, memory: 8GB, volume: CSV1 }
   - { name: MON01, on: HV04, priority: Low, volume: CSV1 }
   - { name: ARC01, on: HV04, volume: DISK2 }

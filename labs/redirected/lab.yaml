@@ -280,6 +280,7 @@ checks:
     step: too-long
     points: 4
     happened: { event: VmStarted, where: "vm == cut.vm" }
+    while: "hosts.all(name, hosts[name].running)"
     pass: "At {{seen.at}} {{seen.vm}} started on {{seen.host}}."
     fail: "{{cut.vm}} is {{vms[cut.vm].state}}. CSV1 is online: {{csvs['CSV1'].online}}."
     why: "After the timeout, the VM's memory state is lost, so the VM must restart."
@@ -336,10 +337,10 @@ checks:
   - id: both-answer
     step: race
     points: 5
-    now: "happened('HostPowerLost', cut.node) && vms[cut.vm].heartbeat && vms['ARC01'].heartbeat && vms[cut.vm].owner != cut.node && vms['ARC01'].owner != cut.node"
+    now: "happened('HostPowerLost', cut.node) && [cut.vm, 'ARC01'].all(name, since('VmStarted', name) < since('HostPowerLost', cut.node)) && vms[cut.vm].heartbeat && vms['ARC01'].heartbeat && vms[cut.vm].owner != cut.node && vms['ARC01'].owner != cut.node"
     lasts: false
     pass: "{{cut.vm}} is online on {{vms[cut.vm].owner}}, and ARC01 is online on {{vms['ARC01'].owner}}."
-    fail: "{{cut.vm}} is {{vms[cut.vm].state}} on {{vms[cut.vm].owner}}. ARC01 is {{vms['ARC01'].state}} on {{vms['ARC01'].owner}}."
+    fail: "{{cut.vm}} is {{vms[cut.vm].state}} on {{vms[cut.vm].owner}}. ARC01 is {{vms['ARC01'].state}} on {{vms['ARC01'].owner}}. Both must be on {{cut.node}} when it fails."
     why: "Both VMs fail over after a host failure. The VM on the non-CSV disk just takes longer."
     read: https://learn.microsoft.com/windows-server/failover-clustering/failover-cluster-csvs
     ledger: [csv.without]

@@ -154,10 +154,10 @@ checks:
   - id: alone
     step: server
     points: 10
-    now: "nodes[plan.home].state == 'Down' && vms['TILL01'].heartbeat && virtualDisks.all(name, virtualDisks[name].online)"
+    now: "nodes[plan.home].state == 'Down' && happened('RoleFailedOver', 'TILL01') && vms['TILL01'].heartbeat && virtualDisks.all(name, virtualDisks[name].online)"
     lasts: false
     pass: "TILL01 is running on {{vms['TILL01'].owner}}, and all volumes are online."
-    fail: "{{plan.home}} is {{nodes[plan.home].state}}. TILL01 is {{vms['TILL01'].state}} on {{vms['TILL01'].owner}}."
+    fail: "{{plan.home}} is {{nodes[plan.home].state}}. TILL01 is {{vms['TILL01'].state}} on {{vms['TILL01'].owner}}. TILL01 must be on {{plan.home}} when it fails."
     why: "The witness vote maintains quorum, and the remaining server has a copy of all data."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
 

@@ -252,10 +252,10 @@ checks:
   - id: each-lost
     step: either
     points: 8
-    now: "nodes.all(name, happened('HostPowerLost', name) && happened('NodeDown', name))"
+    now: "nodes.all(name, happened('HostPowerLost', name) && since('NodeDown', name) < since('HostPowerLost', name))"
     lasts: false
     pass: "HV01 and HV02 have each failed once and been declared Down."
-    fail: "Lost power during this step: HV01: {{happened('HostPowerLost', 'HV01')}}, HV02: {{happened('HostPowerLost', 'HV02')}}. HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}."
+    fail: "Lost power during this step: HV01: {{happened('HostPowerLost', 'HV01')}}, HV02: {{happened('HostPowerLost', 'HV02')}}. HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}. Each node must be Up when it loses power."
     why: "Without the witness, losing the node with the vote stopped the cluster."
 
   - id: stood

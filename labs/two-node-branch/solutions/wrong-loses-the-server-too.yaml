@@ -1,5 +1,5 @@
 # Cuts the power of a server first: TILL01 fails over, and is elsewhere later.
-mustFail: [open, away]
+mustFail: [open, away, alone]
 script:
   - Set-ClusterQuorum -FileShareWitness '\\ROUTER\Witness'
   - answer: { room: "{{double(2 * fit.bays * 4 - 8) / 4.0}}" }

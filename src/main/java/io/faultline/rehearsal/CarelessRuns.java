@@ -2,8 +2,10 @@ package io.faultline.rehearsal;
 
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.console.Reply;
+import io.faultline.console.ScriptArguments;
 import io.faultline.console.Shell;
 import io.faultline.fabric.command.Command;
+import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
@@ -21,6 +23,7 @@ final class CarelessRuns {
     enum Kind {
         OTHER_OBJECT,
         OTHER_VALUE,
+        PLANNED_STOP,
         UNDO
     }
 
@@ -83,6 +86,7 @@ final class CarelessRuns {
             Traced traced = trace.get(index);
             Substitution.in(traced.move().text(), traced.before())
                     .forEach(change -> substitute(index, change, mistakes));
+            stopBeforeFailure(index, mistakes);
             undo(traced, traced.step().equals(trace.get(commands.getLast()).step()), mistakes);
         }
         return mistakes;
@@ -109,28 +113,51 @@ final class CarelessRuns {
         }
     }
 
+    /// Cutting the power of a node that has already left the cluster tests nothing.
+    private void stopBeforeFailure(int index, List<Mistake> mistakes) {
+        Traced traced = trace.get(index);
+        List<Command> commands = commandsOf(traced);
+        if (commands.size() == 1
+                && commands.getFirst() instanceof Incident.FailHost failure
+                && traced.before().isNode(failure.host())) {
+            List<Move> moves = new ArrayList<>(golden.moves());
+            moves.set(
+                    index,
+                    typed("Stop-ClusterNode "
+                            + ScriptArguments.quote(failure.host().name()) + "; " + lineOf(traced)));
+            mistakes.add(new Mistake(Kind.PLANNED_STOP, traced.step(), "planned stop", traced.move(), moves, index, 0));
+        }
+    }
+
+    private List<Command> commandsOf(Traced traced) {
+        return Shell.interpret(traced.before(), traced.at(), lineOf(traced), play.consoleOptions())
+                        instanceof Reply.Commands given
+                ? given.commands()
+                : List.of();
+    }
+
+    private static String lineOf(Traced traced) {
+        return ScriptLine.of("", 0, traced.move().text()).command();
+    }
+
     /// Migrations and repairs in earlier steps are experiments; only those of the last step are a result.
     private void undo(Traced traced, boolean lastStep, List<Mistake> mistakes) {
-        String line = ScriptLine.of("", 0, traced.move().text()).command();
-        if (Shell.interpret(traced.before(), traced.at(), line, play.consoleOptions())
-                instanceof Reply.Commands given) {
-            for (Command command : given.commands()) {
-                InverseCommands.ofConfiguration(command, traced.before())
-                        .or(() -> lastStep ? InverseCommands.ofOperation(command, traced.before()) : Optional.empty())
-                        .ifPresent(inverse -> {
-                            List<Move> moves = new ArrayList<>(golden.moves());
-                            moves.add(typed(Shell.print(reference.stage().state(), reference.now(), inverse)));
-                            moves.add(typed("settle"));
-                            mistakes.add(new Mistake(
-                                    Kind.UNDO,
-                                    traced.step(),
-                                    "undo " + Substitution.cmdletOf(line),
-                                    traced.move(),
-                                    moves,
-                                    trace.size(),
-                                    0));
-                        });
-            }
+        for (Command command : commandsOf(traced)) {
+            InverseCommands.ofConfiguration(command, traced.before())
+                    .or(() -> lastStep ? InverseCommands.ofOperation(command, traced.before()) : Optional.empty())
+                    .ifPresent(inverse -> {
+                        List<Move> moves = new ArrayList<>(golden.moves());
+                        moves.add(typed(Shell.print(reference.stage().state(), reference.now(), inverse)));
+                        moves.add(typed("settle"));
+                        mistakes.add(new Mistake(
+                                Kind.UNDO,
+                                traced.step(),
+                                "undo " + Substitution.cmdletOf(lineOf(traced)),
+                                traced.move(),
+                                moves,
+                                trace.size(),
+                                0));
+                    });
         }
     }
 

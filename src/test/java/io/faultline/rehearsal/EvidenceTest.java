@@ -11,6 +11,7 @@ import io.faultline.testing.DraftLab;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,32 @@ class EvidenceTest {
     }
 
     @Test
+    void aVmThatWasMovedAwayHasNotFailedOver() {
+        LabRun run = golden("redirected", "Invoke-Fault -PowerLoss");
+        var variant = run.play().variant();
+
+        type(
+                run,
+                variant.text("Move-ClusterVirtualMachineRole {{cut.vm}} {{cut.other}}"),
+                variant.text("Invoke-Fault -PowerLoss {{cut.node}}"));
+
+        assertThat(verdict(run, "both-answer").state()).isEqualTo(Verdict.State.OPEN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NodeDown, L091 planned stop", "NodeIsolated, ''"})
+    void lintReportsAFailureTestThatAPlannedStopPasses(String event, String finding) {
+        DraftLab draft =
+                draft(4, "").with("lab.yaml", EMPTY, "happened: { event: " + event + ", where: \"node == 'HV01'\" }");
+        draft.with("solutions/golden.yaml", DRAIN, "Invoke-Fault -PowerLoss HV01");
+
+        assertThat(careless(draft)
+                        .map(one -> one.code() + " " + one.problem().value())
+                        .collect(Collectors.joining()))
+                .isEqualTo(finding);
+    }
+
+    @Test
     void aPredictionLocksAtTheFault() {
         LabRun run = golden("compare-quorum-designs", "Invoke-Fault");
         assertThat(run.grader().answer("with-witness", "1")).isTrue();
@@ -193,7 +220,8 @@ class EvidenceTest {
     @ParameterizedTest
     @CsvSource({
         "patch-a-host-without-downtime, Stop-VM SQL01 -TurnOff -Force, moved-back",
-        "access-denied-0x8009030e, Disable-VMMigration -ComputerName HV01, from-the-desk"
+        "access-denied-0x8009030e, Disable-VMMigration -ComputerName HV01, from-the-desk",
+        "old-cpu-new-cpu-other-vendor, Stop-VM OLD01; Set-VMProcessor OLD01 -CompatibilityForMigrationMode MinimumFeatureSet; Start-VM OLD01, raised"
     })
     void breakingTheResultOfAMigrationLosesItsTask(String lab, String command, String check) {
         assertThat(undone(type(golden(lab, ""), command))).containsExactly(check);
@@ -211,11 +239,16 @@ class EvidenceTest {
                 - Remove-ClusterGroup DC01 -RemoveResources -Force
                 - Remove-VM DC01 -Force
                 - Suspend""");
+
+        assertThat(careless(draft)).extracting(Finding::code).containsOnly("W024");
+    }
+
+    private static Stream<Finding> careless(DraftLab draft) {
         var files = draft.library().folder(DraftLab.ID);
         var lab = draft.library().lab(DraftLab.ID);
         Findings findings = new Findings(files);
         LabLintCareless.check(lab, LabSolution.read(files, "golden.yaml", lab), LabLint.SEEDS, findings);
-        assertThat(findings.all()).extracting(Finding::code).containsOnly("W024");
+        return findings.all().stream();
     }
 
     private DraftLab draft(int rules, String key) {
