@@ -21,7 +21,8 @@ final class ClosedPageErrors {
             case "Exception in push connection" ->
                 failure instanceof IOException
                         || (failure instanceof IllegalStateException
-                                && isThrownIn("org.apache.tomcat.websocket.", failure));
+                                && (isThrownIn("org.apache.tomcat.websocket.", failure)
+                                        || isThrownIn("org.atmosphere.cpr.AtmosphereResourceImpl", failure)));
             // The connection is already closing, and Atmosphere releases it regardless of the exception.
             case "Failed to cancel resource: {}" ->
                 failure instanceof Exception && !isThrownIn("io.faultline.", failure);

@@ -14,6 +14,7 @@ class ClosedPageErrorsTest {
     @ParameterizedTest
     @CsvSource({
         "Exception in push connection, org.apache.tomcat.websocket.WsRemoteEndpointImplBase, DENY",
+        "Exception in push connection, org.atmosphere.cpr.AtmosphereResourceImpl, DENY",
         "Exception in push connection, com.vaadin.flow.server.VaadinSession, NEUTRAL",
         "Failed to cancel resource: {}, org.apache.tomcat.websocket.WsRemoteEndpointImplBase, DENY",
         "Failed to cancel resource: {}, io.faultline.Application, NEUTRAL",
