@@ -163,10 +163,10 @@ checks:
   - id: two-failed
     step: two
     points: 4
-    now: "!('HV04' in cluster.members) && nodes[plan.second].state == 'Down' && !virtualDisks['Test'].online && since('NodeUp', 'HV04') <= since('NodeStopBegan', 'HV04') && since('NodeUp', plan.second) <= since('NodeStopBegan', plan.second)"
+    now: "!('HV04' in cluster.members) && nodes[plan.second].state == 'Down' && !virtualDisks['Test'].online && since('HostPowerLost', 'HV04') < since('HostPowerLost', plan.second) + 10.0 && since('HostPowerLost', plan.second) < since('HostPowerLost', 'HV04') + 10.0 && since('NodeUp', 'HV04') <= since('NodeStopBegan', 'HV04') && since('NodeUp', plan.second) <= since('NodeStopBegan', plan.second)"
     lasts: false
     pass: "The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}. Data is {{virtualDisks['Data'].status}}."
-    fail: "Active nodes: {{cluster.members}}. Test is {{virtualDisks['Test'].status}}. A node that you stopped first has not failed."
+    fail: "Active nodes: {{cluster.members}}. Test is {{virtualDisks['Test'].status}}. A node that you stopped first has not failed. Both must lose power within 10 s."
     why: "The drives of two of the four servers, plus the vote of the pool resource owner, are just enough for pool quorum."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
 

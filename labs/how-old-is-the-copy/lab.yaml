@@ -122,10 +122,10 @@ checks:
   - id: warned
     step: late
     points: 8
-    now: "happened('ReplicationCycleMissed', 'SQL01') && 'SQL01' in replications && replications['SQL01'].health == 'Warning' && replications['SQL01'].changeRate >= double(gib(plan.peak) / 1024)"
+    now: "happened('ReplicationCycleMissed', 'SQL01') && 'SQL01' in replications && replications['SQL01'].health == 'Warning' && replications['SQL01'].changeRate == double(gib(plan.peak) / 1024)"
     lasts: false
     pass: "The replication health of SQL01 is Warning. Missed cycles: {{replications['SQL01'].missed}}. Completed cycles: {{replications['SQL01'].cycles}}."
-    fail: "SQL01 writes {{replications['SQL01'].changeRate / double(gib(1) / 1024)}} MB/s. Missed cycles: {{replications['SQL01'].missed}}. Completed cycles: {{replications['SQL01'].cycles}}. Its replication health is {{replications['SQL01'].health}}."
+    fail: "SQL01 writes {{replications['SQL01'].changeRate / double(gib(1) / 1024)}} MB/s, and the task asks for {{plan.peak}} MB/s. Missed cycles: {{replications['SQL01'].missed}}. Completed cycles: {{replications['SQL01'].cycles}}. Its replication health is {{replications['SQL01'].health}}."
     why: "Until you add bandwidth, the replication lag grows with every cycle."
     read: https://learn.microsoft.com/powershell/module/hyper-v/reset-vmreplicationstatistics
     ledger: [replica.cycle]
@@ -150,7 +150,7 @@ checks:
       condition: "siteLines['Lyon']['Turin'].speed <= double(plan.wide) && ['SQL01', 'FILE01', 'WEB01'].all(vm, vm in replications && replications[vm].state == 'Replicating')"
       fail: "The WAN link has {{siteLines['Lyon']['Turin'].speed}} Mbit/s, and {{replications.filter(vm, replications[vm].state == 'Replicating').size()}} of 3 VMs are replicating."
     pass: "The WAN link runs at {{siteLines['Lyon']['Turin'].speed}} Mbit/s. No cycle was missed for 5 minutes, and replication health is Normal for all VMs."
-    fail: "The WAN link runs at {{siteLines['Lyon']['Turin'].speed}} Mbit/s. VMs whose replication health is not Normal: {{replications.filter(vm, replications[vm].health != 'Normal')}}. Run at {{plan.wide}} Mbit/s for 5 minutes without a missed cycle."
+    fail: "The WAN link runs at {{siteLines['Lyon']['Turin'].speed}} Mbit/s. VMs whose replication health is not Normal: {{replications.filter(vm, replications[vm].health != 'Normal')}}. Run at {{plan.wide}} Mbit/s for 5 minutes without a missed cycle, with all three VMs replicating every 30 s."
     why: "The WAN link needs headroom, because any backlog must be sent in addition to new changes."
     read: https://learn.microsoft.com/powershell/module/hyper-v/reset-vmreplicationstatistics
     ledger: [replica.cycle]

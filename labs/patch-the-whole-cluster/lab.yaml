@@ -63,9 +63,9 @@ checks:
         - { id: HV03, text: HV03 }
         - { id: HV04, text: HV04 }
       lockBefore: { event: UpdateRunStarted }
-    truth: "updating.order[0]"
-    pass: "The updating run started with {{updating.order[0]}}. The order was {{updating.order}}."
-    fail: "You answered “{{answer}}”. The order was {{updating.order}}: the node with the fewest roles comes first."
+    truth: plan.one
+    pass: "By default, {{plan.one}} is first. The order of your run was {{updating.order}}."
+    fail: "You answered “{{answer}}”. By default, {{plan.one}} is first, because it has the fewest roles. The order of your run was {{updating.order}}."
     why: "A node with few roles drains quickly, and a faulty update affects the fewest roles."
     read: https://learn.microsoft.com/windows-server/failover-clustering/cluster-aware-updating-options
     ledger: [updating.order]
@@ -147,8 +147,9 @@ checks:
     step: low
     points: 7
     happened: { event: LiveMigrationCompleted, where: "vm == 'MON01' && from == plan.two" }
+    while: "nodes[plan.two].paused"
     pass: "MON01 was live migrated from {{seen.from}}. The blackout lasted {{seen.blackoutMillis}} ms."
-    fail: "MON01 has not been live migrated from {{plan.two}}. It is on {{vms['MON01'].owner}}, and the DrainStatus of {{plan.two}} is {{nodes[plan.two].drain}}."
+    fail: "No drain has live migrated MON01 from {{plan.two}}. It is on {{vms['MON01'].owner}}, and the DrainStatus of {{plan.two}} is {{nodes[plan.two].drain}}."
     why: "A drain uses live migration for each VM whose priority is 2000 or higher."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/suspend-clusternode
     ledger: [drain.move-types]
@@ -157,9 +158,7 @@ checks:
     step: low
     points: 5
     now: "nodes[plan.two].state == 'Up' && vms['MON01'].owner == plan.two && vms['MON01'].priority >= 2000"
-    lasts:
-      condition: "vms['MON01'].priority >= 2000"
-      fail: "The priority of MON01 is {{vms['MON01'].priority}}; it must be at least 2000."
+    lasts: false
     pass: "{{plan.two}} is {{nodes[plan.two].state}}, and MON01 runs on it."
     fail: "{{plan.two}} is {{nodes[plan.two].state}}, and MON01 is on {{vms['MON01'].owner}}."
     why: "Roles cannot move to a paused node, so the other nodes host its VMs until you resume it."

@@ -240,6 +240,9 @@ checks:
     before:
       - { event: ClusterMigrationSet }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV01' && blackoutMillis < 5000" }
+    lasts:
+      condition: "cluster.migrationOrder[0] == 'Storage network'"
+      fail: "The order of the live migration networks is {{cluster.migrationOrder}}. The Storage network must be first."
     pass: "SQL01 moved to HV01 over the Storage network. The blackout took {{seen.blackoutMillis}} ms."
     fail: "SQL01 is on {{vms['SQL01'].owner}}. Its last blackout took {{blackout('SQL01')}} s."
     why: "With the Compression and TCP/IP options, the cluster uses the first network in MigrationNetworkOrder."

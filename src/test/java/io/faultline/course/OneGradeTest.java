@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -203,7 +204,8 @@ class OneGradeTest {
 
     private static boolean isDue(DrawnTerm term, Assignment assignment) {
         return term.now().isAfter(assignment.dates().dueAt().orElseThrow())
-                || (assignment.mode() == Mode.EXAM && term.assignments.get(assignment).released);
+                || (assignment.mode() == Mode.EXAM
+                        && Objects.requireNonNull(term.assignments.get(assignment)).released);
     }
 
     private static String text(BigDecimal points, ExpectedGrades expected) {

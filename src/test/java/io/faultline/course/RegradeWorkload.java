@@ -30,7 +30,8 @@ public final class RegradeWorkload {
             List.of("SQL01", "DC01", "DC02", "APP01", "APP02", "WEB01", "WEB02", "FILE01");
 
     /// Arguments 1 to 4 are hosts, and 5 to 8 VMs. A query takes time, but is not journaled.
-    private static final String ROUND = """
+    private static String round(Object[] names) {
+        return """
             Move-ClusterVirtualMachineRole -Name %5$s -Node %2$s -MigrationType Live
             Get-ClusterNode
             Suspend-ClusterNode -Name %3$s -Drain
@@ -43,11 +44,12 @@ public final class RegradeWorkload {
             Repair-Fault -PowerLoss %4$s
             Move-ClusterVirtualMachineRole -Name %8$s -Node %3$s -MigrationType Live
             (Get-ClusterGroup %6$s).Priority = 3000
-            """;
+            """.formatted(names);
+    }
 
     private RegradeWorkload() {}
 
-    /// @param args the number of attempts
+    /// Regrades as many attempts as the argument says.
     public static void main(String[] args) {
         ((Logger) LoggerFactory.getLogger("ROOT")).setLevel(Level.WARN);
         var course = new CourseRoom().started();
@@ -87,7 +89,7 @@ public final class RegradeWorkload {
         Deque<String> lines = new ArrayDeque<>();
         for (int second = 0; second < SECONDS; second += SECONDS_PER_LINE) {
             if (lines.isEmpty()) {
-                ROUND.formatted(Stream.concat(shuffled(HOSTS, random), shuffled(VMS, random))
+                round(Stream.concat(shuffled(HOSTS, random), shuffled(VMS, random))
                                 .toArray())
                         .lines()
                         .forEach(lines::add);

@@ -112,6 +112,21 @@ class EvidenceTest {
         assertThat(verdict(second, "lost-quorum").state()).isEqualTo(state);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            how-many-may-die | Invoke-Fault -PowerLoss HV04, | two-failed | Invoke-Fault -PowerLoss HV04; sleep 600; Invoke-Fault -PowerLoss {{plan.second}}
+            how-old-is-the-copy | Set-VMLoad | warned | Set-VMLoad SQL01 -ChangeRate 20MB; sleep 900
+            patch-the-whole-cluster | Suspend-ClusterNode | moves-live-now | Move-ClusterVirtualMachineRole MON01 {{plan.one}}; Suspend-ClusterNode {{plan.two}} -Drain
+            """)
+    void aSimilarExperimentLeavesItsTaskOpen(String lab, String instead, String check, String command) {
+        LabRun run = golden(lab, instead);
+
+        type(run, run.play().variant().text(command));
+
+        assertThat(run.refusals()).isEmpty();
+        assertThat(verdict(run, check).state()).isEqualTo(Verdict.State.OPEN);
+    }
+
     @Test
     void aVmThatWasMovedAwayHasNotFailedOver() {
         LabRun run = golden("redirected", "Invoke-Fault -PowerLoss");
@@ -221,7 +236,8 @@ class EvidenceTest {
     @CsvSource({
         "patch-a-host-without-downtime, Stop-VM SQL01 -TurnOff -Force, moved-back",
         "access-denied-0x8009030e, Disable-VMMigration -ComputerName HV01, from-the-desk",
-        "old-cpu-new-cpu-other-vendor, Stop-VM OLD01; Set-VMProcessor OLD01 -CompatibilityForMigrationMode MinimumFeatureSet; Start-VM OLD01, raised"
+        "old-cpu-new-cpu-other-vendor, Stop-VM OLD01; Set-VMProcessor OLD01 -CompatibilityForMigrationMode MinimumFeatureSet; Start-VM OLD01, raised",
+        "the-vm-that-would-not-settle, Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationNetworkOrder (Get-ClusterNetwork 'Cluster network').ID, order"
     })
     void breakingTheResultOfAMigrationLosesItsTask(String lab, String command, String check) {
         assertThat(undone(type(golden(lab, ""), command))).containsExactly(check);

@@ -44,7 +44,7 @@ class IndependentStepsTest {
         order.add(order.indexOf(before), early);
 
         LabRun run = LabRun.start(play);
-        order.forEach(step -> moves.get(step).forEach(run::attempt));
+        order.forEach(step -> moves.getOrDefault(step, List.of()).forEach(run::attempt));
 
         List<Verdict> lost = lab.checks().stream()
                 .filter(check ->

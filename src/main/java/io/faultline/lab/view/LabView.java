@@ -42,6 +42,7 @@ public record LabView(
     /// @param settings       the common properties by name, as `settings['SameSubnetThreshold']`
     /// @param updating       its last updating run
     /// @param pool           of the local drives of its nodes
+    /// @param migrationOrder the networks of MigrationNetworkOrder; empty if it is not set
     public record ClusterView(
             String name,
             boolean up,
@@ -54,7 +55,8 @@ public record LabView(
             boolean forced,
             String preferredSite,
             UpdatingView updating,
-            PoolView pool) {
+            PoolView pool,
+            List<String> migrationOrder) {
 
         /// CEL looks for fields by the rules of beans and takes `settings()` for the setter of `tings`; a
         /// getter it understands.

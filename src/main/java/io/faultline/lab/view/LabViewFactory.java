@@ -2,6 +2,7 @@ package io.faultline.lab.view;
 
 import io.faultline.connectivity.CsvAccess;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.ClusterProperty;
@@ -43,7 +44,8 @@ final class LabViewFactory {
             false,
             "",
             UpdatingView.NONE,
-            PoolView.NONE);
+            PoolView.NONE,
+            List.of());
 
     private LabViewFactory() {}
 
@@ -129,7 +131,10 @@ final class LabViewFactory {
                         ? ""
                         : cluster.settings().preferredSite(),
                 UpdatingView.of(state, cluster.id()),
-                PoolView.of(state, cluster.id()));
+                PoolView.of(state, cluster.id()),
+                cluster.settings().migration().order().stream()
+                        .map(NetworkId::name)
+                        .toList());
     }
 
     private static WitnessView witness(Quorum quorum) {
