@@ -1327,7 +1327,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: "06_live_migration/authentication"
     test: io.faultline.rehearsal.MigrationLogonScriptsTest#aRemoteSessionIsTheLastStop
-    note: There is one administrator and one domain, contoso.com. The name ADMIN01 is specific to this simulator. On ADMIN01, a name that fits a VM and its replica is refused (older labs only warn), a cmdlet without a computer name or VM targets the first host, and cmdlets that list VMs, hosts or logs query all hosts. Remote queries reach every running host.
+    note: There is one administrator and one domain, contoso.com. The name ADMIN01 is specific to this simulator. On ADMIN01, a name that fits a VM and its replica is refused (older labs only warn), a cmdlet without a computer name or VM targets the first host, and cmdlets that list VMs, hosts or logs query all hosts. ADMIN01 reaches every running host; a host reaches those that answer its ping.
 
   - id: migration.one-cluster
     behaviour: No delegation is required between nodes of the same cluster, so drains and role moves never fail with 0x8009030E.

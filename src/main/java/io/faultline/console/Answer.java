@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 ///
 /// @param query    that asks for them: `Get-ClusterGroup`
 /// @param names    whose; all when there are none
-/// @param cluster  where; where the console is when it is empty
+/// @param cluster  the cluster, or for `Get-VM` the host; where the console is when it is empty
 /// @param begun    what it has told the fabric to do
 /// @param patience how long the real one waits for the end of that at most; zero when it returns at once
 public record Answer(String query, List<String> names, List<String> cluster, List<Command> begun, Duration patience) {
@@ -25,7 +25,7 @@ public record Answer(String query, List<String> names, List<String> cluster, Lis
     public String line() {
         return query
                 + (names.isEmpty() ? "" : " " + quoted(names))
-                + (cluster.isEmpty() ? "" : " -Cluster " + quoted(cluster));
+                + (cluster.isEmpty() ? "" : (query.equals("Get-VM") ? " -ComputerName " : " -Cluster ") + quoted(cluster));
     }
 
     private static String quoted(List<String> texts) {

@@ -7,23 +7,28 @@ package io.faultline.console;
 /// @param confirms whether cmdlets ask for confirmation; the host must then call [ScriptRun#answer]
 /// @param strictNames whether a name that fits a VM and its replica is refused; otherwise it causes a warning
 /// @param verbatim whether a cmdlet gives its command even if the VM is already in the requested state
-public record ConsoleOptions(boolean blocking, boolean confirms, boolean strictNames, boolean verbatim) {
+/// @param strictPaths whether a path that does not exist is refused where earlier releases guessed the file
+public record ConsoleOptions(boolean blocking, boolean confirms, boolean strictNames, boolean verbatim, boolean strictPaths) {
 
     /// For journals and the faults of labs, in which each line stands for one command.
-    public static final ConsoleOptions JOURNAL = new ConsoleOptions(false, false, false, true);
+    public static final ConsoleOptions JOURNAL = new ConsoleOptions(false, false, false, true, false);
 
     /// For scenario files, menus, scheduled tasks and labs that do not opt in.
-    public static final ConsoleOptions DEFAULT = new ConsoleOptions(false, false, false, false);
+    public static final ConsoleOptions DEFAULT = new ConsoleOptions(false, false, false, false, false);
 
     /// For the prompt of the sandbox and of labs with `interactiveConsole`.
-    public static final ConsoleOptions INTERACTIVE = new ConsoleOptions(true, true, true, false);
+    public static final ConsoleOptions INTERACTIVE = new ConsoleOptions(true, true, true, false, true);
 
     public ConsoleOptions(boolean blocking, boolean confirms) {
-        this(blocking, confirms, false, false);
+        this(blocking, confirms, false, false, false);
     }
 
     /// Returns options that resolve names in the same way, but give every command without blocking or asking.
     public ConsoleOptions namesOnly() {
-        return new ConsoleOptions(false, false, strictNames, true);
+        return new ConsoleOptions(false, false, strictNames, true, strictPaths);
+    }
+
+    public ConsoleOptions withStrictPaths(boolean strict) {
+        return new ConsoleOptions(blocking, confirms, strictNames, verbatim, strict);
     }
 }

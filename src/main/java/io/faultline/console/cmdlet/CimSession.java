@@ -29,7 +29,7 @@ public final class CimSession {
     /// Returns the hosts that answer for the values of a parameter, or the current host if it is omitted.
     public static List<HostId> hosts(Call call, String parameter) {
         List<String> names = call.texts(parameter);
-        return (names.isEmpty() ? List.of(Lookup.here(call)) : names)
+        return (names.isEmpty() ? List.of(Reachability.defaultHost(call)) : names)
                 .stream().map(name -> host(call, name)).toList();
     }
 

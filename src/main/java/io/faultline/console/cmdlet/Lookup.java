@@ -80,6 +80,7 @@ public final class Lookup {
         List<Host> hosts = call.state().hosts();
         boolean near = name.equals(".") || name.equalsIgnoreCase("localhost");
         return find(hosts, h -> h.id().name(), bare(name))
+.or(() -> find(hosts, h -> h.id() + "." + call.state().directory().domainOf(h.id()), name))
                 .or(() -> near ? find(hosts, h -> h.id().name(), here(call)) : Optional.empty())
                 .map(Host::id);
     }
@@ -223,6 +224,12 @@ public final class Lookup {
         List<VmId> found = VmNames.find(call, pattern, side);
         if (found.isEmpty()) {
             throw unknownVm(call, pattern, "");
+        }
+        for (VmId vm : found) {
+            HostId owner = call.state().vm(vm).owner();
+            if (Reachability.isOutOfReach(call, owner)) {
+                throw new ShellFailure(Remoting.silent(call, owner));
+            }
         }
         return found;
     }

@@ -5,21 +5,20 @@ import io.faultline.console.ShellFailure;
 import io.faultline.console.rows.Listing;
 import io.faultline.fabric.HostId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// Questions that Windows carries to other hosts: one that does not answer gives an error, and the others are asked.
 public final class Remoting {
-    private static final String CIM = "CimSession";
+    
     private static final String WHY =
             "WinRM cannot complete the operation. Verify that the specified computer name is valid, that the computer is accessible over the network, and that a firewall exception for the WinRM service is enabled and allows access from this computer.";
 
     private Remoting() {}
 
     public static ShellError silent(Call call, HostId host) {
-        return error(call, host, "OperationFailed", "The operation on computer '" + host + "' failed: " + WHY);
+        // The reason is part of the JSON output, and is the one that the simulation gives for a journaled command.
+        boolean refused = call.cmdlet().body() instanceof Body.Action && !call.has(CimSession.NAME) && !call.state().host(host).isRunning();
+        return new ShellError(ShellError.Kind.CLUSTER, "OperationFailed", refused ? "HostNotRunning" : "OperationFailed", "The operation on computer '" + host + "' failed: " + WHY, "", call.where(), host.name());
     }
 
     /// Returns the failure for a cluster name that no node answers for.
@@ -46,31 +45,19 @@ public final class Remoting {
         return new ShellError(ShellError.Kind.CLUSTER, code, code, text, "", call.where(), host.name());
     }
 
-    /// Asks the hosts of `-CimSession` that answer.
+    /// Returns the error for a running cluster of which no member can be reached.
+    static ShellError clusterOutOfReach(Call call, String cluster) {
+        return new ShellError(ShellError.Kind.STATE, "0x800706BA", "RpcServerUnavailable", "The RPC server is unavailable. No active node of '" + cluster + "' can be reached from " + Lookup.here(call) + ".", "", call.where());
+    }
+
+    /// Asks the hosts that can be reached, and adds an error for each other one.
     public static Listing ask(Body.Query query, Call call) {
-        boolean remote = call.cmdlet().parameters().stream()
-                .anyMatch(
-                        parameter -> parameter.isCalled(CIM) && parameter.type().equals(new Type.Text(Names.HOST)));
-        List<HostId> silent = remote
-                ? CimSession.hosts(call).stream()
-                        .filter(host -> !call.state().host(host).isRunning())
-                        .toList()
-                : List.of();
-        if (silent.isEmpty()) {
-            return query.ask(call);
+        Reachability.Connection connection = Reachability.connect(call);
+        Listing found = connection.call().map(query::ask).orElseGet(() -> Listing.of(List.of()));
+        if (connection.errors().isEmpty()) {
+            return found;
         }
-        List<ShellError> errors =
-                new ArrayList<>(silent.stream().map(host -> silent(call, host)).toList());
-        List<String> others = CimSession.hosts(call).stream()
-                .filter(host -> !silent.contains(host))
-                .map(HostId::name)
-                .toList();
-        if (others.isEmpty()) {
-            return Listing.of(List.of(), errors);
-        }
-        Map<String, @Nullable Object> bound = new LinkedHashMap<>(call.bound());
-        bound.put(CIM, others);
-        Listing found = query.ask(call.with(bound));
+        List<ShellError> errors = new ArrayList<>(connection.errors());
         errors.addAll(found.errors());
         return new Listing(found.rows(), found.columns(), found.format(), errors);
     }

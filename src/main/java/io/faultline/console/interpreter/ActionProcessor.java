@@ -1,5 +1,6 @@
 package io.faultline.console.interpreter;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.Confirmation;
 import io.faultline.console.Moment;
 import io.faultline.console.ShellError;
@@ -60,6 +61,14 @@ final class ActionProcessor {
         Call call = bound;
         List<Command> commands;
         try {
+            Reachability.Connection connection = Reachability.connect(call);
+            if (!connection.errors().isEmpty()) {
+                output.write(Listing.of(List.of(), connection.errors()));
+            }
+            if (connection.call().isEmpty()) {
+                return;
+            }
+            call = connection.call().get();
             commands = action.commands(call);
             output.showWarnings();
             if (CommonParameters.isTrial(call)) {

@@ -29,7 +29,8 @@ final class Aliases {
         wget Invoke-WebRequest  curl Invoke-WebRequest  md New-Item  mkdir New-Item  cls Clear-Host  clear Clear-Host
         saps Start-Process  start Start-Process  gsv Get-Service  sasv Start-Service  spsv Stop-Service
         gwmi Get-WmiObject  gcim Get-CimInstance  sls Select-String  gtz Get-TimeZone  gin Get-ComputerInfo
-        rvpa Resolve-Path  Enable-ClusterS2D Enable-ClusterStorageSpacesDirect
+        rvpa Resolve-Path  Add-VMToCluster Add-ClusterVirtualMachineRole
+        Remove-VMFromCluster Remove-ClusterGroup  Enable-ClusterS2D Enable-ClusterStorageSpacesDirect
         Disable-ClusterS2D Disable-ClusterStorageSpacesDirect  Get-ClusterS2D Get-ClusterStorageSpacesDirect
         Set-ClusterS2D Set-ClusterStorageSpacesDirect  Repair-ClusterS2D Repair-ClusterStorageSpacesDirect
         Export-VMCheckpoint Export-VMSnapshot  Get-VMCheckpoint Get-VMSnapshot  Remove-VMCheckpoint Remove-VMSnapshot

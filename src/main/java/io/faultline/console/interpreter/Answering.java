@@ -1,5 +1,6 @@
 package io.faultline.console.interpreter;
 
+import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.Answer;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Waiting;
@@ -64,7 +65,7 @@ record Answering(String query, List<String> names, List<String> cluster, boolean
     }
 
     private static List<String> cluster(Call call) {
-        return call.texts(CLUSTER);
+        return call.texts(call.cmdlet().name().equals("New-VM") ? VmNames.COMPUTER : CLUSTER);
     }
 
     Answer answer(Call call, List<Command> begun) {

@@ -32,6 +32,8 @@ class CmdletReferenceTest {
             error "not supported in this simulator". Anything marked *simulator only* does not exist on Windows.
 
             - Every simulation starts on Monday, June 1, 2026. All hosts use UTC and the en-US formats.
+            - A remote call from a host reaches the hosts that answer its ping. ADMIN01 reaches every running host.
+            - A parameter listed under *No effect* causes a warning, unless it only concerns the display.
             - VM objects are live while the VM stays on its host. Cluster and storage objects are snapshots.
             - A property that refers to another object, such as `OwnerNode`, is shown as the name of that object.
 
@@ -79,12 +81,14 @@ class CmdletReferenceTest {
                 .filter(kind -> kind.type().cmdlets().contains(cmdlet.name()))
                 .map(kind -> link(title(kind)))
                 .toList();
-        return "\n### " + cmdlet.name() + "\n\n"
+        List<String> ignored = IgnoredParameters.of(cmdlet);
+return "\n### " + cmdlet.name() + "\n\n"
                 + (cmdlet.module() == Module.FAULTLINE ? "*Simulator only.* " : "")
                 + cmdlet.synopsis() + "\n\n"
                 + "- Syntax: `" + HelpText.syntax(cmdlet) + "`\n"
                 + "- Example: `" + cmdlet.example() + "`\n"
-                + (outputs.isEmpty() ? "" : "- Output: " + String.join(", ", outputs) + "\n");
+                + (ignored.isEmpty() ? "" : "- No effect: `-" + String.join("`, `-", ignored) + "`\n")
++ (outputs.isEmpty() ? "" : "- Output: " + String.join(", ", outputs) + "\n");
     }
 
     private static String describe(Kind kind) {

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.cluster;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -137,7 +138,7 @@ public final class ServiceCmdlets {
         List<Row> rows = new ArrayList<>();
         for (String name : hosts.isEmpty() ? List.of(Lookup.here(call)) : hosts) {
             HostId host = Lookup.host(call, name);
-            if (!call.state().host(host).isRunning()) {
+            if (!Reachability.reaches(call.state(), host)) {
                 throw call.fails(
                         ShellError.Kind.CLUSTER,
                         "CouldNotAccessServices",

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.host;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
@@ -121,7 +122,7 @@ public final class CimInstanceCmdlets {
         List<Row> rows = new ArrayList<>();
         List<ShellError> errors = new ArrayList<>();
         for (HostId host : CimSession.hosts(call, call.has(SESSION) ? SESSION : COMPUTER)) {
-            if (!call.state().host(host).isRunning()) {
+            if (!Reachability.reaches(call.state(), host)) {
                 errors.add(Remoting.silent(call, host));
                 continue;
             }

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.host;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -83,7 +84,7 @@ public final class CimSessionCmdlets {
         List<ShellError> errors = new ArrayList<>();
         for (String name : call.has(COMPUTER) ? call.texts(COMPUTER) : List.of(Lookup.here(call))) {
             HostId host = CimSession.host(call, name);
-            if (call.state().host(host).isRunning()) {
+            if (Reachability.reaches(call.state(), host)) {
                 String computer = CimSession.computerName(call, name);
                 rows.add(row(sessions(call).open(call, call.text("Name").orElse(""), computer)));
             } else {

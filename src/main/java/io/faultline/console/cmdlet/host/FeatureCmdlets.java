@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.host;
 
-import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.CimSession;
@@ -10,7 +9,6 @@ import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
-import io.faultline.console.cmdlet.Remoting;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
@@ -170,16 +168,8 @@ public final class FeatureCmdlets {
             call.warn("Only the roles and features that this simulator supports are listed.");
         }
         List<Row> rows = new ArrayList<>();
-        List<ShellError> errors = new ArrayList<>();
-        for (HostId id : CimSession.hosts(call, COMPUTER)) {
-            Host host = call.state().host(id);
-            if (host.isRunning()) {
-                features.forEach(feature -> rows.add(row(host, feature)));
-            } else {
-                errors.add(Remoting.silent(call, id));
-            }
-        }
-        return Listing.of(rows, errors);
+        for (HostId id : CimSession.hosts(call, COMPUTER)) { features.forEach(feature -> rows.add(row(call.state().host(id), feature))); }
+return Listing.of(rows);
     }
 
     private static Row row(Host host, WindowsFeature feature) {

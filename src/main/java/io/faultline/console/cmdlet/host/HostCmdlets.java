@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.host;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -168,13 +169,13 @@ public final class HostCmdlets {
     private static Parameter force() {
         return Parameter.flag(
                 "Force",
-                "Forces the operation even if users are signed in. This parameter has no effect in this simulator.");
+                "Forces the operation even if users are signed in. In this simulator, it is always forced.");
     }
 
     private static List<Command> each(Call call, String parameter, Function<HostId, Command> command) {
         List<String> names = call.texts(parameter);
         return names.isEmpty()
-                ? List.of(command.apply(Lookup.host(call, Lookup.here(call))))
+                ? List.of(command.apply(Lookup.host(call, Reachability.defaultHost(call))))
                 : names.stream()
                         .map(name -> command.apply(Lookup.host(call, name)))
                         .toList();

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.host;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -50,7 +51,7 @@ public final class InvokeCommand {
         List<ShellError> errors = new ArrayList<>();
         for (String name : names.isEmpty() ? List.of(Lookup.here(call)) : names) {
             HostId host = CimSession.host(call, name);
-            if (!call.state().host(host).isRunning()) {
+            if (!Reachability.reaches(call.state(), host)) {
                 errors.add(Remoting.unreached(call, host));
                 continue;
             }

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.host;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -137,7 +138,7 @@ public final class VmHostCmdlets {
 
     private static List<HostId> hosts(Call call) {
         List<String> names = call.texts("ComputerName");
-        return (names.isEmpty() ? List.of(Lookup.here(call)) : names)
+        return (names.isEmpty() ? List.of(Reachability.defaultHost(call)) : names)
                 .stream().map(name -> Lookup.host(call, name)).toList();
     }
 

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.log;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Lookup;
@@ -100,7 +101,7 @@ final class LogReader {
     private List<HostId> answering(List<HostId> asked) {
         List<HostId> answering = new ArrayList<>();
         for (HostId host : asked) {
-            if (call.state().host(host).isRunning()) {
+            if (Reachability.reaches(call.state(), host)) {
                 answering.add(host);
             } else {
                 errors.add(new ShellError(

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.migration;
 
+import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -45,7 +46,7 @@ public final class ProcessorCmdlets {
                                 .called("Name", "VM")
                                 .at(0)
                                 .list()
-                                .piped(Kind.VM, Kind.GROUP)),
+                                .piped(Kind.VM, Kind.GROUP), VmNames.computer()),
                 Cmdlet.of(
                         "Get-VMProcessorMatrix",
                         Module.FAULTLINE,
@@ -84,7 +85,7 @@ public final class ProcessorCmdlets {
         List<String> names = call.texts("VMName");
         FabricState state = call.state();
         return names.isEmpty()
-                ? state.vms().stream().toList()
+                ? VmNames.all(call)
                 : names.stream()
                         .flatMap(name -> Lookup.vms(call, name).stream())
                         .map(state::vm)

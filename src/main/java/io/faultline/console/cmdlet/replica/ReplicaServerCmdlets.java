@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.replica;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -140,7 +141,7 @@ public final class ReplicaServerCmdlets {
 
     static List<HostId> hosts(Call call) {
         List<String> names = call.texts(COMPUTER);
-        return (names.isEmpty() ? List.of(Lookup.here(call)) : names)
+        return (names.isEmpty() ? List.of(Reachability.defaultHost(call)) : names)
                 .stream().map(name -> Lookup.host(call, name)).toList();
     }
 
@@ -219,7 +220,7 @@ public final class ReplicaServerCmdlets {
     }
 
     private static String test(Call call) {
-        HostId from = Lookup.host(call, call.text(COMPUTER).orElseGet(() -> Lookup.here(call)));
+        HostId from = Lookup.host(call, call.text(COMPUTER).orElseGet(() -> Reachability.defaultHost(call)));
         ReplicationSettings asked =
                 ReplicationSettingsAsked.of(call, ReplicationSettings.to("", 80, ReplicationAuthentication.KERBEROS));
         List<Refusal> refusals = ReplicaServerPreconditions.taking(call.state(), from, asked);

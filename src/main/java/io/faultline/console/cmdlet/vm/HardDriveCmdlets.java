@@ -61,7 +61,7 @@ final class HardDriveCmdlets {
                         type("").at(1),
                         number("").at(2),
                         location("").at(3),
-                        path().required(),
+                        path(),
                         VmNames.computer()),
                 Cmdlet.of(
                         "Set-VMHardDiskDrive",
@@ -139,6 +139,9 @@ final class HardDriveCmdlets {
     }
 
     private static List<Command> add(Call call) {
+        if (!call.has("Path")) {
+            throw call.notSupported("Adding a drive without a virtual hard disk", "Add -Path.");
+        }
         return vms(call)
                 .<Command>map(vm -> new HardwareCommand.AddHardDrive(
                         vm.id(),

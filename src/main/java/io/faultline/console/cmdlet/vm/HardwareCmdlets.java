@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.vm;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -137,13 +138,13 @@ public final class HardwareCmdlets {
                         Parameter.of(
                                         "NetAdapterName",
                                         Names.OTHER,
-                                        "Specifies the network adapter to bind the switch to. All adapters are equivalent in this simulator.")
+                                        "Specifies the network adapter to bind the switch to. This parameter has no effect in this simulator.")
                                 .list(),
                         Parameter.choice(
                                 "SwitchType",
                                 "Microsoft.HyperV.PowerShell.VMSwitchType",
                                 new String[] {"Internal", "Private"},
-                                "Specifies the type of a switch that is not bound to an adapter. All types are equivalent in this simulator."),
+                                "Specifies the type of a switch that is not bound to an adapter. This parameter has no effect in this simulator."),
                         Truth.parameter(
                                 "AllowManagementOS",
                                 "Specifies whether the management operating system shares the adapter. This parameter has no effect in this simulator."),
@@ -215,7 +216,7 @@ public final class HardwareCmdlets {
     private static List<Command> make(Call call) {
         String name = call.text("Name").orElseThrow();
         List<String> hosts = call.texts("ComputerName");
-        return (hosts.isEmpty() ? List.of(Lookup.here(call)) : hosts)
+        return (hosts.isEmpty() ? List.of(Reachability.defaultHost(call)) : hosts)
                 .stream()
                         .<Command>map(host -> new HardwareCommand.MakeSwitch(Lookup.host(call, host), name))
                         .toList();

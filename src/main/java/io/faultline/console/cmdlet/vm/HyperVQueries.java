@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.vm;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.Moment;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
@@ -89,7 +90,7 @@ public final class HyperVQueries {
                     call,
                     call.texts("ClusterObject").stream()
                             .map(name -> call.state().vm(Lookup.resource(call, name)))
-                            .filter(vm -> call.state().host(vm.owner()).isRunning())));
+                            .filter(vm -> Reachability.reaches(call.state(), vm.owner()))));
         }
         List<Host> asked = asked(call, errors);
         List<String> wanted = call.texts("Name");
@@ -169,7 +170,7 @@ public final class HyperVQueries {
                         .toList();
         List<Host> answering = new ArrayList<>();
         for (Host host : hosts) {
-            if (host.isRunning()) {
+            if (Reachability.reaches(call.state(), host.id())) {
                 answering.add(host);
             } else {
                 errors.add(Remoting.silent(call, host.id()));

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.vm;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.cmdlet.Body;
@@ -111,7 +112,7 @@ public final class InventoryCmdlets {
     }
 
     private static List<Command> made(Call call) {
-        HostId host = Lookup.host(call, call.text("ComputerName").orElse(Lookup.here(call)));
+        HostId host = Lookup.host(call, call.text("ComputerName").orElseGet(() -> Reachability.defaultHost(call)));
         if (Stream.of("NoVHD", DISK, EXISTING).filter(call::has).count() > 1 || call.has(DISK) != call.has(SIZE)) {
             throw call.oneSet();
         }

@@ -73,7 +73,7 @@ public final class MemoryCmdlets {
     private static Listing get(Call call) {
         List<String> names = call.texts("VMName");
         List<Vm> vms = names.isEmpty()
-                ? VmNames.near(call).toList()
+                ? VmNames.all(call)
                 : names.stream()
                         .flatMap(name -> Lookup.vms(call, name).stream())
                         .map(call.state()::vm)

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.vm;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.connectivity.Addresses;
 import io.faultline.connectivity.Computer;
 import io.faultline.connectivity.Echo;
@@ -121,7 +122,7 @@ public final class SwitchCmdlets {
     private static Listing switches(Call call) {
         List<String> names = call.texts("ComputerName");
         List<Row> rows = new ArrayList<>();
-        for (String name : names.isEmpty() ? List.of(Lookup.here(call)) : names) {
+        for (String name : names.isEmpty() ? List.of(Reachability.defaultHost(call)) : names) {
             Host host = call.state().host(Lookup.host(call, name));
             host.software()
                     .hyperV()

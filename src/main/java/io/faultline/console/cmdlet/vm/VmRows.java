@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.vm;
 
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.Moment;
 import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.cmdlet.migration.VhdPaths;
@@ -50,7 +51,7 @@ public final class VmRows {
         if (vm.isEmpty()) {
             return Row.of(Kind.VM).with("IsDeleted", true);
         }
-        return moment.state().host(host).isRunning()
+        return Reachability.reaches(moment.state(), host)
                 ? snapshot(moment.state(), vm.get(), moment.now())
                 : Row.of(Kind.VM);
     }
