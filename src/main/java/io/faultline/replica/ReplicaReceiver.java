@@ -36,7 +36,7 @@ public final class ReplicaReceiver {
         }
         return state.hosts().stream()
                 .map(Host::id)
-                .filter(host -> host.name().equalsIgnoreCase(bare))
+                .filter(host -> host.name().equalsIgnoreCase(bare) || name.equalsIgnoreCase(host + "." + state.directory().domainOf(host)))
                 .toList();
     }
 

@@ -83,9 +83,17 @@ class ReachabilityTest {
     @ParameterizedTest
     @CsvSource({"HV01.corp.example, 0", "HV01.other.example, 1"})
     void aHostIsFoundInItsOwnDomain(String name, int errors) {
-        Run run = Rehearsal.run(Script.read("test.yaml", "hosts: [{ name: HV01, domain: corp.example }]"));
+        Run run = Rehearsal.run(Script.read("test.yaml", """
+                hosts:
+                  - { name: HV01, domain: corp.example, replicaServer: yes }
+                  - { name: HV02, domain: corp.example }
+                vms: [{ name: A, on: HV02 }, { name: B, on: HV01 }]
+                script:
+                  - Enable-VMReplication A\s""" + name + " 80 Kerberos"));
 
-        assertThat(errors(step(run, "Get-VMHost " + name))).hasSize(errors);
+
+        assertThat(run.refusals()).hasSize(errors);
+assertThat(errors(step(run, "Get-VMHost " + name))).hasSize(errors);
     }
 
     @Test

@@ -55,7 +55,7 @@ public final class QuorumCmdlets {
                 Parameter.of(
                         "Endpoint",
                         Names.OTHER,
-                        "Specifies the Azure service endpoint. This simulator does not connect to Azure."),
+                        "Specifies the Azure service endpoint. This simulator does not connect to Azure. This parameter has no effect in this simulator."),
                 Clusters.parameter()));
     }
 

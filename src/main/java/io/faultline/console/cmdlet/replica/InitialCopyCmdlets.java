@@ -45,7 +45,7 @@ public final class InitialCopyCmdlets {
                         Parameter.of(
                                         "Path",
                                         Names.OTHER,
-                                        "Specifies the path of the initial copy on the external media.")
+                                        "Specifies the path of the initial copy on the external media. This parameter has no effect in this simulator.")
                                 .called("IRLoc")
                                 .at(1)
                                 .required()),

@@ -100,7 +100,7 @@ public final class PoolVolumeCmdlets {
                         "NumberOfColumns",
                         1,
                         16,
-                        "Specifies the number of physical disks across which data is striped. This simulator uses all available disks."),
+                        "Specifies the number of physical disks across which data is striped. This simulator uses all available disks. This parameter has no effect in this simulator."),
                 Parameter.amount("Size", "Specifies the usable size. Resiliency consumes additional pool capacity."),
                 Parameter.flag(
                         ResiliencyAsked.MAXIMUM,

@@ -41,7 +41,7 @@ public final class SpacesDirectCmdlets {
                                 "Specifies whether the fastest disks are used as the cache."),
                         Truth.parameter(
                                 "Autoconfig",
-                                "Specifies whether the storage pool is created automatically. This simulator always creates it."),
+                                "Specifies whether the storage pool is created automatically. This simulator always creates it. This parameter has no effect in this simulator."),
                         Parameter.flag(
                                 "SkipEligibilityChecks",
                                 "Skips the eligibility checks, which allows unsupported disks and networks."),
