@@ -64,6 +64,8 @@ public final class DiskGroup {
 
     static final Duration CHECK = Duration.ofSeconds(5);
 
+    public static final Duration ONLINE_DELAY = ARBITRATION.plus(CHECK);
+
     public static final List<Reaction> REACTIONS = List.of(
             on(NodeDown.class, (e, turn) -> each(turn, v -> leave(v, e.node(), turn))),
             on(NodeQuarantined.class, (e, turn) -> each(turn, v -> leave(v, e.node(), turn))),
@@ -124,7 +126,7 @@ public final class DiskGroup {
     public static void arbitrate(
             VolumeId volume, @Nullable HostId from, HostId to, Turn<FabricState, Event, Timer> turn) {
         turn.emit(new DiskArbitrationBegan(volume, from, to));
-        turn.after(ARBITRATION.plus(CHECK), new Timer.DiskComes(volume, to));
+        turn.after(ONLINE_DELAY, new Timer.DiskComes(volume, to));
     }
 
     private static void fails(Volume volume, Turn<FabricState, Event, Timer> turn) {
