@@ -55,7 +55,7 @@ final class Capacity {
         if (all > host.memoryBytes() && all - needed <= host.memoryBytes()) {
             place.report(
                     "With this VM, the running VMs on '" + host.id() + "' require " + Units.size(all)
-                            + " of memory, but the host has " + Units.size(host.memoryBytes()) + ".",
+                            + " of memory, but the host has " + available(host.memoryBytes(), all) + ".",
                     "Move this VM to another host, or give it 'state: off'.");
         }
     }
@@ -66,8 +66,14 @@ final class Capacity {
         if (all > volume.sizeBytes() && all - bytes <= volume.sizeBytes()) {
             place.report(
                     "With " + vm.id() + ", the disks on '" + volume.id() + "' require " + Units.size(all)
-                            + ", but the volume has " + Units.size(volume.sizeBytes()) + ".",
+                            + ", but the volume has " + available(volume.sizeBytes(), all) + ".",
                     "Use smaller disks or a larger volume.");
         }
+    }
+
+    /// Formats a capacity, or the shortfall if rounding makes the capacity look sufficient.
+    private static String available(long bytes, long requiredBytes) {
+        String size = Units.size(bytes);
+        return size.equals(Units.size(requiredBytes)) ? Units.size(requiredBytes - bytes) + " less than that" : size;
     }
 }

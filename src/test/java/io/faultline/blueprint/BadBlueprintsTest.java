@@ -28,6 +28,7 @@ final class BadBlueprintsTest {
                 "vms:; - { name: A, on: HV01, memory: 60GB }; - { name: B, on: HV01, memory: 60GB } | 4 | require 120 GB of memory, but the host has 96 GB. / Move this VM to another host",
                 "vms:; - { name: A, on: HV01, memory: 8GB, workingSet: 9GB } | 3 | The working set '9GB' is larger than the VM's memory (8 GB).",
                 "vms:; - { name: A, on: HV01, disk: 5TB }          | 3 | With A, the disks on 'CSV1' require 5 TB, but the volume has 4 TB.",
+                "vms:; - { name: A, on: HV01, disk: 4140GB }       | 3 | require 4 TB, but the volume has 44 GB less than that.",
                 "vms:; - { name: A, on: HV01, memry: 8GB }         | 3 | The key 'memry' is not known. / Did you mean memory?",
                 "vms:; - { name: A, on: HV01, priority: Hihg }     | 3 | 'Hihg' is not known. / Did you mean High?",
                 "vms:; - { name: A, on: HV01, writes: wild }       | 3 | Valid values: Random, Sequential.",
