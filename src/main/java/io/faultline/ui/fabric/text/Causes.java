@@ -101,8 +101,19 @@ public final class Causes {
     /// The nearest step of the same phenomenon since what set it off, else what set it off.
     private Optional<Recorded<Event>> cause(Recorded<Event> entry) {
         return events.subList(from(entry.cause() + 1), from(entry.seq())).reversed().stream()
-                .filter(before -> before.line() == entry.line() && Steps.follows(before.event(), entry.event()))
+                .filter(before -> CauseCorrections.isDirectCause(before, entry)
+                        || (before.line() == entry.line() && Steps.follows(before.event(), entry.event())))
                 .findFirst()
-                .or(() -> event(entry.cause()));
+                .or(() -> trigger(entry));
+    }
+
+    /// Returns the recorded cause, unless that event merely came before this one.
+    private Optional<Recorded<Event>> trigger(Recorded<Event> entry) {
+        Optional<Recorded<Event>> cause = event(entry.cause());
+        while (cause.isPresent() && CauseCorrections.isSideEffect(cause.get(), entry)) {
+            cause = event(cause.get().cause());
+        }
+        return cause.filter(found -> !CauseCorrections.onlyScheduled(found, entry))
+                .map(found -> CauseCorrections.ownFailure(found, entry, events.subList(0, from(entry.seq()))));
     }
 }

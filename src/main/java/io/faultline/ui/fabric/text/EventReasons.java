@@ -1,5 +1,6 @@
 package io.faultline.ui.fabric.text;
 
+import io.faultline.eventlog.ReplicationTrouble;
 import io.faultline.fabric.event.ClusterEvent;
 import io.faultline.fabric.event.DirectoryEvent;
 import io.faultline.fabric.event.Event;
@@ -41,6 +42,12 @@ final class EventReasons {
                     case ClusterEvent e -> cluster(e, passed);
                     case StorageEvent e -> null;
                     case PoolEvent e -> null;
+                    case ReplicationEvent.ReplicationFailed e -> "because " + ReplicationTrouble.words(e.reason());
+                    case ReplicationEvent.ReplicationSendFailed e -> "because " + ReplicationTrouble.words(e.reason());
+                    case ReplicationEvent.ReplicationCycleMissed e ->
+                        "because the transfer takes longer than the replication interval";
+                    case ReplicationEvent.ReplicationCycleStarted e
+                    when after.isEmpty() && entry.cause() > 0 -> "because a replication cycle was due";
                     case ReplicationEvent e -> null;
                     case RecoveryEvent e -> null;
                     case TaskEvent e -> null;

@@ -18,10 +18,10 @@ final class ReplicationWords {
     static String of(ReplicationEvent event) {
         return switch (event) {
             case ReplicaServerSet(var host, var server) ->
-                host
-                        + (server.enabled()
-                                ? " is enabled as a Replica server using " + server.authentication()
-                                : " is not enabled as a Replica server");
+                "The Replica settings of " + host + " were set (Replica server: "
+                        + (server.enabled() ? "enabled, " + server.authentication() : "disabled")
+                        + "; firewall: HTTP " + (server.httpOpen() ? "allowed" : "blocked")
+                        + ", HTTPS " + (server.httpsOpen() ? "allowed" : "blocked") + ")";
             case ReplicaBrokerSet(var cluster, var broker, boolean online) ->
                 broker + ", the Hyper-V Replica Broker of " + cluster + ", is " + (online ? "online" : "offline");
             case ReplicaBrokerRemoved(var cluster, var broker) -> cluster + " no longer has a Hyper-V Replica Broker";

@@ -41,6 +41,14 @@ final class Steps {
                         && !isConsequence(last)
                         && number(last).isPresent()
                         && number(last).equals(number(next));
+            case PoolEvent.StorageJobCompleted done ->
+                before instanceof PoolEvent.StorageJobStarted started && started.storageJob() == done.storageJob();
+            case PoolEvent.VirtualDiskHealthy healthy ->
+                before instanceof PoolEvent.StorageJobCompleted done
+                        && done.disk().equals(healthy.disk());
+            case ReplicationEvent.ChangesReplicated done ->
+                before instanceof ReplicationEvent.ReplicationCycleStarted started
+                        && started.vm().equals(done.vm());
             case ClusterEvent e -> false;
             case StorageEvent e -> false;
             case PoolEvent e -> false;

@@ -1,5 +1,7 @@
 package io.faultline.ui.fabric.text;
 
+import io.faultline.fabric.replica.ReplicaServer;
+import io.faultline.fabric.event.ReplicationEvent;
 import static io.faultline.testing.VmPlan.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -127,6 +129,32 @@ class CausesTest {
 
         assertThat(Concerns.of(story.first(HostEvent.HostPowerLost.class)))
                 .containsExactlyInAnyOrder(new Thing("host", "HV01"), new Thing("vm", "SQL01"));
+    }
+
+    @Test
+    void aStoppedReplicationIsNotBlamedOnItsResumption() {
+        var resumed = new Recorded<Event>(
+                1, SimTime.ZERO, new ReplicationEvent.ReplicationResumed(0, story.vm("SQL01"), story.vm("SQL01")), 0, 1);
+        var failed = new Recorded<Event>(
+                2,
+                SimTime.ofSeconds(30),
+                new ReplicationEvent.ReplicationFailed(0, story.vm("SQL01"), "FirewallClosed"),
+                1,
+                1);
+        Causes causes = new Causes(List.of(resumed, failed), new TreeMap<>());
+
+        assertThat(causes.step(failed).because()).startsWith("because the firewall on the Replica server blocks");
+        assertThat(causes.chain(failed)).containsExactly(failed);
+    }
+
+    @Test
+    void aFirewallChangeSaysWhatTheFirewallNowDoes() {
+        for (boolean open : List.of(true, false)) {
+            ReplicaServer server = ReplicaServer.off(story.host("HV01")).withFirewall(open, false);
+
+            assertThat(ReplicationWords.of(new ReplicationEvent.ReplicaServerSet(server.host(), server)))
+                    .contains(open ? "HTTP allowed" : "HTTP blocked");
+        }
     }
 
     private Causes causes(String line) {
