@@ -1,5 +1,7 @@
 package io.faultline.quorum;
 
+import java.util.Comparator;
+import io.faultline.fabric.NodeState;
 import io.faultline.connectivity.Connectivity;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Witness;
@@ -46,5 +48,30 @@ public final class Formation {
             }
         }
         return next;
+    }
+
+    /// Returns the nodes whose votes count: the members or, while the cluster is down, the connected group of waiting
+    /// nodes that has the most votes.
+    public static List<HostId> voteHolders(FabricState state, Cluster cluster) {
+        if (cluster.up()) {
+            return state.members(cluster);
+        }
+        List<HostId> waiting =
+                cluster.nodes().stream().filter(node -> isWaiting(state, node)).toList();
+        return Connectivity.parts(state, waiting).stream()
+                .map(part -> formers(state, part))
+                .max(Comparator.comparingInt(
+                        part -> QuorumArithmetic.of(state, cluster, part).held()))
+                .orElse(List.of());
+    }
+
+    /// Returns the votes of the [#voteHolders] and of the witness, if they reach it.
+    public static QuorumArithmetic availableVotes(FabricState state, Cluster cluster) {
+        return QuorumArithmetic.of(state, cluster, voteHolders(state, cluster));
+    }
+
+    /// Returns whether the node is trying to join or form its cluster.
+    public static boolean isWaiting(FabricState state, HostId id) {
+        return state.node(id).state() == NodeState.JOINING && state.host(id).isRunning();
     }
 }

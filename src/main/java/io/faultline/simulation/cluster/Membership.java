@@ -76,13 +76,23 @@ public final class Membership {
             turn.emit(new NodeDown(id, DownReason.HEARTBEATS_MISSED));
             return;
         }
-        Host host = turn.state().host(id);
-        SimTime missed = host.life().since().plus(Connectivity.detection(turn.state(), id));
-        if (host.power() != HostPower.STARTING && missed.isAfter(turn.now())) {
+        SimTime missed = detectionTime(turn.state(), id, turn.now());
+        if (missed.isAfter(turn.now())) {
             turn.after(missed.microsSince(turn.now()), timer); // whoever was nearest has fallen silent since
         } else {
             Regroup.run(cluster, List.of(id), turn);
         }
+    }
+
+    /// Returns when the cluster detects the loss of a node whose heartbeat timer expires at `due`. That is later if its
+    /// nearest neighbors have failed too, because more distant nodes have a higher threshold.
+    public static SimTime detectionTime(FabricState state, HostId id, SimTime due) {
+        Host host = state.host(id);
+        if (!state.isMember(id) || host.power() == HostPower.STARTING) {
+            return due;
+        }
+        SimTime missed = host.life().since().plus(Connectivity.detection(state, id));
+        return missed.isAfter(due) ? missed : due;
     }
 
     static void count(Cluster cluster, Turn<FabricState, Event, Timer> turn) {
@@ -210,7 +220,7 @@ public final class Membership {
         Cluster cluster = turn.state().clusterOf(id);
         List<HostId> nodes = new ArrayList<>(List.of(id));
         cluster.nodes().stream()
-                .filter(n -> !n.equals(id) && isWaiting(turn.state(), n) && Connectivity.hear(turn.state(), id, n))
+                .filter(n -> !n.equals(id) && Formation.isWaiting(turn.state(), n) && Connectivity.hear(turn.state(), id, n))
                 .forEach(nodes::add);
         turn.emit(new ClusterFormed(cluster.id(), nodes, true));
         QuorumArbitration.adjust(cluster.id(), turn);
@@ -219,10 +229,6 @@ public final class Membership {
     /// Whether all members can hear it.
     public static boolean reaches(FabricState state, Cluster cluster, HostId id) {
         return state.members(cluster).stream().allMatch(member -> Connectivity.hear(state, member, id));
-    }
-
-    private static boolean isWaiting(FabricState state, HostId id) {
-        return state.node(id).state() == NodeState.JOINING && state.host(id).isRunning();
     }
 
     /// A node that nobody has missed is a member still, but its VMs are gone ([io.faultline.simulation.role.Failover]
@@ -265,7 +271,7 @@ public final class Membership {
     static void form(Cluster cluster, Turn<FabricState, Event, Timer> turn) {
         FabricState state = turn.state();
         List<HostId> waiting =
-                cluster.nodes().stream().filter(n -> isWaiting(state, n)).toList();
+                cluster.nodes().stream().filter(n -> Formation.isWaiting(state, n)).toList();
         for (List<HostId> nodes : Connectivity.parts(state, waiting)) {
             if (Formation.isPossible(state, cluster, nodes)) {
                 turn.emit(new ClusterFormed(cluster.id(), nodes, false));

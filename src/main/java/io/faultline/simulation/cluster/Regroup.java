@@ -59,6 +59,13 @@ public final class Regroup {
         QuorumArbitration.adjust(cluster.id(), turn);
     }
 
+    /// Returns whether some members will have reached their heartbeat threshold across a network cut by that time.
+    public static boolean detectsPartition(FabricState state, Cluster cluster, SimTime at) {
+        return Connectivity.parts(state.members(cluster), (one, other) -> !isApart(state, cluster, one, other, at))
+                        .size()
+                > 1;
+    }
+
     private static boolean isMissed(FabricState state, HostId id, SimTime now) {
         Host host = state.host(id);
         return !host.isRunning()

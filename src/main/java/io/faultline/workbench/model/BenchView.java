@@ -1,5 +1,6 @@
 package io.faultline.workbench.model;
 
+import io.faultline.simulation.ExpectedTimers;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.Sheet;
@@ -39,6 +40,10 @@ public record BenchView(
         List<Notice> notices,
         List<CommandLine> newCommands,
         List<ConsoleEntry> newConsole) {
+
+    public BenchView {
+        pending = ExpectedTimers.of(state, pending);
+    }
 
     /// Returns whether changes, which may include the submission, cannot be saved at the moment.
     public boolean isSavingDelayed() {

@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.inspector;
 
+import io.faultline.quorum.Formation;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Header;
@@ -68,7 +69,7 @@ final class QuorumCard extends Section {
         last = glance;
         cluster = is;
         FabricState state = glance.view().state();
-        QuorumArithmetic votes = QuorumArithmetic.of(state, is);
+        QuorumArithmetic votes = Formation.availableVotes(state, is);
         boolean alone = state.clusters().size() == 1;
         Shown now = new Shown(
                 is.id().name(),
@@ -165,7 +166,7 @@ final class QuorumCard extends Section {
         if (!up) {
             int missing = Math.max(0, votes.needed() - votes.held());
             return missing == 0
-                    ? "The Cluster service is not running."
+                    ? "Enough votes are available, but the cluster also needs a node with its latest configuration."
                     : "The Cluster service has stopped on all nodes. "
                             + (missing == 1 ? "One more vote is" : missing + " more votes are")
                             + " required to form the cluster.";

@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.inspector;
 
+import io.faultline.quorum.Formation;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
@@ -42,10 +43,11 @@ public record QuorumCoins(List<Coin> coins) {
 
     static QuorumCoins of(FabricState state, Cluster cluster) {
         QuorumArithmetic now = QuorumArithmetic.of(state, cluster);
+        List<HostId> holders = Formation.voteHolders(state, cluster);
         List<Coin> coins = new ArrayList<>();
         for (HostId id : cluster.nodes()) {
             Node node = state.node(id);
-            boolean counts = node.isMember() && node.vote() > 0;
+            boolean counts = holders.contains(id) && node.vote() > 0;
             Next next = node.isMember() && cluster.up() ? without(now, node.vote()) : Next.GONE;
             coins.add(new Coin(id.name(), node.vote(), counts, note(node), true, next));
         }

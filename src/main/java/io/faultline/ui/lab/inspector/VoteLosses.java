@@ -55,6 +55,10 @@ public final class VoteLosses {
             nodes.putIfAbsent(e.node().index(), at);
         } else if (event instanceof ClusterEvent.NodeDown e) {
             reasons.put(e.node().index(), e.reason());
+        } else if (event instanceof ClusterEvent.NodeJoining e) {
+            reasons.remove(e.node().index());
+        } else if (event instanceof ClusterEvent.ClusterFormed e) {
+            e.nodes().forEach(node -> reasons.remove(node.index()));
         } else if (event instanceof ClusterEvent.WitnessLost e && e.cluster().equals(cluster.id())) {
             witness = Optional.of(at);
         }
@@ -82,13 +86,16 @@ public final class VoteLosses {
             return node.state().toString();
         }
         DownReason reason = reasons.get(id.index());
-        if (reason == DownReason.SHUT_DOWN) {
-            return "Down: the node was shut down";
+        if (reason == null) {
+            return "Down: the Cluster service is not running";
         }
-        if (reason == DownReason.SERVICE_STOPPED) {
-            return "Down: the Cluster service was stopped";
-        }
-        return cluster.up() ? "Down: the resiliency period expired" : "Down: the Cluster service is not running";
+        return switch (reason) {
+            case SHUT_DOWN -> "Down: the node was shut down";
+            case SERVICE_STOPPED -> "Down: the Cluster service was stopped";
+            case HEARTBEATS_MISSED -> "Down: missed heartbeats";
+            case RESILIENCY_PERIOD_ENDED -> "Down: the resiliency period expired";
+            case QUARANTINE_OVER -> "Down: not responding after its quarantine";
+        };
     }
 
     Loss ofWitness(Witness asked) {

@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.map;
 
+import io.faultline.quorum.Formation;
 import io.faultline.connectivity.Link;
 import io.faultline.fabric.SiteId;
 import io.faultline.fabric.cluster.Cluster;
@@ -95,7 +96,7 @@ final class Grounds {
     private static String votes(FabricState state, List<Host> hosts) {
         List<String> words = new ArrayList<>();
         for (Cluster cluster : clusters(state, hosts)) {
-            QuorumArithmetic votes = QuorumArithmetic.of(state, cluster);
+            QuorumArithmetic votes = Formation.availableVotes(state, cluster);
             words.add("%s %d of %d votes, %d required"
                     .formatted(cluster.id(), votes.held(), votes.total(), votes.needed()));
         }

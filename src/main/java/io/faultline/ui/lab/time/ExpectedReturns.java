@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 public final class ExpectedReturns {
     private ExpectedReturns() {}
 
-    /// Returns the times of day that are known. They assume that a node has the capacity to start each VM.
+    /// Returns the times of day that are known. A VM that may not fit into the remaining memory has none.
     public static Map<VmId, String> of(BenchView view, LocalTime startsAt) {
         return Forecast.of(view.state(), view.pending()).answers.entrySet().stream()
                 .collect(Collectors.toMap(

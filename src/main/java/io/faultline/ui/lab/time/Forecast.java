@@ -1,5 +1,9 @@
 package io.faultline.ui.lab.time;
 
+import java.util.Comparator;
+import io.faultline.simulation.ExpectedTimers;
+import io.faultline.connectivity.Connectivity;
+import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.event.Timer;
@@ -26,10 +30,12 @@ final class Forecast {
     final TreeMap<String, PendingView> pending = new TreeMap<>();
     final Map<Integer, Long> answers = new TreeMap<>();
     private final FabricState state;
+    private final FailoverMemory memory;
     private long last;
 
     private Forecast(FabricState state) {
         this.state = state;
+        this.memory = new FailoverMemory(state);
     }
 
     static Forecast of(FabricState state, List<Snapshot.Pending> due) {
@@ -125,7 +131,7 @@ final class Forecast {
             case Timer.StorageJobDone t -> due("job-" + t.job(), at, "storage job ends");
             case Timer.PoolMetadataMoves t -> {}
             case Timer.ThinSpaceEnds t -> {} // the pool's page says it
-            case Timer.PoolRebalances t -> due("rebalance", at, "pool rebalances");
+            case Timer.PoolRebalances t -> due("rebalance", at, "rebalance check");
             case Timer.ReplicationCycle t -> {} // comes again and again
             case Timer.ReplicationRetries t -> due("sends-" + t.replication(), at, "replication retry");
             case Timer.RecoveryStepLate t -> {}
@@ -151,8 +157,11 @@ final class Forecast {
                 .max()
                 .orElse(0);
         due("silence-" + node, at, "failure detected");
-        if (cluster.up()) {
+        if (cluster.up() && keepsQuorum(cluster)) {
             givenUp(node, wait > 0 ? at : null, at + wait);
+            if (wait == 0) {
+                pending.remove("wait-" + node);
+            }
             for (Vm vm : state.vmsOn(node)) {
                 long own = own(cluster, vm);
                 if (own != wait && startsAgain(vm)) {
@@ -160,6 +169,16 @@ final class Forecast {
                 }
             }
         }
+    }
+
+    /// Returns whether the members that are still running have the votes to fail anything over.
+    private boolean keepsQuorum(Cluster cluster) {
+        List<HostId> running = state.members(cluster).stream()
+                .filter(node -> state.host(node).isRunning())
+                .toList();
+        return Connectivity.parts(state, running).stream()
+                .anyMatch(part -> cluster.quorum().forced()
+                        || QuorumArithmetic.of(state, cluster, part).isQuorate());
     }
 
     private static long own(Cluster cluster, Vm vm) {
@@ -178,14 +197,22 @@ final class Forecast {
         parts.add(expected(at, null, Look.DOWN, "Down"));
         hosts.put(node.index(), parts);
         due("wait-" + node, at, "resiliency period expires");
-        for (Vm vm : state.vmsOn(node)) {
+        List<Vm> byPriority = state.vmsOn(node).stream()
+                .sorted(Comparator.comparingInt(vm -> -vm.spec().policy().priority()))
+                .toList();
+        for (Vm vm : byPriority) {
             if (startsAgain(vm) && answers.getOrDefault(vm.id().index(), Long.MAX_VALUE) > at) {
                 givenUp(vm, at);
             }
         }
     }
 
-    private void givenUp(Vm vm, long at) {
+    private void givenUp(Vm vm, long failover) {
+        if (!memory.reserve(vm)) {
+            vms.put(vm.id().index(), List.of(expected(null, failover, Look.AWAY, null)));
+            return;
+        }
+        long at = failover + SimTime.micros(ExpectedTimers.startDelay(state, vm));
         long answered = at + SimTime.micros(vm.spec().guest().boot());
         vms.put(
                 vm.id().index(),

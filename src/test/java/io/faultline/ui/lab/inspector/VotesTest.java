@@ -111,4 +111,23 @@ class VotesTest {
     private Cluster cluster() {
         return story.state().clusters().get(0);
     }
+
+    @Test
+    void onlyANodeThatWasIsolatedIsDownBecauseOfTheResiliencyPeriod() {
+        story.fails("HV01", "HV02").settle();
+        VoteLosses losses = VoteLosses.of(story.state(), cluster(), Glances.of(story).events());
+
+        assertThat(losses.of(story.host("HV01")).because()).isEqualTo("Down: the resiliency period expired");
+        assertThat(losses.of(story.host("HV02")).because()).isEqualTo("Down: missed heartbeats");
+    }
+
+    @Test
+    void survivorsKeepTheirVotesAfterQuorumIsLost() {
+        story.fails("HV01", "HV02", "HV03").settle();
+
+        assertThat(QuorumCoins.of(story.state(), cluster()).coins())
+                .filteredOn(QuorumCoins.Coin::counts)
+                .extracting(QuorumCoins.Coin::node)
+                .containsExactly("HV04", "HV05");
+    }
 }
