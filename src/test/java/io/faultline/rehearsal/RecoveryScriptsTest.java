@@ -45,7 +45,7 @@ class RecoveryScriptsTest {
                 .extracting(RecoveryEnded::state)
                 .containsExactly(RecoveryState.SUCCEEDED);
         List<Entry.Answered> answers = out.run().answers();
-        assertThat(answers.get(answers.size() - 2).rows().text())
+        assertThat(answers.get(answers.size() - 3).rows().text())
                 .contains("Suspended", "WaitingForManualAction: Tell the customers");
         assertThat(answers.getLast().rows().text()).contains("Tell the customers", "Group 2 answers", "Look at it");
         assertThat(out.run().refusals()).isEmpty();
@@ -79,6 +79,6 @@ class RecoveryScriptsTest {
                 "Start-AzRecoveryServicesAsrTestFailoverCleanupJob Evening",
                 "Get-ScheduledTask Lok");
         assertThat(out.run().refusals()).singleElement().asString().contains("equal to 'Lok'");
-        assertThat(out.run().answers()).hasSize(3);
+        assertThat(out.run().answers()).hasSize(6);
     }
 }

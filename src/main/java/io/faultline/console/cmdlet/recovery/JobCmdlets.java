@@ -1,9 +1,12 @@
 package io.faultline.console.cmdlet.recovery;
 
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Module;
+import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.RecoveryCommand;
@@ -18,16 +21,27 @@ import java.util.stream.Stream;
 public final class JobCmdlets {
     private static final String OF = " -RecoveryPlan Evening";
 
+    private static final Parameter NETWORK = Parameter.of(
+            "AzureVMNetworkId",
+            Names.OTHER,
+            "Specifies the Azure network for the test failover. A test always uses its own network. This parameter has no effect in this simulator.");
+    private static final Parameter COMMENT = Parameter.of(
+                    "Comment", Names.OTHER, "Specifies a comment. This parameter has no effect in this simulator.")
+            .called("Comments");
+
     private JobCmdlets() {}
+
+    /// Returns whether a parameter may be written without a value, because earlier releases declared it as a switch.
+    public static boolean wasSwitch(Parameter parameter) {
+        return parameter.equals(NETWORK);
+    }
 
     public static List<Cmdlet> all() {
         return List.of(
                 start(
                         RecoveryKind.TEST,
                         "Starts a test failover of a recovery plan by using test copies of its virtual machines. The production virtual machines keep running.",
-                        Parameter.flag(
-                                "AzureVMNetworkId",
-                                "Specifies the network for the test failover. Not required in this simulator, where a test always uses its own network.")),
+                        NETWORK),
                 start(
                         RecoveryKind.PLANNED,
                         "Starts a planned failover of a recovery plan. All virtual machines are shut down, their final changes are replicated, and the replicas are started group by group."),
@@ -36,19 +50,26 @@ public final class JobCmdlets {
                         "Starts an unplanned failover of a recovery plan and starts its virtual machines group by group. Primary virtual machines that are still reachable are shut down first.",
                         Parameter.flag(
                                 "PerformSourceSideAction",
-                                "Shuts down the primary virtual machines if possible. This simulator always does so.")),
+                                "Shuts down the primary virtual machines if possible. This simulator always does so.").called("PerformSourceSideActions")),
                 after(
                         "Start-AzRecoveryServicesAsrTestFailoverCleanupJob",
                         "Cleans up a test failover by deleting the test virtual machines.",
-                        r -> Stream.of(new ReplicationCommand.StopFailover(r.replica()))),
+                        "TestFailoverCleanup",
+(_, r) -> Stream.of(new ReplicationCommand.StopFailover(r.replica())),
+(before, after) -> before.test() != null && after.test() == null,
+COMMENT),
                 after(
                         "Start-AzRecoveryServicesAsrCommitFailoverJob",
                         "Commits the failover of all virtual machines in a recovery plan and deletes their other recovery points.",
-                        r -> Stream.of(new ReplicationCommand.CompleteFailover(r.replica()))),
+                        "CommitFailover",
+(_, r) -> Stream.of(new ReplicationCommand.CompleteFailover(r.replica())),
+(before, after) -> before.failover() != null && !before.equals(after)),
                 after(
                         "Update-AzRecoveryServicesAsrProtectionDirection",
                         "Reverses replication for all virtual machines in a recovery plan after a failover.",
-                        JobCmdlets::reverse),
+                        "ReverseReplication",
+JobCmdlets::reverse,
+(before, after) -> after.isPrimary(before.replica())),
                 Cmdlet.of(
                         "Get-AzRecoveryServicesAsrJob",
                         Module.SITE_RECOVERY,
@@ -56,11 +77,13 @@ public final class JobCmdlets {
                         "Get-AzRecoveryServicesAsrJob",
                         (Body.Query) RecoveryRows::jobs,
                         Parameter.whole("Id", 1, Integer.MAX_VALUE, "Specifies the ID of a job whose steps to get.")
-                                .at(0)),
+                                .at(0),
+RecoveryJobObjects.parameter(),
+Parameter.choice("State", "System.String", new Object[] {"NotStarted", "InProgress", "Succeeded", "PartiallySucceeded", "Other", "Failed", "Cancelled", "Suspended"}, "Lists only the jobs in this state.")),
                 job(
                         "Resume-AzRecoveryServicesAsrJob",
                         "Resumes a waiting job, either by confirming that the pending action is complete or by skipping it.",
-                        RecoveryCommand.ResumeRecovery::new),
+                        RecoveryCommand.ResumeRecovery::new, COMMENT),
                 job(
                         "Stop-AzRecoveryServicesAsrJob",
                         "Stops a recovery plan job. Completed steps are not rolled back.",
@@ -70,39 +93,47 @@ public final class JobCmdlets {
     private static Cmdlet start(RecoveryKind kind, String synopsis, Parameter... more) {
         String name = "Start-AzRecoveryServicesAsr" + kind + "Job";
         List<Parameter> parameters = Stream.concat(
-                        Stream.of(PlanCmdlets.plan().required(), direction()), Stream.of(more))
+                        Stream.of(kind == RecoveryKind.TEST ? PlanCmdlets.plan() : PlanCmdlets.plan().required(), FailoverDirection.parameter()), Stream.of(more))
                 .toList();
-        Body.Action body = call -> List.of(new RecoveryCommand.StartRecovery(PlanCmdlets.name(call), kind));
+        Body.Action body = RecoveryJobObjects.starting(call -> {
+            List<String> plans = plans(call);
+            plans.forEach(plan -> FailoverDirection.validate(call, plan));
+            return plans.stream().<Command>map(plan -> new RecoveryCommand.StartRecovery(plan, kind)).toList();
+        });
         return new Cmdlet(name, Module.SITE_RECOVERY, synopsis, name + OF, parameters, body);
     }
 
-    private static Parameter direction() {
-        return Parameter.choice(
-                "Direction",
-                "System.String",
-                new Object[] {"PrimaryToRecovery"},
-                "Specifies the failover direction, which is always from the current primary to the replica. After replication is reversed, this is a failback.");
+    /// Returns the plans to start. Earlier releases read `-AzureVMNetworkId Evening` as a switch and a plan.
+    static List<String> plans(Call call) {
+        List<String> plans = call.has(PlanCmdlets.PLAN) ? PlanCmdlets.names(call) : call.texts(NETWORK.name());
+        if (plans.isEmpty()) {
+            throw call.oneSet();
+        }
+        return plans;
     }
 
-    private static Cmdlet after(String name, String synopsis, Function<Replication, Stream<Command>> commands) {
-        return Cmdlet.of(
-                name,
-                Module.SITE_RECOVERY,
-                synopsis,
-                name + OF,
-                (Body.Action) call -> RecoveryRows.plan(call, PlanCmdlets.name(call))
-                        .vms()
-                        .flatMap(vm -> call.state().replicas().of(vm).stream())
-                        .flatMap(commands)
+    private static Cmdlet after(String name, String synopsis, String jobType,
+            BiFunction<Call, Replication, Stream<Command>> commands,
+            BiPredicate<Replication, Replication> succeeded, Parameter... more) {
+        Body.Action body = Body.returning(
+                call -> PlanCmdlets.names(call).stream()
+                        .flatMap(plan -> RecoveryRows.replications(call, plan).stream())
+                        .flatMap(r -> commands.apply(call, r))
                         .toList(),
-                PlanCmdlets.plan().required(),
-                direction());
+                (before, after, _) -> RecoveryJobObjects.completed(after, jobType, PlanCmdlets.names(before).stream()
+                        .filter(plan -> RecoveryRows.replications(before, plan).stream()
+                                .allMatch(r -> after.state().replicas().of(r.replica())
+                                        .filter(next -> succeeded.test(r, next)).isPresent()))));
+        List<Parameter> parameters = Stream.concat(
+                        Stream.of(PlanCmdlets.plan().required(), FailoverDirection.parameter()), Stream.of(more))
+                .toList();
+        return new Cmdlet(name, Module.SITE_RECOVERY, synopsis, name + OF, parameters, body);
     }
 
     /// After a planned failover both sides are alike; after another one the old primary has to agree first.
-    private static Stream<Command> reverse(Replication r) {
+    private static Stream<Command> reverse(Call call, Replication r) {
         Command reverse = new ReplicationCommand.ReverseReplication(r.replica(), null);
-        return r.failover() == null || r.failover().planned()
+        return r.failover() == null || r.failover().planned() || FailoverDirection.targetsAzure(call, r)
                 ? Stream.of(reverse)
                 : Stream.of(
                         new ReplicationCommand.BecomeReplica(r.primary()),
@@ -110,23 +141,13 @@ public final class JobCmdlets {
                         new ReplicationCommand.StartInitialReplication(r.replica(), null, false));
     }
 
-    private static Cmdlet job(String name, String synopsis, Function<Integer, Command> command) {
-        return Cmdlet.of(
-                name,
-                Module.SITE_RECOVERY,
-                synopsis,
-                name + " -Id 1",
-                (Body.Action) call -> List.of(command.apply(id(call))),
-                Parameter.whole(
-                                "Id",
-                                1,
-                                Integer.MAX_VALUE,
-                                "Specifies the job ID, as returned by Get-AzRecoveryServicesAsrJob.")
-                        .at(0)
-                        .required());
+    private static Cmdlet job(String name, String synopsis, Function<Integer, Command> command, Parameter... more) {
+        Parameter id = Parameter.whole(
+                        "Id", 1, Integer.MAX_VALUE, "Specifies the job ID, as returned by Get-AzRecoveryServicesAsrJob.")
+                .at(0);
+        List<Parameter> parameters = Stream.concat(Stream.of(id, RecoveryJobObjects.parameter()), Stream.of(more)).toList();
+        return new Cmdlet(name, Module.SITE_RECOVERY, synopsis, name + " -Id 1", parameters, RecoveryJobObjects.controlling(command));
     }
 
-    private static int id(Call call) {
-        return call.number("Id").map(Number::intValue).orElse(0);
-    }
+
 }

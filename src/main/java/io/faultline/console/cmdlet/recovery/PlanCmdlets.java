@@ -31,8 +31,8 @@ public final class PlanCmdlets {
                         Module.SITE_RECOVERY,
                         "Creates a recovery plan with one group of virtual machines. No Recovery Services vault is required in this simulator.",
                         "New-AzRecoveryServicesAsrRecoveryPlan -Name Evening -ReplicationProtectedItem SQL01",
-                        (Body.Action) call -> List.of(new RecoveryCommand.NewRecoveryPlan(
-                                call.text("Name").orElse(""), vms(call, ITEM))),
+                        Body.returning(call -> List.of(new RecoveryCommand.NewRecoveryPlan(call.text("Name").orElse(""), vms(call, ITEM))),
+(before, after, _) -> RecoveryJobObjects.completed(after, "CreateRecoveryPlan", before.texts("Name").stream().filter(plan -> find(before, plan).isEmpty() && find(after, plan).isPresent()))),
                         Parameter.of("Name", Names.OTHER, "Specifies the name of the recovery plan.")
                                 .at(0)
                                 .required(),
@@ -52,13 +52,14 @@ public final class PlanCmdlets {
                                         "Name",
                                         Names.RECOVERY_PLAN,
                                         "Specifies the recovery plan. By default, all are returned.")
-                                .at(0)),
+                                .at(0).called("FriendlyName")),
                 Cmdlet.of(
                         "Edit-AzRecoveryServicesAsrRecoveryPlan",
                         Module.SITE_RECOVERY,
                         "Changes the groups, virtual machines or actions of a recovery plan. Changes take effect immediately. In Azure, they require Update-AzRecoveryServicesAsrRecoveryPlan, and actions are edited only in the portal.",
                         "Edit-AzRecoveryServicesAsrRecoveryPlan -RecoveryPlan Evening -AppendGroup",
-                        (Body.Action) PlanCmdlets::edit,
+                        Body.returning(call -> names(call).stream().flatMap(plan -> edit(call, plan).stream()).toList(),
+(_, after, _) -> RecoveryRows.groups(names(after).stream().flatMap(plan -> find(after, plan).stream()).toList())),
                         plan().required(),
                         Parameter.flag(
                                 "AppendGroup", "Adds a group at the end of the plan. A plan can have up to 7 groups."),
@@ -73,12 +74,12 @@ public final class PlanCmdlets {
                                         "AddProtectedItem",
                                         Names.VM,
                                         "Specifies the virtual machines to add to the group that -Group specifies.")
-                                .list(),
+                                .list().called("AddProtectedItems"),
                         Parameter.of(
                                         "RemoveProtectedItem",
                                         Names.VM,
                                         "Specifies the virtual machines to remove from the plan.")
-                                .list(),
+                                .list().called("RemoveProtectedItems"),
                         Parameter.of(
                                 "AddAction",
                                 Names.OTHER,
@@ -90,22 +91,35 @@ public final class PlanCmdlets {
                         Parameter.flag("Before", "Runs the action before the group starts."),
                         Parameter.of("RemoveAction", Names.OTHER, "Specifies the action to remove.")),
                 Cmdlet.of(
+                        "Update-AzRecoveryServicesAsrRecoveryPlan",
+                        Module.SITE_RECOVERY,
+                        "Returns a completed job for saving a recovery plan. In this simulator, Edit-AzRecoveryServicesAsrRecoveryPlan has already saved the changes.",
+                        "Update-AzRecoveryServicesAsrRecoveryPlan -RecoveryPlan Evening",
+                        (Body.Query) call -> RecoveryJobObjects.completed(call, "UpdateRecoveryPlan", names(call).stream().map(plan -> RecoveryRows.plan(call, plan).name())),
+                        plan().required()),
+                Cmdlet.of(
                         "Remove-AzRecoveryServicesAsrRecoveryPlan",
                         Module.SITE_RECOVERY,
                         "Removes a recovery plan. Replication of its virtual machines continues.",
                         "Remove-AzRecoveryServicesAsrRecoveryPlan -RecoveryPlan Evening",
-                        (Body.Action) call -> List.of(new RecoveryCommand.RemoveRecoveryPlan(name(call))),
-                        plan().required()));
+                        Body.returning(call -> names(call).stream().<Command>map(RecoveryCommand.RemoveRecoveryPlan::new).toList(),
+(before, after, _) -> RecoveryJobObjects.completed(after, "DeleteRecoveryPlan", names(before).stream().filter(plan -> find(before, plan).isPresent() && find(after, plan).isEmpty()))),
+plan().required().called("InputObject", "Name")));
     }
 
     static Parameter plan() {
-        return Parameter.of(PLAN, Names.RECOVERY_PLAN, "Specifies the name of the recovery plan.")
+        return Parameter.of(PLAN, Names.RECOVERY_PLAN, "Specifies the recovery plan, as a name or an object.").list().called("InputObject")
                 .at(0)
                 .piped(Kind.RECOVERY_PLAN);
     }
 
-    static String name(Call call) {
-        return call.text(PLAN).orElse("");
+    /// Returns each plan once: Get-AzRecoveryServicesAsrRecoveryPlan writes one object per group.
+    static List<String> names(Call call) {
+        return call.texts(PLAN).stream().distinct().toList();
+    }
+
+    private static Optional<RecoveryPlan> find(Call call, String name) {
+        return call.state().replicas().recovery().plan(name);
     }
 
     /// Each by the older one of its two sides, on whichever it runs now.
@@ -118,12 +132,11 @@ public final class PlanCmdlets {
                 .toList();
     }
 
-    private static VmId older(Replication r) {
+    static VmId older(Replication r) {
         return r.primary().index() < r.replica().index() ? r.primary() : r.replica();
     }
 
-    private static List<Command> edit(Call call) {
-        String plan = name(call);
+    private static List<Command> edit(Call call, String plan) {
         Optional<Integer> group = call.number("Group").map(Number::intValue);
         List<Command> all = List.of(
                         call.has("AppendGroup")

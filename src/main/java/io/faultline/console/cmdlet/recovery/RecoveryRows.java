@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.recovery;
 
+import java.util.stream.Stream;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Mistakes;
@@ -14,6 +15,7 @@ import io.faultline.fabric.replica.RecoveryJob;
 import io.faultline.fabric.replica.RecoveryPart;
 import io.faultline.fabric.replica.RecoveryPlan;
 import io.faultline.fabric.replica.RecoveryState;
+import io.faultline.fabric.replica.Replication;
 import io.faultline.kernel.SimTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,16 +38,24 @@ final class RecoveryRows {
                         Mistakes.any(name, Names.RECOVERY_PLAN.in(call.state()))));
     }
 
+    static List<Replication> replications(Call call, String plan) {
+        return plan(call, plan).vms().flatMap(vm -> call.state().replicas().of(vm).stream()).toList();
+    }
+
     static Listing plans(Call call) {
-        List<RecoveryPlan> asked = call.text("Name")
+        return groups(call.text("Name")
                 .map(name -> List.of(plan(call, name)))
-                .orElse(call.state().replicas().recovery().plans());
+                .orElse(call.state().replicas().recovery().plans()));
+    }
+
+    static Listing groups(List<RecoveryPlan> asked) {
         List<Row> rows = new ArrayList<>();
         for (RecoveryPlan plan : asked) {
             for (int i = 0; i < plan.groups().size(); i++) {
                 var group = plan.groups().get(i);
                 rows.add(Row.of(Kind.RECOVERY_PLAN)
                         .with("Name", plan.name())
+.with("FriendlyName", plan.name())
                         .with("Group", i + 1)
                         .with(
                                 "ReplicationProtectedItems",
@@ -62,9 +72,15 @@ final class RecoveryRows {
     }
 
     static Listing jobs(Call call) {
+        if (Stream.of("Id", RecoveryJobObjects.JOB, "State").filter(call::has).count() > 1) {
+            throw call.oneSet();
+        }
+        if (call.has(RecoveryJobObjects.JOB)) {
+            return Listing.of(List.of(RecoveryJobObjects.refresh(call)));
+        }
         List<RecoveryJob> all = call.state().replicas().recovery().jobs();
         if (!call.has("Id")) {
-            return Listing.of(all.stream().map(job -> row(call, job)).toList());
+            return Listing.of(all.stream().filter(job -> call.text("State").map(job.state().toString()::equals).orElse(true)).map(job -> row(call, job)).toList());
         }
         int id = call.number("Id").map(Number::intValue).orElse(0);
         if (id > all.size()) {
@@ -78,25 +94,27 @@ final class RecoveryRows {
         return Listing.of(steps(call, all.get(id - 1)));
     }
 
-    private static Row row(Call call, RecoveryJob job) {
+    static Row row(Call call, RecoveryJob job) {
         SimTime end = job.isUnderWay()
                 ? call.now()
                 : job.ends().isEmpty() ? job.begun() : job.ends().getLast();
         return Row.of(Kind.RECOVERY_JOB)
                 .with("Id", job.id())
                 .with("Name", job.kind())
+.with("JobType", job.kind())
                 .with("TargetObjectName", job.plan())
                 .with("State", job.state())
                 .with("StateDescription", description(job))
                 .with("StartTime", Moments.dateTime(call, job.begun()))
                 .with("EndTime", job.isUnderWay() ? null : Moments.dateTime(call, end))
-                .with("Duration", seconds(end.microsSince(job.disaster()) / 1_000));
+                .with("Duration", seconds(end.microsSince(job.disaster()) / 1_000))
+.known(Integer.toString(job.id()));
     }
 
     private static String description(RecoveryJob job) {
         return job.state() == RecoveryState.SUSPENDED
                 ? "WaitingForManualAction: " + job.waits()
-                : job.isUnderWay() ? job.step().toString() : "";
+                : job.isUnderWay() ? job.step().toString() : job.state() == RecoveryState.SUCCEEDED ? RecoveryJobObjects.COMPLETED : "";
     }
 
     private static List<Row> steps(Call call, RecoveryJob job) {
