@@ -1770,7 +1770,7 @@ behaviours:
     versions: [2012R2, 2016, 2019, 2022, 2025]
     fact: 14_site_recovery/order
     test: io.faultline.simulation.replica.RecoveryPlanTest#aGroupStartsWhenTheGuestsOfTheOneBeforeAnswer
-    note: No Recovery Services vault is required. A group starts when the guests in the previous group respond. After 15 min, an administrator must decide whether to continue.
+    note: No Recovery Services vault is required. A group starts when the guests in the previous group respond. After 15 min, an administrator must decide whether to continue. Only failover jobs are stored.
 
   - id: replica.azure
     behaviour: Replication to Azure runs every 30 s or 5 min, over HTTPS only, and within Azure's limits for data change rate and disks.

@@ -6,6 +6,7 @@ import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.ScriptBlock;
 import io.faultline.console.cmdlet.Type;
+import io.faultline.console.cmdlet.recovery.JobCmdlets;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Wildcard;
@@ -106,7 +107,8 @@ final class Binder {
     /// How many elements more it takes.
     private int flag(Element.Flag flag, Element next) {
         Parameter parameter = named.find(flag.name(), flag.span());
-        if (parameter.type() instanceof Type.Switch) {
+        if (parameter.type() instanceof Type.Switch
+                || (!(next instanceof Element.Positional) && JobCmdlets.wasSwitch(parameter))) {
             once(parameter, flag.span());
             bound.put(parameter.name(), true);
             return 0;

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -167,8 +168,14 @@ final class Invoker {
             Budget.work((call.state().vms().size() + call.state().hosts().size()) / 16);
             output.run(() -> body.accept(call));
         };
+        // A recovery plan is listed as one object per group, but a cmdlet must act on it once.
+        Set<String> plans = new TreeSet<>();
         return processing(
-                objects -> CommandProcessor.forEach(objects, row -> process.accept(given(cmdlet, invocation, row))),
+                objects -> CommandProcessor.forEach(objects, row -> {
+                    if (row.kind() != Kind.RECOVERY_PLAN || plans.add(row.handle())) {
+                        process.accept(given(cmdlet, invocation, row));
+                    }
+                }),
                 () -> {
                     if (!hasInput) {
                         process.accept(Map.of());
