@@ -90,4 +90,14 @@ public final class StorageAccess {
         }
         return false;
     }
+
+    /// Returns the error for an operation on the files of a VM whose host cannot access them.
+    public static Optional<Refusal> checkFiles(FabricState fabric, Vm vm) {
+        return findUnavailable(fabric, vm, vm.owner())
+                .map(volume -> new Refusal(
+                        "0x80070003",
+                        "StorageUnavailable",
+                        "The system cannot find the path specified: " + vm.owner() + " cannot access " + volume.id()
+                                + ", where '" + vm.id().title() + "' is stored."));
+    }
 }

@@ -8,6 +8,8 @@ public final class ReplicationTrouble {
         return switch (reason) {
             case "HostNotRunning" -> "the Replica server is not responding";
             case "NotReached" -> "the Replica server is unreachable";
+            case "PrimaryStorageUnavailable" -> "the primary server cannot access the VM's storage";
+            case "ReplicaStorageUnavailable" -> "the Replica server cannot access the replica's storage";
             case "ReplicaSuspended" -> "replication is paused on the Replica server";
             case "OutOfBoundsWrite" -> "the primary VM's disk was expanded, but the replica's disk was not";
             case "ReplicaDiskFull" -> "there is not enough space on the replica's volume (0x80070070)";

@@ -11,7 +11,6 @@ import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.replica.Recovery;
-import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
@@ -119,17 +118,6 @@ public final class FailureSimulator {
 
         public boolean neededOperators() {
             return commands().size() > 1;
-        }
-
-        /// Returns the writes, as time, that had not reached a VM's replica at the moment of the failure.
-        public Duration unreplicated(VmId vm) {
-            return healthy.state()
-                    .replicas()
-                    .from(vm)
-                    .map(Replication::log)
-                    .filter(log -> log.unsent(failureTime) > 0)
-                    .map(log -> Duration.ofMillis(log.lastWrite(failureTime).microsSince(log.arrived()) / 1_000))
-                    .orElse(Duration.ZERO);
         }
 
         public FabricState state() {

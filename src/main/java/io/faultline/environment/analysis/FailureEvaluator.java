@@ -110,8 +110,7 @@ final class FailureEvaluator {
         if (failedOver.isEmpty()) {
             return vm.dataLoss();
         }
-        // The replication log is lost with its volume, although the simulator goes on sending it.
-        Duration loss = failure.kind() == Kind.STORAGE ? run.unreplicated(vm.vm()) : vm.dataLoss();
+        Duration loss = vm.dataLoss();
         notes.add("Data loss depends on the moment of the failure in the replication cycle.");
         if (loss.compareTo(failedOver.get().settings().interval().multipliedBy(2)) > 0) {
             notes.add("Replication had fallen behind, so a later failure could lose more data.");

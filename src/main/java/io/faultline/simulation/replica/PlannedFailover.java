@@ -1,5 +1,8 @@
 package io.faultline.simulation.replica;
 
+import java.util.Optional;
+import io.faultline.fabric.Refusal;
+import io.faultline.connectivity.StorageAccess;
 import static io.faultline.simulation.support.Reaction.onAny;
 import static io.faultline.simulation.support.Refusals.refuse;
 
@@ -32,7 +35,8 @@ public final class PlannedFailover {
     static void prepare(Replication r, VmId side, Turn<FabricState, Event, Timer> turn) {
         Vm vm = turn.state().vm(side);
         if (!VmReplication.isOn(true, r, side, turn)
-                || !VmReplication.is(r, side, turn, ReplicationState.REPLICATING)) {
+                || !VmReplication.is(r, side, turn, ReplicationState.REPLICATING)
+                || !ReplicationAccess.checkFiles(side, turn)) {
             return;
         }
         if (vm.holdsMemory() && vm.wanted() || vm.state() == VmState.SAVED || vm.isSaving()) {
@@ -65,15 +69,18 @@ public final class PlannedFailover {
         double bytes = r.log().unsent(turn.now());
         long[] path = ReplicaPath.of(
                 state, state.vm(r.primary()).owner(), state.vm(r.replica()).owner());
-        if (path.length == 0 || r.ends().replica() != ReplicationState.REPLICATING) {
+        Optional<Refusal> refusal = path.length == 0 || r.ends().replica() != ReplicationState.REPLICATING
+                ? Optional.of(new Refusal(
+                        "0x00002EFD",
+                        "NotReached",
+                        "The pending changes of '" + r.primary().title()
+                                + "' could not be sent to the Replica server."))
+                : StorageAccess.checkFiles(state, state.vm(r.primary()))
+                        .or(() -> StorageAccess.checkFiles(state, state.vm(r.replica())));
+        if (refusal.isPresent()) {
             turn.emit(new ReplicaFailoverCancelled(id, r.primary(), r.primary()));
             ReplicationCycles.schedule(id, turn);
-            refuse(
-                    turn,
-                    r.primary(),
-                    "0x00002EFD",
-                    "NotReached",
-                    "The pending changes of '" + r.primary().title() + "' could not be sent to the Replica server.");
+            refuse(turn, r.primary(), List.of(refusal.get()));
         } else if (bytes <= 0) {
             turn.emit(new FailoverPrepared(id, r.primary()));
         } else {

@@ -51,7 +51,8 @@ public final class ReplicaFailovers {
                         ReplicationState.SUSPENDED,
                         ReplicationState.ERROR,
                         ReplicationState.RESYNCHRONIZING)
-                || !isPoint(r, c.vm(), c.point(), turn)) {
+                || !isPoint(r, c.vm(), c.point(), turn)
+                || !ReplicationAccess.checkFiles(c.vm(), turn)) {
             return;
         }
         boolean planned = r.ends().primary() == ReplicationState.PREPARED_FOR_FAILOVER;
@@ -107,7 +108,8 @@ public final class ReplicaFailovers {
     static void test(Replication r, TestFailover c, Turn<FabricState, Event, Timer> turn) {
         if (!VmReplication.isOn(false, r, c.vm(), turn)
                 || !VmReplication.is(r, c.vm(), turn, ReplicationState.REPLICATING, ReplicationState.SUSPENDED)
-                || !isPoint(r, c.vm(), c.point(), turn)) {
+                || !isPoint(r, c.vm(), c.point(), turn)
+                || !ReplicationAccess.checkFiles(c.vm(), turn)) {
             return;
         }
         if (r.isComparing()) {

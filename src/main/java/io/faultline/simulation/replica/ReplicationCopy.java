@@ -34,10 +34,10 @@ public final class ReplicationCopy {
         SimTime at = c.at();
         if (at != null && at.isAfter(turn.now())) {
             later(r, at, turn);
-        } else if (c.media()) {
-            turn.emit(new InitialReplicationExported(r.id(), r.primary()));
-        } else {
+        } else if (!c.media()) {
             begin(r.id(), turn);
+        } else if (ReplicationAccess.checkFiles(r.primary(), turn)) {
+            turn.emit(new InitialReplicationExported(r.id(), r.primary()));
         }
     }
 
@@ -77,12 +77,7 @@ public final class ReplicationCopy {
         Vm vm = state.vm(r.primary());
         Vm replica = state.vm(r.replica());
         long[] path = ReplicaPath.of(state, vm.owner(), replica.owner());
-        if (!isTaken(r, turn)) {
-            return;
-        }
-        if (path.length == 0) {
-            ReplicationCycles.failed(
-                    r, state.host(replica.owner()).isRunning() ? "NotReached" : "HostNotRunning", turn);
+        if (!isTaken(r, turn) || !ReplicationAccess.checkTransfer(r, turn)) {
             return;
         }
         Shipment.Kind kind = r.seeded() ? Shipment.Kind.COMPARISON : Shipment.Kind.FIRST_COPY;
@@ -130,7 +125,8 @@ public final class ReplicationCopy {
     /// The drive has come to the replica's host.
     static void read(Replication r, VmId side, Turn<FabricState, Event, Timer> turn) {
         if (VmReplication.isOn(false, r, side, turn)
-                && VmReplication.is(r, r.primary(), turn, ReplicationState.WAITING_FOR_INITIAL_REPLICATION)) {
+                && VmReplication.is(r, r.primary(), turn, ReplicationState.WAITING_FOR_INITIAL_REPLICATION)
+                && ReplicationAccess.checkFiles(side, turn)) {
             arrived(r, turn);
         }
     }

@@ -21,7 +21,6 @@ import io.faultline.replica.ReplicaReceiver;
 import io.faultline.simulation.support.Reaction;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -101,15 +100,13 @@ public final class ReplicationCycles {
         if (!r.isReplicating() || r.shipment() != null || bytes <= 0 || !hasSender(state, from)) {
             return;
         }
-        if (state.maintenance().move(r.primary()).isPresent()) {
+        if (state.maintenance().move(r.primary()).isPresent() || !ReplicationAccess.checkTransfer(r, turn)) {
             return;
         }
         HostId to = state.vm(r.replica()).owner();
         long[] path = ReplicaPath.of(state, from, to);
         Optional<Refusal> refusal = ReplicaReceiver.refusal(state, from, to, r.settings());
-        if (path.length == 0) {
-            failed(r, state.host(to).isRunning() ? "NotReached" : "HostNotRunning", turn);
-        } else if (r.ends().replica() == ReplicationState.SUSPENDED) {
+        if (r.ends().replica() == ReplicationState.SUSPENDED) {
             failed(r, "ReplicaSuspended", turn);
         } else if (r.ends().replica() != ReplicationState.REPLICATING) {
             turn.emit(new ReplicationFailed(r.id(), r.primary(), "ReplicaFailedOver"));
@@ -194,18 +191,17 @@ public final class ReplicationCycles {
 
     /// Whatever happened: what can no longer arrive is sent again later.
     private static void endBroken(Turn<FabricState, Event, Timer> turn) {
-        BitSet intactPaths = new BitSet(); // thousands of shipments run between a few pairs of hosts
+        ReplicationAccess access = new ReplicationAccess(turn.state());
         for (int id : turn.state().replicas().sending()) {
             Replication r = turn.state().replicas().get(id);
-            Shipment shipment = r.shipment();
-            HostId from = turn.state().vm(r.primary()).owner();
-            HostId to = turn.state().vm(r.replica()).owner();
-            int pair = from.index() * turn.state().hosts().size() + to.index();
-            if (intactPaths.get(pair) || ReplicaPath.of(turn.state(), from, to).length > 0) {
-                intactPaths.set(pair);
-            } else if (shipment != null) {
+            Optional<String> obstacle = access.findObstacle(r);
+            if (obstacle.isPresent() && r.shipment() != null) {
                 drop(r, turn);
-                failed(r, turn.state().host(to).isRunning() ? "NotReached" : "HostNotRunning", turn);
+                failed(r, obstacle.get(), turn);
+                // A recovery plan would otherwise wait indefinitely for changes that cannot be read or written.
+                if (r.preparing() && obstacle.get().endsWith("StorageUnavailable")) {
+                    PlannedFailover.last(id, turn);
+                }
             }
         }
     }

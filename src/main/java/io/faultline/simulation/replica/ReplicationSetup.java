@@ -35,6 +35,9 @@ final class ReplicationSetup {
             refuse(turn, c.vm(), refusals);
             return;
         }
+        if (!ReplicationAccess.checkFiles(c.vm(), turn)) {
+            return;
+        }
         int id = state.replicas().next();
         List<HostId> takers = ReplicaReceiver.named(state, c.settings().server());
         HostId host = takers.get(turn.dice().roll("replica", c.vm().name(), id, takers.size()));

@@ -89,9 +89,7 @@ final class Resynchronization {
             }
             return;
         }
-        if (ReplicaPath.of(state, vm.owner(), replica.owner()).length == 0) {
-            ReplicationCycles.failed(
-                    r, state.host(replica.owner()).isRunning() ? "NotReached" : "HostNotRunning", turn);
+        if (!ReplicationAccess.checkTransfer(r, turn)) {
             return;
         }
         // A suspended resynchronization continues; a canceled one starts over.

@@ -1,5 +1,7 @@
 package io.faultline.simulation.vm;
 
+import io.faultline.fabric.Refusal;
+import io.faultline.connectivity.StorageAccess;
 import static io.faultline.simulation.support.Reaction.on;
 import static io.faultline.simulation.support.Refusals.refuse;
 
@@ -103,7 +105,13 @@ public final class Checkpoints {
                     "The requested operation can not be completed because a resource has locked status: " + vm.id()
                             + (moves ? " is being migrated." : " is " + vm.state() + "."));
         }
-        return moves || vm.isStalled();
+        return moves || vm.isStalled() || lacksStorage(vm, turn);
+    }
+
+    private static boolean lacksStorage(Vm vm, Turn<FabricState, Event, Timer> turn) {
+        Optional<Refusal> refusal = StorageAccess.checkFiles(turn.state(), vm);
+        refusal.ifPresent(error -> refuse(turn, vm.id(), List.of(error)));
+        return refusal.isPresent();
     }
 
     private static Optional<Checkpoint> latest(Vm vm) {
@@ -183,7 +191,7 @@ public final class Checkpoints {
     /// What was written since goes into the file before it, at the speed of the volume's disks.
     static void remove(RemoveCheckpoint c, Turn<FabricState, Event, Timer> turn) {
         Vm vm = turn.state().vm(c.vm());
-        if (!Hardware.answers(c.vm(), vm.owner(), turn) || isMissing(vm, c.name(), turn)) {
+        if (!Hardware.answers(c.vm(), vm.owner(), turn) || isMissing(vm, c.name(), turn) || lacksStorage(vm, turn)) {
             return;
         }
         Checkpoint gone = vm.spec().disks().checkpoint(c.name()).orElseThrow();
