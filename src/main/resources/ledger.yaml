@@ -675,6 +675,14 @@ behaviours:
     test: io.faultline.rehearsal.VirtualDiskScriptsTest#recoveryPointsTakeSpace
     note: Recovery points take as much space as the changes since the oldest point. Free space is checked in steps of 1% of the disk size, at least 1 GB, and only in replication cycles, not while replication is suspended, during initial replication or during resynchronization.
 
+  - id: replica.storage-failure
+    behaviour: Replication stops while either server cannot access the VM's storage. Health becomes Critical, a planned failover is refused, and an unplanned failover loses the changes that were not sent.
+    status: simplified
+    versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
+    fact: 13_replica_depth/Logs, points, transfer
+    test: io.faultline.rehearsal.FaultsDuringOperationsTest#theLogIsLostWithThePrimaryVolume
+    note: Health changes when there are changes to send. The transfer is retried as after a network failure, and continues when the storage returns. Windows can instead require you to resume or resynchronize replication.
+
   - id: vm.dynamic-memory
     behaviour: With Dynamic Memory, a VM is assigned its memory demand plus a 20% buffer, within its minimum and maximum. A live migration reserves and copies the currently assigned memory.
     status: simplified
@@ -1420,7 +1428,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 09_cmdlets/Checkpoint-VM
     test: io.faultline.console.cmdlet.vm.CheckpointCmdletsTest#aForgottenCheckpointFillsTheVolumeAndStopsItsVms
-    note: It grows by all new guest writes, in steps of 5% of the disk size. Checkpoints form a single chain without branches. On Windows Server 2016 and later, they never include the VM's memory.
+    note: It grows by all new guest writes, in steps of 5% of the disk size. Checkpoints form a single chain without branches. A merge that has started finishes even if its host or volume fails. On Windows Server 2016 and later, they never include the VM's memory.
 
   - id: vm.pause
     behaviour: A manually paused VM keeps its memory, and its role stays Online. It cannot be live migrated and is not restarted while its host is running.
