@@ -87,6 +87,7 @@ public final class Laws {
                     MEMBERS),
             new Law(new StorageLaw(), List.of(VmStarted.class, VmResumed.class, VmPausedCritical.class)),
             new Law(new DiskFilesLaw(), DiskFilesLaw.EVENTS),
+            new Law(new TransferLaw(), TransferLaw.EVENTS),
             new Law(OperationLaws.NODES, OPERATION),
             new Law(OperationLaws.LEVEL, OPERATION),
             new Law(OperationLaws.RUN, OPERATION),

@@ -1,0 +1,74 @@
+package io.faultline.law;
+
+import io.faultline.fabric.event.Event;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.kernel.Invariant;
+import java.util.List;
+import java.util.Optional;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.fabric.VolumeId;
+import io.faultline.connectivity.Path;
+import io.faultline.fabric.event.ReplicationEvent.ChangesReplicated;
+import io.faultline.fabric.event.ReplicationEvent.ResynchronizationCompleted;
+import io.faultline.fabric.event.ReplicationEvent.FailoverPrepared;
+import io.faultline.fabric.event.MigrationEvent.VmExported;
+import io.faultline.fabric.event.StorageEvent.StorageMigrationCompleted;
+
+/// Checks that replication, exports and storage migrations do not use a failed host, volume or link.
+///
+/// A transfer is checked when it completes. The check of the whole state also covers replication in progress.
+record TransferLaw() implements Invariant<FabricState, Event> {
+    static final List<Class<? extends Event>> EVENTS = List.of(
+            ChangesReplicated.class,
+            ResynchronizationCompleted.class,
+            FailoverPrepared.class,
+            VmExported.class,
+            StorageMigrationCompleted.class);
+
+    @Override
+    public String law() {
+        return "No disk data is copied from or to a failed host or volume, or over a failed link.";
+    }
+
+    @Override
+    public Optional<String> brokenBy(FabricState before, Event event, FabricState after) {
+        return switch (event) {
+            case ChangesReplicated e -> checkReplication(before, e.replication());
+            case ResynchronizationCompleted e -> checkReplication(before, e.replication());
+            case FailoverPrepared e -> checkReplication(before, e.replication());
+            case VmExported e -> checkEnd(before, before.vm(e.vm()), List.of(before.vm(e.vm()).spec().volume(), e.volume()));
+            case StorageMigrationCompleted e -> checkEnd(before, before.vm(e.vm()), List.of(e.from(), e.volume()));
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
+    public Optional<String> brokenIn(FabricState state) {
+        return state.replicas().all().stream()
+                .filter(replication -> replication.shipment() != null)
+                .flatMap(replication -> checkReplication(state, replication.id()).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> checkReplication(FabricState state, int id) {
+        Vm primary = state.vm(state.replicas().get(id).primary());
+        Vm replica = state.vm(state.replicas().get(id).replica());
+        if (Path.between(state, primary.owner(), replica.owner()).length == 0) {
+            return Optional.of(primary.id() + " is replicated without a connection to " + replica.owner() + ".");
+        }
+        return checkEnd(state, primary, primary.spec().volumes())
+                .or(() -> checkEnd(state, replica, replica.spec().volumes()));
+    }
+
+    private static Optional<String> checkEnd(FabricState state, Vm vm, List<VolumeId> volumes) {
+        if (!state.host(vm.owner()).isRunning()) {
+            return Optional.of(vm.id() + " is copied although " + vm.owner() + " is not running.");
+        }
+        for (VolumeId volume : volumes) {
+            if (state.volume(volume).trouble().lost()) {
+                return Optional.of(vm.id() + " is copied although " + volume + " has failed.");
+            }
+        }
+        return Optional.empty();
+    }
+}
