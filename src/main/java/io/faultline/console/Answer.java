@@ -25,7 +25,9 @@ public record Answer(String query, List<String> names, List<String> cluster, Lis
     public String line() {
         return query
                 + (names.isEmpty() ? "" : " " + quoted(names))
-                + (cluster.isEmpty() ? "" : (query.equals("Get-VM") ? " -ComputerName " : " -Cluster ") + quoted(cluster));
+                + (cluster.isEmpty()
+                        ? ""
+                        : (query.equals("Get-VM") ? " -ComputerName " : " -Cluster ") + quoted(cluster));
     }
 
     private static String quoted(List<String> texts) {

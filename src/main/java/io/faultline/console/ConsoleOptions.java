@@ -8,7 +8,8 @@ package io.faultline.console;
 /// @param strictNames whether a name that fits a VM and its replica is refused; otherwise it causes a warning
 /// @param verbatim whether a cmdlet gives its command even if the VM is already in the requested state
 /// @param strictPaths whether a path that does not exist is refused where earlier releases guessed the file
-public record ConsoleOptions(boolean blocking, boolean confirms, boolean strictNames, boolean verbatim, boolean strictPaths) {
+public record ConsoleOptions(
+        boolean blocking, boolean confirms, boolean strictNames, boolean verbatim, boolean strictPaths) {
 
     /// For journals and the faults of labs, in which each line stands for one command.
     public static final ConsoleOptions JOURNAL = new ConsoleOptions(false, false, false, true, false);

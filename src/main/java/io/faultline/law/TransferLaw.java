@@ -1,18 +1,18 @@
 package io.faultline.law;
 
+import io.faultline.connectivity.Path;
+import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.MigrationEvent.VmExported;
+import io.faultline.fabric.event.ReplicationEvent.ChangesReplicated;
+import io.faultline.fabric.event.ReplicationEvent.FailoverPrepared;
+import io.faultline.fabric.event.ReplicationEvent.ResynchronizationCompleted;
+import io.faultline.fabric.event.StorageEvent.StorageMigrationCompleted;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.Invariant;
 import java.util.List;
 import java.util.Optional;
-import io.faultline.fabric.vm.Vm;
-import io.faultline.fabric.VolumeId;
-import io.faultline.connectivity.Path;
-import io.faultline.fabric.event.ReplicationEvent.ChangesReplicated;
-import io.faultline.fabric.event.ReplicationEvent.ResynchronizationCompleted;
-import io.faultline.fabric.event.ReplicationEvent.FailoverPrepared;
-import io.faultline.fabric.event.MigrationEvent.VmExported;
-import io.faultline.fabric.event.StorageEvent.StorageMigrationCompleted;
 
 /// Checks that replication, exports and storage migrations do not use a failed host, volume or link.
 ///
@@ -36,7 +36,11 @@ record TransferLaw() implements Invariant<FabricState, Event> {
             case ChangesReplicated e -> checkReplication(before, e.replication());
             case ResynchronizationCompleted e -> checkReplication(before, e.replication());
             case FailoverPrepared e -> checkReplication(before, e.replication());
-            case VmExported e -> checkEnd(before, before.vm(e.vm()), List.of(before.vm(e.vm()).spec().volume(), e.volume()));
+            case VmExported e ->
+                checkEnd(
+                        before,
+                        before.vm(e.vm()),
+                        List.of(before.vm(e.vm()).spec().volume(), e.volume()));
             case StorageMigrationCompleted e -> checkEnd(before, before.vm(e.vm()), List.of(e.from(), e.volume()));
             default -> Optional.empty();
         };

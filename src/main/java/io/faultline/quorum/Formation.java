@@ -1,12 +1,12 @@
 package io.faultline.quorum;
 
-import java.util.Comparator;
-import io.faultline.fabric.NodeState;
 import io.faultline.connectivity.Connectivity;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.NodeState;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.state.FabricState;
+import java.util.Comparator;
 import java.util.List;
 
 /// Whether nodes may form a cluster that has stopped. They need a majority of the votes as last recorded

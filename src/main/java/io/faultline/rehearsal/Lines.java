@@ -94,7 +94,8 @@ final class Lines {
                         || command instanceof PoolCommand.RemoveVirtualDisk
                         || command instanceof PoolCommand.RemoveDrive
                         || command instanceof PoolCommand.PrepareDisk
-                        || command instanceof DirectoryCommand.EnterSession || command instanceof DirectoryCommand.SignIn
+                        || command instanceof DirectoryCommand.EnterSession
+                        || command instanceof DirectoryCommand.SignIn
                         || command instanceof HardwareCommand.NewVm
                         || command instanceof HardwareCommand.NewVhd
                         || command instanceof HardwareCommand.AddHardDrive

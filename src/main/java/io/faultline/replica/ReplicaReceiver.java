@@ -36,7 +36,8 @@ public final class ReplicaReceiver {
         }
         return state.hosts().stream()
                 .map(Host::id)
-                .filter(host -> host.name().equalsIgnoreCase(bare) || name.equalsIgnoreCase(host + "." + state.directory().domainOf(host)))
+                .filter(host -> host.name().equalsIgnoreCase(bare)
+                        || name.equalsIgnoreCase(host + "." + state.directory().domainOf(host)))
                 .toList();
     }
 

@@ -1,16 +1,16 @@
 package io.faultline.simulation;
 
-import io.faultline.simulation.storage.DiskGroup;
-import java.time.Duration;
-import io.faultline.simulation.cluster.Regroup;
-import io.faultline.fabric.vm.Vm;
-import java.util.Comparator;
-import java.util.List;
-import io.faultline.kernel.SimTime;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.simulation.cluster.Membership;
+import io.faultline.simulation.cluster.Regroup;
+import io.faultline.simulation.storage.DiskGroup;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 
 /// Pending timers with the times at which they take effect, for forecasts.
 public final class ExpectedTimers {

@@ -1,10 +1,10 @@
 package io.faultline.console;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ArgumentFormsTest {
     /// The expected values are those of PowerShell 7.
@@ -28,9 +28,11 @@ class ArgumentFormsTest {
         "missing.vhdx, false, 0, cannot find the file"
     })
     void aMissingDiskFileIsNeverResizedSilently(String path, boolean strict, int commands, String message) {
-        var console = new Variables(ScriptHost.STANDALONE, ScriptLimits.STANDARD, ConsoleOptions.DEFAULT.withStrictPaths(strict));
+        var console = new Variables(
+                ScriptHost.STANDALONE, ScriptLimits.STANDARD, ConsoleOptions.DEFAULT.withStrictPaths(strict));
 
-        ScriptStep step = new ScriptRun(console, "Resize-VHD " + path + " 300GB").next(new Moment(Bench.fabric(), Bench.NOW, List.of()));
+        ScriptStep step = new ScriptRun(console, "Resize-VHD " + path + " 300GB")
+                .next(new Moment(Bench.fabric(), Bench.NOW, List.of()));
 
         assertThat(step.commands()).hasSize(commands);
         assertThat(step.shown().toString()).contains(message);

@@ -1,19 +1,20 @@
 package io.faultline.rehearsal;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.faultline.replica.ReplicationCheck;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.faultline.fabric.event.ReplicationEvent;
+import io.faultline.replica.ReplicationCheck;
 import io.faultline.replica.ReplicationHealth;
 import io.faultline.testing.Scripted;
+import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Crosses long operations with faults. An operation completes unless it depends on the component that failed.
 @NullMarked
@@ -50,23 +51,42 @@ class FaultsDuringOperationsTest {
         return Stream.of(
                         cross(HOSTS, "ChangesReplicated", REMOTE_COPY, "+300010ms Get-Date"),
                         cross(HOSTS, "FailoverPrepared", REMOTE_COPY, "+4m " + TURN_OFF, PREPARE + " -AsJob"),
-                        cross(HOSTS, "InitialReplicationCompleted", REMOTE_COPY,
+                        cross(
+                                HOSTS,
+                                "InitialReplicationCompleted",
+                                REMOTE_COPY,
                                 "Enable-VMReplication APP HV02 80 Kerberos -ComputerName HV01",
                                 "Start-VMInitialReplication APP -ComputerName HV01"),
-                        cross(HOSTS, "ResynchronizationCompleted", REMOTE_COPY,
+                        cross(
+                                HOSTS,
+                                "ResynchronizationCompleted",
+                                REMOTE_COPY,
                                 "+1m Suspend-VMReplication SQL -ComputerName HV01",
                                 "Resume-VMReplication SQL -ComputerName HV01 -Resynchronize"),
                         cross(HOSTS, "VmExported", LOCAL_COPY, "Export-VM APP -ComputerName HV01 -Path Spare -AsJob"),
-                        cross(HOSTS, "StorageMigrationCompleted", LOCAL_COPY,
+                        cross(
+                                HOSTS,
+                                "StorageMigrationCompleted",
+                                LOCAL_COPY,
                                 "Move-VMStorage APP -ComputerName HV01 -DestinationStoragePath Spare -AsJob"),
-                        cross(HOSTS, "LiveMigrationCompleted", REMOTE_COPY,
+                        cross(
+                                HOSTS,
+                                "LiveMigrationCompleted",
+                                REMOTE_COPY,
                                 "Enable-VMMigration -ComputerName HV01,HV02",
                                 "Set-VMHost -ComputerName HV01,HV02 -UseAnyNetworkForMigration $true",
                                 "mstsc HV01",
                                 "Move-VM APP HV02 -IncludeStorage -DestinationStoragePath Remote -AsJob"),
-                        cross(CLUSTER, "LiveMigrationCompleted", List.of(SOURCE_HOST, REMOTE_HOST, LINK, SOURCE),
+                        cross(
+                                CLUSTER,
+                                "LiveMigrationCompleted",
+                                List.of(SOURCE_HOST, REMOTE_HOST, LINK, SOURCE),
                                 "Move-ClusterVirtualMachineRole APP -Node HV02 -MigrationType Live -Wait 0"),
-                        cross(CLUSTER, "VmSaved", List.of(SOURCE_HOST, SOURCE), "Save-VM APP -ComputerName HV01 -AsJob"))
+                        cross(
+                                CLUSTER,
+                                "VmSaved",
+                                List.of(SOURCE_HOST, SOURCE),
+                                "Save-VM APP -ComputerName HV01 -AsJob"))
                 .flatMap(tests -> tests);
     }
 
@@ -112,13 +132,17 @@ class FaultsDuringOperationsTest {
     })
     void aCommandNeedsTheFilesThatItUses(String volume, String command) {
         String checkpoint = "Checkpoint-VM APP -SnapshotName First";
-        assertThat(Scripted.of(HOSTS, checkpoint, TURN_OFF, command).run().refusals()).isEmpty();
+        assertThat(Scripted.of(HOSTS, checkpoint, TURN_OFF, command).run().refusals())
+                .isEmpty();
         Scripted.of(HOSTS, checkpoint, TURN_OFF, "Invoke-Fault -Volume " + volume, command)
                 .wasRefused("StorageUnavailable");
     }
 
     private static ReplicationHealth health(Scripted end) {
-        return ReplicationCheck.of(end.state().replicas().get(1), end.vm("SQL").id(), end.run().events().getLast().at())
+        return ReplicationCheck.of(
+                        end.state().replicas().get(1),
+                        end.vm("SQL").id(),
+                        end.run().events().getLast().at())
                 .health();
     }
 }

@@ -1,14 +1,15 @@
 package io.faultline.rehearsal;
 
-import java.util.stream.Collectors;
-import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.faultline.testing.Scripted;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.faultline.fabric.event.RecoveryEvent.RecoveryStarted;
+import io.faultline.testing.Scripted;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Site Recovery scripts in Microsoft's syntax, and the forms of earlier releases.
 @NullMarked
@@ -32,58 +33,103 @@ class SiteRecoverySyntaxTest {
 
     private static String output(Scripted script) {
         assertThat(script.run().refusals()).isEmpty();
-        return script.run().answers().stream().map(answer -> answer.rows().text()).collect(Collectors.joining());
+        return script.run().answers().stream()
+                .map(answer -> answer.rows().text())
+                .collect(Collectors.joining());
     }
 
     @Test
     void scriptPollsEveryJobOfAPlanWithTwoGroups() {
-        assertThat(output(run("Azure", SHOW,
-                "$p = Edit-~RecoveryPlan -InputObject (Get-~RecoveryPlan -FriendlyName P) -AppendGroup",
-                "$j = Update-~RecoveryPlan -InputObject $p", SHOW,
-                "$j = Start-~TestFailoverJob -RecoveryPlan $p -Direction PrimaryToRecovery -AzureVMNetworkId x", SHOW, POLL, SHOW,
-                "$j = Start-~TestFailoverCleanupJob -RecoveryPlan $p -Comment done", SHOW,
-                "$j = $p | Start-~UnplannedFailoverJob", POLL, SHOW,
-                "$j = Start-~CommitFailoverJob -RecoveryPlan $p", SHOW,
-                "$j = Remove-~RecoveryPlan -Name P", SHOW)))
-                .containsSubsequence("CreateRecoveryPlan=Succeeded", "UpdateRecoveryPlan=Succeeded", "TestFailover=InProgress", "TestFailover=Succeeded", "TestFailoverCleanup=Succeeded", "UnplannedFailover=Succeeded", "CommitFailover=Succeeded", "DeleteRecoveryPlan=Succeeded");
+        assertThat(output(run(
+                        "Azure",
+                        SHOW,
+                        "$p = Edit-~RecoveryPlan -InputObject (Get-~RecoveryPlan -FriendlyName P) -AppendGroup",
+                        "$j = Update-~RecoveryPlan -InputObject $p",
+                        SHOW,
+                        "$j = Start-~TestFailoverJob -RecoveryPlan $p -Direction PrimaryToRecovery -AzureVMNetworkId x",
+                        SHOW,
+                        POLL,
+                        SHOW,
+                        "$j = Start-~TestFailoverCleanupJob -RecoveryPlan $p -Comment done",
+                        SHOW,
+                        "$j = $p | Start-~UnplannedFailoverJob",
+                        POLL,
+                        SHOW,
+                        "$j = Start-~CommitFailoverJob -RecoveryPlan $p",
+                        SHOW,
+                        "$j = Remove-~RecoveryPlan -Name P",
+                        SHOW)))
+                .containsSubsequence(
+                        "CreateRecoveryPlan=Succeeded",
+                        "UpdateRecoveryPlan=Succeeded",
+                        "TestFailover=InProgress",
+                        "TestFailover=Succeeded",
+                        "TestFailoverCleanup=Succeeded",
+                        "UnplannedFailover=Succeeded",
+                        "CommitFailover=Succeeded",
+                        "DeleteRecoveryPlan=Succeeded");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"P -AzureVMNetworkId", "-AzureVMNetworkId P", "-A -R P", "P -AzureVMNetworkId:$true"})
     void networkIsStillAcceptedAsASwitch(String arguments) {
-        assertThat(run("Azure", "Start-~TestFailoverJob " + arguments).all(RecoveryStarted.class)).hasSize(1);
+        assertThat(run("Azure", "Start-~TestFailoverJob " + arguments).all(RecoveryStarted.class))
+                .hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Stop-~Job -InputObject $j", "Get-~Job -State InProgress | Stop-~Job", "Stop-~Job 1"})
     void jobIsStoppedByObjectOrId(String stop) {
-        assertThat(output(run("Azure", "$j = Start-~TestFailoverJob P", "$j = " + stop, SHOW))).contains("TestFailover=Cancelled");
+        assertThat(output(run("Azure", "$j = Start-~TestFailoverJob P", "$j = " + stop, SHOW)))
+                .contains("TestFailover=Cancelled");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Start-~CommitFailoverJob P", "Start-~TestFailoverCleanupJob P", "Start-~PlannedFailoverJob Q", "Start-~PlannedFailoverJob P -Direction RecoveryToPrimary"})
+    @ValueSource(
+            strings = {
+                "Start-~CommitFailoverJob P",
+                "Start-~TestFailoverCleanupJob P",
+                "Start-~PlannedFailoverJob Q",
+                "Start-~PlannedFailoverJob P -Direction RecoveryToPrimary"
+            })
     void refusedOperationReturnsNoJob(String line) {
         Scripted script = run("HV02", line);
         assertThat(script.run().refusals()).hasSize(1);
-        assertThat(script.run().answers()).allSatisfy(answer -> assertThat(answer.rows().text()).isBlank());
+        assertThat(script.run().answers())
+                .allSatisfy(answer -> assertThat(answer.rows().text()).isBlank());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Start-~PlannedFailoverJob", "Update-~ProtectionDirection"})
     void failbackFromAzureIsReportedAsUnsupported(String cmdlet) {
-        Scripted script = run("Azure", "Start-~UnplannedFailoverJob P", "settle", "Start-~CommitFailoverJob P", cmdlet + " P -Direction RecoveryToPrimary");
-        assertThat(script.run().refusals()).singleElement().asString().contains("Failback from Azure is not supported in this simulator");
+        Scripted script = run(
+                "Azure",
+                "Start-~UnplannedFailoverJob P",
+                "settle",
+                "Start-~CommitFailoverJob P",
+                cmdlet + " P -Direction RecoveryToPrimary");
+        assertThat(script.run().refusals())
+                .singleElement()
+                .asString()
+                .contains("Failback from Azure is not supported in this simulator");
     }
 
     @Test
     void planFailsBackBetweenHosts() {
-        assertThat(output(run("HV02",
-"Set-VMReplicationServer -ComputerName HV01 -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation C:\\Replica",
-"Enable-NetFirewallRule -CimSession HV01 -Name VIRT-HVRHTTPL-In-TCP-NoScope",
-"$j = Start-~PlannedFailoverJob P", POLL,
-                "$j = Start-~CommitFailoverJob P", SHOW,
-                "$j = Update-~ProtectionDirection P -Direction RecoveryToPrimary", SHOW, "settle",
-                "$j = Start-~PlannedFailoverJob P -Direction RecoveryToPrimary", POLL, SHOW)))
+        assertThat(output(run(
+                        "HV02",
+                        "Set-VMReplicationServer -ComputerName HV01 -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation C:\\Replica",
+                        "Enable-NetFirewallRule -CimSession HV01 -Name VIRT-HVRHTTPL-In-TCP-NoScope",
+                        "$j = Start-~PlannedFailoverJob P",
+                        POLL,
+                        "$j = Start-~CommitFailoverJob P",
+                        SHOW,
+                        "$j = Update-~ProtectionDirection P -Direction RecoveryToPrimary",
+                        SHOW,
+                        "settle",
+                        "$j = Start-~PlannedFailoverJob P -Direction RecoveryToPrimary",
+                        POLL,
+                        SHOW)))
                 .contains("CommitFailover=Succeeded", "ReverseReplication=Succeeded", "PlannedFailover=Succeeded");
     }
 }

@@ -80,7 +80,8 @@ public final class Lookup {
         List<Host> hosts = call.state().hosts();
         boolean near = name.equals(".") || name.equalsIgnoreCase("localhost");
         return find(hosts, h -> h.id().name(), bare(name))
-.or(() -> find(hosts, h -> h.id() + "." + call.state().directory().domainOf(h.id()), name))
+                .or(() ->
+                        find(hosts, h -> h.id() + "." + call.state().directory().domainOf(h.id()), name))
                 .or(() -> near ? find(hosts, h -> h.id().name(), here(call)) : Optional.empty())
                 .map(Host::id);
     }

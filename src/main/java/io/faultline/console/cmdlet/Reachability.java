@@ -1,21 +1,21 @@
 package io.faultline.console.cmdlet;
 
-import java.util.ArrayList;
-import io.faultline.console.budget.Budget;
+import io.faultline.connectivity.Addresses;
+import io.faultline.connectivity.Computer;
 import io.faultline.connectivity.Echo;
-import io.faultline.fabric.state.FabricState;
+import io.faultline.console.ShellError;
+import io.faultline.console.ShellFailure;
+import io.faultline.console.budget.Budget;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.state.FabricState;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.Set;
-import io.faultline.console.ShellError;
-import io.faultline.console.ShellFailure;
-import io.faultline.connectivity.Addresses;
-import io.faultline.connectivity.Computer;
-import io.faultline.fabric.cluster.Cluster;
+import org.jspecify.annotations.Nullable;
 
 /// Decides whether a command reaches its target from the computer where it runs. A host reaches the hosts that answer
 /// its ping; the management computer reaches every running host.
@@ -26,10 +26,12 @@ public final class Reachability {
     private static final Set<String> LOCAL = Set.of("Get-CimSession", "Remove-CimSession");
 
     /// Cmdlets that call [#reaches] for each host, because their protocol has an error of its own.
-    private static final Set<String> OWN_ERROR = Set.of("Invoke-Command", "Get-WinEvent", "Get-EventLog", "Get-Service");
+    private static final Set<String> OWN_ERROR =
+            Set.of("Invoke-Command", "Get-WinEvent", "Get-EventLog", "Get-Service");
 
     /// Cluster cmdlets that need no running cluster.
-    private static final Set<String> WITHOUT_CLUSTER = Set.of("Start-ClusterNode", "Start-Cluster", "New-Cluster", "Test-Cluster", "Get-ClusterLog");
+    private static final Set<String> WITHOUT_CLUSTER =
+            Set.of("Start-ClusterNode", "Start-Cluster", "New-Cluster", "Test-Cluster", "Get-ClusterLog");
 
     /// The outcome of connecting to the targets of a call.
     ///
@@ -41,12 +43,18 @@ public final class Reachability {
     public static boolean reaches(FabricState state, HostId host) {
         HostId here = state.directory().session().here();
         return state.host(host).isRunning()
-                && (here == null || Addresses.home(state, host).map(network -> Echo.of(state, here, new Computer.Server(host, network)).answers()).orElse(true));
+                && (here == null
+                        || Addresses.home(state, host)
+                                .map(network -> Echo.of(state, here, new Computer.Server(host, network))
+                                        .answers())
+                                .orElse(true));
     }
 
     /// Connects to the hosts or the cluster that a call names.
     public static Connection connect(Call call) {
-        if (isExempt(call) || LOCAL.contains(call.cmdlet().name()) || OWN_ERROR.contains(call.cmdlet().name())) {
+        if (isExempt(call)
+                || LOCAL.contains(call.cmdlet().name())
+                || OWN_ERROR.contains(call.cmdlet().name())) {
             return new Connection(Optional.of(call), List.of());
         }
         List<ShellError> errors = new ArrayList<>();
@@ -55,7 +63,8 @@ public final class Reachability {
             if (call.has(parameter) && takesHosts(call.cmdlet(), parameter)) {
                 List<String> reached = new ArrayList<>();
                 for (String name : call.texts(parameter)) {
-                    findHost(call, name).filter(host -> !reaches(call.state(), host))
+                    findHost(call, name)
+                            .filter(host -> !reaches(call.state(), host))
                             .ifPresentOrElse(host -> errors.add(Remoting.silent(call, host)), () -> reached.add(name));
                 }
                 if (reached.isEmpty() && !errors.isEmpty()) {
@@ -75,28 +84,34 @@ public final class Reachability {
     ///
     /// @throws ShellFailure if it cannot be reached
     public static String defaultHost(Call call) {
-HostId host = Lookup.host(call, Lookup.here(call));
+        HostId host = Lookup.host(call, Lookup.here(call));
         if (!isExempt(call) && !reaches(call.state(), host)) {
             throw new ShellFailure(Remoting.silent(call, host));
         }
-        return host.name(); }
+        return host.name();
+    }
 
     /// Returns whether a Hyper-V cmdlet cannot connect to the host of a VM that it found by name.
     static boolean isOutOfReach(Call call, HostId owner) {
-        return call.cmdlet().module() == Module.HYPER_V && !isExempt(call) && !call.cmdlet().name().equals("Import-VM") && !reaches(call.state(), owner);
+        return call.cmdlet().module() == Module.HYPER_V
+                && !isExempt(call)
+                && !call.cmdlet().name().equals("Import-VM")
+                && !reaches(call.state(), owner);
     }
 
     /// The simulator's own cmdlets use no network, and a journaled command has already been delivered.
     private static boolean isExempt(Call call) {
         return call.cmdlet().module() == Module.FAULTLINE
-                || (call.cmdlet().body() instanceof Body.Action && call.variables().options().verbatim());
+                || (call.cmdlet().body() instanceof Body.Action
+                        && call.variables().options().verbatim());
     }
 
     /// A parameter that the cmdlet does not declare comes from [RemoteParameters].
     private static boolean takesHosts(Cmdlet cmdlet, String name) {
         return cmdlet.parameters().stream()
                 .filter(parameter -> parameter.name().equals(name))
-                .allMatch(parameter -> parameter.type() instanceof Type.Text(Names names) && (names == Names.HOST || names == Names.CLUSTER));
+                .allMatch(parameter -> parameter.type() instanceof Type.Text(Names names)
+                        && (names == Names.HOST || names == Names.CLUSTER));
     }
 
     private static Optional<HostId> findHost(Call call, String name) {
@@ -110,16 +125,21 @@ HostId host = Lookup.host(call, Lookup.here(call));
     }
 
     private static Optional<ShellError> clusterError(Call call) {
-        if (call.cmdlet().module() != Module.FAILOVER_CLUSTERS || WITHOUT_CLUSTER.contains(call.cmdlet().name())) {
+        if (call.cmdlet().module() != Module.FAILOVER_CLUSTERS
+                || WITHOUT_CLUSTER.contains(call.cmdlet().name())) {
             return Optional.empty();
         }
         FabricState state = call.state();
-        Optional<String> name = call.text(call.cmdlet().name().equals("Get-Cluster") ? "Name" : "Cluster").or(() -> call.text(CimSession.NAME)).map(given -> CimSession.computerName(call, given)).filter(given -> !given.equals("."));
+        Optional<String> name = call.text(call.cmdlet().name().equals("Get-Cluster") ? "Name" : "Cluster")
+                .or(() -> call.text(CimSession.NAME))
+                .map(given -> CimSession.computerName(call, given))
+                .filter(given -> !given.equals("."));
         Optional<HostId> node = name.flatMap(given -> Lookup.findHost(call, given));
         if (node.isPresent() || state.directory().session().here() == null) {
             return node.filter(host -> !reaches(state, host)).map(host -> Remoting.silent(call, host));
         }
-        return name.map(given -> Clusters.find(state, given)).orElseGet(() -> Clusters.near(state))
+        return name.map(given -> Clusters.find(state, given))
+                .orElseGet(() -> Clusters.near(state))
                 .filter(Cluster::up)
                 .filter(cluster -> state.members(cluster).stream().noneMatch(member -> reaches(state, member)))
                 .map(cluster -> Remoting.clusterOutOfReach(call, cluster.id().name()));

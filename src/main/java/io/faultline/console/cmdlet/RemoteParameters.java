@@ -157,7 +157,7 @@ public final class RemoteParameters {
         Budget.work((long) Budget.STEP * sessions.size());
         List<HostId> hosts =
                 sessions.stream().map(name -> CimSession.host(call, name)).toList();
-        
+
         List<String> names = hosts.stream().map(HostId::name).toList();
         Map<String, @Nullable Object> bound = new LinkedHashMap<>(call.bound());
         if (call.cmdlet().module() == Module.HYPER_V) {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /// Questions that Windows carries to other hosts: one that does not answer gives an error, and the others are asked.
 public final class Remoting {
-    
+
     private static final String WHY =
             "WinRM cannot complete the operation. Verify that the specified computer name is valid, that the computer is accessible over the network, and that a firewall exception for the WinRM service is enabled and allows access from this computer.";
 
@@ -17,8 +17,17 @@ public final class Remoting {
 
     public static ShellError silent(Call call, HostId host) {
         // The reason is part of the JSON output, and is the one that the simulation gives for a journaled command.
-        boolean refused = call.cmdlet().body() instanceof Body.Action && !call.has(CimSession.NAME) && !call.state().host(host).isRunning();
-        return new ShellError(ShellError.Kind.CLUSTER, "OperationFailed", refused ? "HostNotRunning" : "OperationFailed", "The operation on computer '" + host + "' failed: " + WHY, "", call.where(), host.name());
+        boolean refused = call.cmdlet().body() instanceof Body.Action
+                && !call.has(CimSession.NAME)
+                && !call.state().host(host).isRunning();
+        return new ShellError(
+                ShellError.Kind.CLUSTER,
+                "OperationFailed",
+                refused ? "HostNotRunning" : "OperationFailed",
+                "The operation on computer '" + host + "' failed: " + WHY,
+                "",
+                call.where(),
+                host.name());
     }
 
     /// Returns the failure for a cluster name that no node answers for.
@@ -47,7 +56,14 @@ public final class Remoting {
 
     /// Returns the error for a running cluster of which no member can be reached.
     static ShellError clusterOutOfReach(Call call, String cluster) {
-        return new ShellError(ShellError.Kind.STATE, "0x800706BA", "RpcServerUnavailable", "The RPC server is unavailable. No active node of '" + cluster + "' can be reached from " + Lookup.here(call) + ".", "", call.where());
+        return new ShellError(
+                ShellError.Kind.STATE,
+                "0x800706BA",
+                "RpcServerUnavailable",
+                "The RPC server is unavailable. No active node of '" + cluster + "' can be reached from "
+                        + Lookup.here(call) + ".",
+                "",
+                call.where());
     }
 
     /// Asks the hosts that can be reached, and adds an error for each other one.

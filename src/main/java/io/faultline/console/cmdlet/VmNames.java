@@ -176,7 +176,9 @@ public final class VmNames {
 
     /// Returns the VMs that a query without names lists.
     public static List<Vm> all(Call call) {
-        return call.has(COMPUTER) ? on(call, "*").stream().map(call.state()::vm).toList() : near(call).toList();
+        return call.has(COMPUTER)
+                ? on(call, "*").stream().map(call.state()::vm).toList()
+                : near(call).toList();
     }
 
     /// All that one may mean without a name: those of the host where the console is, else of all.
@@ -185,7 +187,10 @@ public final class VmNames {
         if (here != null) {
             return call.state().vmsOn(here).stream();
         }
-        List<HostId> skipped = call.state().hosts().stream().map(host -> host.id()).filter(host -> Reachability.isOutOfReach(call, host)).toList();
+        List<HostId> skipped = call.state().hosts().stream()
+                .map(host -> host.id())
+                .filter(host -> Reachability.isOutOfReach(call, host))
+                .toList();
         skipped.forEach(host -> call.warn(host + " is unreachable, so its virtual machines are left out."));
         return call.state().vms().stream().filter(vm -> !skipped.contains(vm.owner()));
     }

@@ -1,6 +1,5 @@
 package io.faultline.console.interpreter;
 
-import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.Confirmation;
 import io.faultline.console.Moment;
 import io.faultline.console.ShellError;
@@ -10,6 +9,7 @@ import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Confirmations;
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Waiting;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.syntax.Span;

@@ -56,7 +56,7 @@ final class Aftermath implements Output {
     Call configure(Call first) {
         if (call == null) {
             call = first;
-IgnoredParameters.warn(first);
+            IgnoredParameters.warn(first);
             for (String parameter : List.of(OUT_VARIABLE, ERROR_VARIABLE, "WarningVariable")) {
                 if (first.bound().containsKey(parameter)) {
                     first.text(parameter).ifPresent(name -> declare(parameter, name));

@@ -1,8 +1,8 @@
 package io.faultline.console.interpreter;
 
-import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.Answer;
 import io.faultline.console.cmdlet.Call;
+import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.cmdlet.Waiting;
 import io.faultline.console.syntax.Element;
 import io.faultline.console.syntax.Expression;

@@ -24,7 +24,7 @@ final class Expansion {
 
     List<Expression> parts() {
         Scan scan = new Scan(text);
-boolean quoted = false;
+        boolean quoted = false;
         while (!scan.isEnd()) {
             char c = scan.peek();
             int end = c == '$' ? scan.isNext("$(") ? scan.closing(scan.at() + 2) : scan.variableEnd() : 0;

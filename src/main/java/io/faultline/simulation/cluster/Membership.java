@@ -220,7 +220,8 @@ public final class Membership {
         Cluster cluster = turn.state().clusterOf(id);
         List<HostId> nodes = new ArrayList<>(List.of(id));
         cluster.nodes().stream()
-                .filter(n -> !n.equals(id) && Formation.isWaiting(turn.state(), n) && Connectivity.hear(turn.state(), id, n))
+                .filter(n ->
+                        !n.equals(id) && Formation.isWaiting(turn.state(), n) && Connectivity.hear(turn.state(), id, n))
                 .forEach(nodes::add);
         turn.emit(new ClusterFormed(cluster.id(), nodes, true));
         QuorumArbitration.adjust(cluster.id(), turn);
@@ -270,8 +271,9 @@ public final class Membership {
     /// Those that wait form the cluster when they may ([Formation]).
     static void form(Cluster cluster, Turn<FabricState, Event, Timer> turn) {
         FabricState state = turn.state();
-        List<HostId> waiting =
-                cluster.nodes().stream().filter(n -> Formation.isWaiting(state, n)).toList();
+        List<HostId> waiting = cluster.nodes().stream()
+                .filter(n -> Formation.isWaiting(state, n))
+                .toList();
         for (List<HostId> nodes : Connectivity.parts(state, waiting)) {
             if (Formation.isPossible(state, cluster, nodes)) {
                 turn.emit(new ClusterFormed(cluster.id(), nodes, false));

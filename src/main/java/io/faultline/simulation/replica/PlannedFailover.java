@@ -1,11 +1,10 @@
 package io.faultline.simulation.replica;
 
-import java.util.Optional;
-import io.faultline.fabric.Refusal;
-import io.faultline.connectivity.StorageAccess;
 import static io.faultline.simulation.support.Reaction.onAny;
 import static io.faultline.simulation.support.Refusals.refuse;
 
+import io.faultline.connectivity.StorageAccess;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.ReplicationEvent.*;
@@ -23,6 +22,7 @@ import io.faultline.kernel.Turn;
 import io.faultline.replica.ReplicaPath;
 import io.faultline.simulation.support.Reaction;
 import java.util.List;
+import java.util.Optional;
 
 /// The primary is off and sends the last of its changes before somebody fails over: nothing is lost. A guest that is
 /// shutting down is waited for.

@@ -1,21 +1,21 @@
 package io.faultline.simulation.replica;
 
-import io.faultline.fabric.state.FabricState;
-import io.faultline.fabric.HostId;
-import java.util.List;
-import java.util.Optional;
-import io.faultline.replica.ReplicaPath;
+import static io.faultline.simulation.support.Refusals.refuse;
+
 import io.faultline.connectivity.StorageAccess;
-import io.faultline.kernel.Turn;
-import io.faultline.fabric.VmId;
+import io.faultline.fabric.HostId;
 import io.faultline.fabric.Refusal;
+import io.faultline.fabric.VmId;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.replica.Replication;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.kernel.Turn;
+import io.faultline.replica.ReplicaPath;
 import java.util.BitSet;
-
-import static io.faultline.simulation.support.Refusals.refuse;
+import java.util.List;
+import java.util.Optional;
 
 /// Decides whether replication can read the primary's files, reach the Replica server and write the replica's files.
 ///
@@ -52,7 +52,8 @@ final class ReplicationAccess {
 
     /// Returns whether the host of a VM can access its files, and refuses the command otherwise.
     static boolean checkFiles(VmId vm, Turn<FabricState, Event, Timer> turn) {
-        Optional<Refusal> refusal = StorageAccess.checkFiles(turn.state(), turn.state().vm(vm));
+        Optional<Refusal> refusal =
+                StorageAccess.checkFiles(turn.state(), turn.state().vm(vm));
         refusal.ifPresent(error -> refuse(turn, vm, List.of(error)));
         return refusal.isEmpty();
     }

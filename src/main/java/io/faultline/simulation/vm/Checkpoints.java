@@ -1,11 +1,11 @@
 package io.faultline.simulation.vm;
 
-import io.faultline.fabric.Refusal;
-import io.faultline.connectivity.StorageAccess;
 import static io.faultline.simulation.support.Reaction.on;
 import static io.faultline.simulation.support.Refusals.refuse;
 
 import io.faultline.connectivity.Link;
+import io.faultline.connectivity.StorageAccess;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.WindowsVersion;

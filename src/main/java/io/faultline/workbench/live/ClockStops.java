@@ -1,8 +1,8 @@
 package io.faultline.workbench.live;
 
-import io.faultline.simulation.ExpectedTimers;
 import io.faultline.grading.Grader;
 import io.faultline.kernel.SimTime;
+import io.faultline.simulation.ExpectedTimers;
 import io.faultline.units.Units;
 import io.faultline.workbench.model.NotableTimers;
 import io.faultline.workbench.model.Notice.Kind;
@@ -37,7 +37,8 @@ final class ClockStops {
         Optional<SimTime> deadline = nextStop(run, stoppedStepping)
                 .filter(stop -> stop.isAfter(run.now()))
                 .or(() -> deadline(run).map(end -> end.plusMicros(-1)));
-        Optional<SimTime> timer = NotableTimers.first(ExpectedTimers.of(run.stage().state(), run.pending()))
+        Optional<SimTime> timer = NotableTimers.first(
+                        ExpectedTimers.of(run.stage().state(), run.pending()))
                 .map(pending -> new SimTime(pending.dueAt()));
         SimTime longest = run.now().plus(LONGEST_STEP);
         SimTime limit = Stream.concat(deadline.stream(), timer.stream())

@@ -1,6 +1,5 @@
 package io.faultline.workbench.model;
 
-import io.faultline.simulation.ExpectedTimers;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.Sheet;
@@ -9,6 +8,7 @@ import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.pool.SpeedHistory;
+import io.faultline.simulation.ExpectedTimers;
 import java.util.List;
 import java.util.Optional;
 

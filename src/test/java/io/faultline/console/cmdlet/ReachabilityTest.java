@@ -1,35 +1,37 @@
 package io.faultline.console.cmdlet;
 
-import org.junit.jupiter.params.provider.Arguments;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.faultline.console.JournalCommand;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.regex.Pattern;
-import io.faultline.rehearsal.Rehearsal;
-import io.faultline.console.ScriptRun;
-import io.faultline.console.ScriptStep;
-import io.faultline.console.ShellError;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import io.faultline.console.Variables;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.faultline.blueprint.Script;
+import io.faultline.console.JournalCommand;
 import io.faultline.console.Moment;
 import io.faultline.console.Reply;
 import io.faultline.console.Rows;
+import io.faultline.console.ScriptRun;
+import io.faultline.console.ScriptStep;
+import io.faultline.console.ShellError;
+import io.faultline.console.Variables;
 import io.faultline.console.interpreter.Catalog;
 import io.faultline.rehearsal.Entry;
+import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.Run;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Crosses every remote cmdlet with a dead host and a cut link, from ADMIN01 and from a signed-in host.
 class ReachabilityTest {
     private static final String POWER_LOSS = "Invoke-Fault -PowerLoss HV01";
     private static final String CUT = "Invoke-Fault -SiteLine Lyon, Turin";
     private static final String SIGN_IN = "mstsc HV02";
-    private static final Pattern CONNECTION_ERROR = Pattern.compile("WinRM cannot|RPC server is unavailable|Service Control Manager");
+    private static final Pattern CONNECTION_ERROR =
+            Pattern.compile("WinRM cannot|RPC server is unavailable|Service Control Manager");
 
     static Stream<Arguments> situations() {
         return Stream.of(
@@ -45,10 +47,12 @@ class ReachabilityTest {
     @MethodSource("situations")
     void aRemoteCallFailsExactlyIfItsHostIsUnreachable(List<String> setup, boolean reachable) {
         Run run = run("second-site", setup.toArray(String[]::new));
-        List<String> calls = Catalog.all().stream().flatMap(ReachabilityTest::remoteCalls).toList();
+        List<String> calls =
+                Catalog.all().stream().flatMap(ReachabilityTest::remoteCalls).toList();
 
         assertThat(calls).hasSizeGreaterThan(150);
-        assertThat(calls.stream().filter(line -> failsToConnect(run, line) == reachable)).isEmpty();
+        assertThat(calls.stream().filter(line -> failsToConnect(run, line) == reachable))
+                .isEmpty();
     }
 
     @Test
@@ -56,8 +60,10 @@ class ReachabilityTest {
         Run healthy = run("second-site", "+1s");
         Run dead = run("second-site", POWER_LOSS);
         List<String> calls = Catalog.all().stream()
-                .filter(cmdlet -> cmdlet.module() == Module.HYPER_V && !cmdlet.name().equals("Import-VM"))
-                .filter(cmdlet -> cmdlet.positional().stream().anyMatch(one -> one.type().equals(new Type.Text(Names.VM))))
+                .filter(cmdlet ->
+                        cmdlet.module() == Module.HYPER_V && !cmdlet.name().equals("Import-VM"))
+                .filter(cmdlet ->
+                        cmdlet.positional().stream().anyMatch(one -> one.type().equals(new Type.Text(Names.VM))))
                 .map(cmdlet -> call(cmdlet, cmdlet.positional().getFirst().name(), "DC01"))
                 .filter(line -> errors(step(healthy, line)).isEmpty())
                 .toList();
@@ -76,7 +82,10 @@ class ReachabilityTest {
         return Catalog.all().stream()
                 .filter(cmdlet -> cmdlet.module() == Module.HYPER_V && cmdlet.body() instanceof Body.Query)
                 .map(Cmdlet::name)
-                .filter(name -> step(run, name + " -ErrorAction Ignore | Format-List * | Out-String").shown().toString().matches("(?s).*(: DC01|ComputerName *: HV01).*"))
+                .filter(name -> step(run, name + " -ErrorAction Ignore | Format-List * | Out-String")
+                        .shown()
+                        .toString()
+                        .matches("(?s).*(: DC01|ComputerName *: HV01).*"))
                 .toList();
     }
 
@@ -91,14 +100,18 @@ class ReachabilityTest {
                 script:
                   - Enable-VMReplication A\s""" + name + " 80 Kerberos"));
 
-
         assertThat(run.refusals()).hasSize(errors);
-assertThat(errors(step(run, "Get-VMHost " + name))).hasSize(errors);
+        assertThat(errors(step(run, "Get-VMHost " + name))).hasSize(errors);
     }
 
     @Test
     void theOtherHostsOfACallStillAnswerAndObey() {
-        Run run = run("second-site", SIGN_IN, CUT, "Get-VMReplication -ComputerName HV01, HV02", "Stop-VM DC* -ComputerName HV01, HV02 -TurnOff");
+        Run run = run(
+                "second-site",
+                SIGN_IN,
+                CUT,
+                "Get-VMReplication -ComputerName HV01, HV02",
+                "Stop-VM DC* -ComputerName HV01, HV02 -TurnOff");
 
         assertThat(run.refusals()).hasSize(2);
         assertThat(run.answers().getFirst().rows().text()).contains("SQL01");
@@ -110,7 +123,9 @@ assertThat(errors(step(run, "Get-VMHost " + name))).hasSize(errors);
     void aStoredCommandStillReplaysAcrossACutLink() {
         Run run = run("second-site", SIGN_IN, CUT);
 
-        assertThat(JournalCommand.parse("Stop-VM SQL01 -ComputerName HV01 -TurnOff").resolve(run.state(), run.now())).isPresent();
+        assertThat(JournalCommand.parse("Stop-VM SQL01 -ComputerName HV01 -TurnOff")
+                        .resolve(run.state(), run.now()))
+                .isPresent();
     }
 
     @ParameterizedTest
@@ -132,32 +147,43 @@ assertThat(errors(step(run, "Get-VMHost " + name))).hasSize(errors);
     void aNewVmIsShownWithoutAskingOtherHosts() {
         Run run = run("second-site", POWER_LOSS);
 
-        assertThat(step(run, "New-VM APP -NoVHD -ComputerName HV02").answers()).map(answer -> answer.line()).containsExactly("Get-VM APP -ComputerName HV02");
+        assertThat(step(run, "New-VM APP -NoVHD -ComputerName HV02").answers())
+                .map(answer -> answer.line())
+                .containsExactly("Get-VM APP -ComputerName HV02");
     }
 
     @ParameterizedTest
-    @CsvSource({"Remove-Cluster -Force -CleanupAD, 1", "Remove-Cluster -Force, 0", "Write-Host a -ForegroundColor Red, 0"})
+    @CsvSource({
+        "Remove-Cluster -Force -CleanupAD, 1",
+        "Remove-Cluster -Force, 0",
+        "Write-Host a -ForegroundColor Red, 0"
+    })
     void anIgnoredParameterCausesAWarning(String line, int warnings) {
         assertThat(run("four-nodes-san", line).entries())
-                .filteredOn(entry -> entry instanceof Entry.Said said && said.text().contains("has no effect"))
+                .filteredOn(
+                        entry -> entry instanceof Entry.Said said && said.text().contains("has no effect"))
                 .hasSize(warnings);
     }
 
     private static Stream<String> remoteCalls(Cmdlet cmdlet) {
-        if (cmdlet.module() == Module.FAULTLINE || cmdlet.name().matches("(Get|Remove)-CimSession|Test-(Net)?Connection")) {
+        if (cmdlet.module() == Module.FAULTLINE
+                || cmdlet.name().matches("(Get|Remove)-CimSession|Test-(Net)?Connection")) {
             return Stream.empty();
         }
         return Stream.of("ComputerName", "CimSession")
-                .filter(name -> Stream.concat(cmdlet.parameters().stream(), RemoteParameters.of(cmdlet).stream()).anyMatch(parameter -> parameter.isCalled(name)))
+                .filter(name -> Stream.concat(cmdlet.parameters().stream(), RemoteParameters.of(cmdlet).stream())
+                        .anyMatch(parameter -> parameter.isCalled(name)))
                 .map(name -> call(cmdlet, name, "HV01"));
     }
 
     /// Returns a call with one given argument, and any value for the other mandatory parameters.
     private static String call(Cmdlet cmdlet, String name, String value) {
-        return cmdlet.name() + " -" + name + " " + value + cmdlet.parameters().stream()
-                .filter(parameter -> (parameter.mandatory() || parameter.isCalled("LogName")) && !parameter.isCalled(name))
-                .map(parameter -> " -" + parameter.name() + " " + anyValue(parameter))
-                .collect(Collectors.joining());
+        return cmdlet.name() + " -" + name + " " + value
+                + cmdlet.parameters().stream()
+                        .filter(parameter ->
+                                (parameter.mandatory() || parameter.isCalled("LogName")) && !parameter.isCalled(name))
+                        .map(parameter -> " -" + parameter.name() + " " + anyValue(parameter))
+                        .collect(Collectors.joining());
     }
 
     private static String anyValue(Parameter parameter) {
@@ -172,15 +198,20 @@ assertThat(errors(step(run, "Get-VMHost " + name))).hasSize(errors);
 
     private static boolean failsToConnect(Run run, String line) {
         ScriptStep step = step(run, line);
-        return step.commands().isEmpty() && errors(step).stream().anyMatch(error -> CONNECTION_ERROR.matcher(error.text()).find());
+        return step.commands().isEmpty()
+                && errors(step).stream()
+                        .anyMatch(
+                                error -> CONNECTION_ERROR.matcher(error.text()).find());
     }
 
     private static List<ShellError> errors(ScriptStep step) {
-        return step.shown().stream().flatMap(reply -> switch (reply) {
-            case Reply.Failed failed -> Stream.of(failed.error());
-            case Rows rows -> rows.errors().stream();
-            default -> Stream.<ShellError>empty();
-        }).toList();
+        return step.shown().stream()
+                .flatMap(reply -> switch (reply) {
+                    case Reply.Failed failed -> Stream.of(failed.error());
+                    case Rows rows -> rows.errors().stream();
+                    default -> Stream.<ShellError>empty();
+                })
+                .toList();
     }
 
     private static ScriptStep step(Run run, String line) {
@@ -193,6 +224,7 @@ assertThat(errors(step(run, "Get-VMHost " + name))).hasSize(errors);
     }
 
     private static Run run(String blueprint, String... lines) {
-        return Rehearsal.run(Script.read("test.yaml", "blueprint: " + blueprint + "\nscript:\n- " + String.join("\n- ", lines)));
+        return Rehearsal.run(
+                Script.read("test.yaml", "blueprint: " + blueprint + "\nscript:\n- " + String.join("\n- ", lines)));
     }
 }

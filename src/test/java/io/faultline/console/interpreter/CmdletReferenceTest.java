@@ -82,13 +82,13 @@ class CmdletReferenceTest {
                 .map(kind -> link(title(kind)))
                 .toList();
         List<String> ignored = IgnoredParameters.of(cmdlet);
-return "\n### " + cmdlet.name() + "\n\n"
+        return "\n### " + cmdlet.name() + "\n\n"
                 + (cmdlet.module() == Module.FAULTLINE ? "*Simulator only.* " : "")
                 + cmdlet.synopsis() + "\n\n"
                 + "- Syntax: `" + HelpText.syntax(cmdlet) + "`\n"
                 + "- Example: `" + cmdlet.example() + "`\n"
                 + (ignored.isEmpty() ? "" : "- No effect: `-" + String.join("`, `-", ignored) + "`\n")
-+ (outputs.isEmpty() ? "" : "- Output: " + String.join(", ", outputs) + "\n");
+                + (outputs.isEmpty() ? "" : "- Output: " + String.join(", ", outputs) + "\n");
     }
 
     private static String describe(Kind kind) {

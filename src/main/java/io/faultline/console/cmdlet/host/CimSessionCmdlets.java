@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.host;
 
-import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -12,6 +11,7 @@ import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Remoting;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;

@@ -168,8 +168,10 @@ public final class FeatureCmdlets {
             call.warn("Only the roles and features that this simulator supports are listed.");
         }
         List<Row> rows = new ArrayList<>();
-        for (HostId id : CimSession.hosts(call, COMPUTER)) { features.forEach(feature -> rows.add(row(call.state().host(id), feature))); }
-return Listing.of(rows);
+        for (HostId id : CimSession.hosts(call, COMPUTER)) {
+            features.forEach(feature -> rows.add(row(call.state().host(id), feature)));
+        }
+        return Listing.of(rows);
     }
 
     private static Row row(Host host, WindowsFeature feature) {

@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.host;
 
-import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -9,6 +8,7 @@ import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Waiting;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
@@ -168,8 +168,7 @@ public final class HostCmdlets {
 
     private static Parameter force() {
         return Parameter.flag(
-                "Force",
-                "Forces the operation even if users are signed in. In this simulator, it is always forced.");
+                "Force", "Forces the operation even if users are signed in. In this simulator, it is always forced.");
     }
 
     private static List<Command> each(Call call, String parameter, Function<HostId, Command> command) {

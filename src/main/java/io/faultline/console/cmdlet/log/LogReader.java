@@ -1,12 +1,12 @@
 package io.faultline.console.cmdlet.log;
 
-import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Moments;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.rows.DateTime;
 import io.faultline.console.rows.Kind;
 import io.faultline.eventlog.EventLogs;

@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.migration;
 
-import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -8,6 +7,7 @@ import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
@@ -46,7 +46,8 @@ public final class ProcessorCmdlets {
                                 .called("Name", "VM")
                                 .at(0)
                                 .list()
-                                .piped(Kind.VM, Kind.GROUP), VmNames.computer()),
+                                .piped(Kind.VM, Kind.GROUP),
+                        VmNames.computer()),
                 Cmdlet.of(
                         "Get-VMProcessorMatrix",
                         Module.FAULTLINE,

@@ -1,10 +1,10 @@
 package io.faultline.console.cmdlet.recovery;
 
-import java.util.List;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.fabric.replica.Replication;
+import java.util.List;
 
 /// The `-Direction` parameter of the Site Recovery cmdlets.
 final class FailoverDirection {

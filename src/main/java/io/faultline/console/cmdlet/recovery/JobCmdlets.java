@@ -1,7 +1,5 @@
 package io.faultline.console.cmdlet.recovery;
 
-import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -14,6 +12,8 @@ import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.fabric.replica.RecoveryKind;
 import io.faultline.fabric.replica.Replication;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -49,27 +49,28 @@ public final class JobCmdlets {
                         RecoveryKind.UNPLANNED,
                         "Starts an unplanned failover of a recovery plan and starts its virtual machines group by group. Primary virtual machines that are still reachable are shut down first.",
                         Parameter.flag(
-                                "PerformSourceSideAction",
-                                "Shuts down the primary virtual machines if possible. This simulator always does so.").called("PerformSourceSideActions")),
+                                        "PerformSourceSideAction",
+                                        "Shuts down the primary virtual machines if possible. This simulator always does so.")
+                                .called("PerformSourceSideActions")),
                 after(
                         "Start-AzRecoveryServicesAsrTestFailoverCleanupJob",
                         "Cleans up a test failover by deleting the test virtual machines.",
                         "TestFailoverCleanup",
-(_, r) -> Stream.of(new ReplicationCommand.StopFailover(r.replica())),
-(before, after) -> before.test() != null && after.test() == null,
-COMMENT),
+                        (_, r) -> Stream.of(new ReplicationCommand.StopFailover(r.replica())),
+                        (before, after) -> before.test() != null && after.test() == null,
+                        COMMENT),
                 after(
                         "Start-AzRecoveryServicesAsrCommitFailoverJob",
                         "Commits the failover of all virtual machines in a recovery plan and deletes their other recovery points.",
                         "CommitFailover",
-(_, r) -> Stream.of(new ReplicationCommand.CompleteFailover(r.replica())),
-(before, after) -> before.failover() != null && !before.equals(after)),
+                        (_, r) -> Stream.of(new ReplicationCommand.CompleteFailover(r.replica())),
+                        (before, after) -> before.failover() != null && !before.equals(after)),
                 after(
                         "Update-AzRecoveryServicesAsrProtectionDirection",
                         "Reverses replication for all virtual machines in a recovery plan after a failover.",
                         "ReverseReplication",
-JobCmdlets::reverse,
-(before, after) -> after.isPrimary(before.replica())),
+                        JobCmdlets::reverse,
+                        (before, after) -> after.isPrimary(before.replica())),
                 Cmdlet.of(
                         "Get-AzRecoveryServicesAsrJob",
                         Module.SITE_RECOVERY,
@@ -78,12 +79,26 @@ JobCmdlets::reverse,
                         (Body.Query) RecoveryRows::jobs,
                         Parameter.whole("Id", 1, Integer.MAX_VALUE, "Specifies the ID of a job whose steps to get.")
                                 .at(0),
-RecoveryJobObjects.parameter(),
-Parameter.choice("State", "System.String", new Object[] {"NotStarted", "InProgress", "Succeeded", "PartiallySucceeded", "Other", "Failed", "Cancelled", "Suspended"}, "Lists only the jobs in this state.")),
+                        RecoveryJobObjects.parameter(),
+                        Parameter.choice(
+                                "State",
+                                "System.String",
+                                new Object[] {
+                                    "NotStarted",
+                                    "InProgress",
+                                    "Succeeded",
+                                    "PartiallySucceeded",
+                                    "Other",
+                                    "Failed",
+                                    "Cancelled",
+                                    "Suspended"
+                                },
+                                "Lists only the jobs in this state.")),
                 job(
                         "Resume-AzRecoveryServicesAsrJob",
                         "Resumes a waiting job, either by confirming that the pending action is complete or by skipping it.",
-                        RecoveryCommand.ResumeRecovery::new, COMMENT),
+                        RecoveryCommand.ResumeRecovery::new,
+                        COMMENT),
                 job(
                         "Stop-AzRecoveryServicesAsrJob",
                         "Stops a recovery plan job. Completed steps are not rolled back.",
@@ -93,12 +108,19 @@ Parameter.choice("State", "System.String", new Object[] {"NotStarted", "InProgre
     private static Cmdlet start(RecoveryKind kind, String synopsis, Parameter... more) {
         String name = "Start-AzRecoveryServicesAsr" + kind + "Job";
         List<Parameter> parameters = Stream.concat(
-                        Stream.of(kind == RecoveryKind.TEST ? PlanCmdlets.plan() : PlanCmdlets.plan().required(), FailoverDirection.parameter()), Stream.of(more))
+                        Stream.of(
+                                kind == RecoveryKind.TEST
+                                        ? PlanCmdlets.plan()
+                                        : PlanCmdlets.plan().required(),
+                                FailoverDirection.parameter()),
+                        Stream.of(more))
                 .toList();
         Body.Action body = RecoveryJobObjects.starting(call -> {
             List<String> plans = plans(call);
             plans.forEach(plan -> FailoverDirection.validate(call, plan));
-            return plans.stream().<Command>map(plan -> new RecoveryCommand.StartRecovery(plan, kind)).toList();
+            return plans.stream()
+                    .<Command>map(plan -> new RecoveryCommand.StartRecovery(plan, kind))
+                    .toList();
         });
         return new Cmdlet(name, Module.SITE_RECOVERY, synopsis, name + OF, parameters, body);
     }
@@ -112,18 +134,28 @@ Parameter.choice("State", "System.String", new Object[] {"NotStarted", "InProgre
         return plans;
     }
 
-    private static Cmdlet after(String name, String synopsis, String jobType,
+    private static Cmdlet after(
+            String name,
+            String synopsis,
+            String jobType,
             BiFunction<Call, Replication, Stream<Command>> commands,
-            BiPredicate<Replication, Replication> succeeded, Parameter... more) {
+            BiPredicate<Replication, Replication> succeeded,
+            Parameter... more) {
         Body.Action body = Body.returning(
                 call -> PlanCmdlets.names(call).stream()
                         .flatMap(plan -> RecoveryRows.replications(call, plan).stream())
                         .flatMap(r -> commands.apply(call, r))
                         .toList(),
-                (before, after, _) -> RecoveryJobObjects.completed(after, jobType, PlanCmdlets.names(before).stream()
-                        .filter(plan -> RecoveryRows.replications(before, plan).stream()
-                                .allMatch(r -> after.state().replicas().of(r.replica())
-                                        .filter(next -> succeeded.test(r, next)).isPresent()))));
+                (before, after, _) -> RecoveryJobObjects.completed(
+                        after,
+                        jobType,
+                        PlanCmdlets.names(before).stream()
+                                .filter(plan -> RecoveryRows.replications(before, plan).stream()
+                                        .allMatch(r -> after.state()
+                                                .replicas()
+                                                .of(r.replica())
+                                                .filter(next -> succeeded.test(r, next))
+                                                .isPresent()))));
         List<Parameter> parameters = Stream.concat(
                         Stream.of(PlanCmdlets.plan().required(), FailoverDirection.parameter()), Stream.of(more))
                 .toList();
@@ -143,11 +175,19 @@ Parameter.choice("State", "System.String", new Object[] {"NotStarted", "InProgre
 
     private static Cmdlet job(String name, String synopsis, Function<Integer, Command> command, Parameter... more) {
         Parameter id = Parameter.whole(
-                        "Id", 1, Integer.MAX_VALUE, "Specifies the job ID, as returned by Get-AzRecoveryServicesAsrJob.")
+                        "Id",
+                        1,
+                        Integer.MAX_VALUE,
+                        "Specifies the job ID, as returned by Get-AzRecoveryServicesAsrJob.")
                 .at(0);
-        List<Parameter> parameters = Stream.concat(Stream.of(id, RecoveryJobObjects.parameter()), Stream.of(more)).toList();
-        return new Cmdlet(name, Module.SITE_RECOVERY, synopsis, name + " -Id 1", parameters, RecoveryJobObjects.controlling(command));
+        List<Parameter> parameters = Stream.concat(Stream.of(id, RecoveryJobObjects.parameter()), Stream.of(more))
+                .toList();
+        return new Cmdlet(
+                name,
+                Module.SITE_RECOVERY,
+                synopsis,
+                name + " -Id 1",
+                parameters,
+                RecoveryJobObjects.controlling(command));
     }
-
-
 }

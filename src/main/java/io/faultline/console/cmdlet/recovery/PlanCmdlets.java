@@ -31,8 +31,16 @@ public final class PlanCmdlets {
                         Module.SITE_RECOVERY,
                         "Creates a recovery plan with one group of virtual machines. No Recovery Services vault is required in this simulator.",
                         "New-AzRecoveryServicesAsrRecoveryPlan -Name Evening -ReplicationProtectedItem SQL01",
-                        Body.returning(call -> List.of(new RecoveryCommand.NewRecoveryPlan(call.text("Name").orElse(""), vms(call, ITEM))),
-(before, after, _) -> RecoveryJobObjects.completed(after, "CreateRecoveryPlan", before.texts("Name").stream().filter(plan -> find(before, plan).isEmpty() && find(after, plan).isPresent()))),
+                        Body.returning(
+                                call -> List.of(new RecoveryCommand.NewRecoveryPlan(
+                                        call.text("Name").orElse(""), vms(call, ITEM))),
+                                (before, after, _) -> RecoveryJobObjects.completed(
+                                        after,
+                                        "CreateRecoveryPlan",
+                                        before.texts("Name").stream()
+                                                .filter(plan -> find(before, plan)
+                                                                .isEmpty()
+                                                        && find(after, plan).isPresent()))),
                         Parameter.of("Name", Names.OTHER, "Specifies the name of the recovery plan.")
                                 .at(0)
                                 .required(),
@@ -52,14 +60,20 @@ public final class PlanCmdlets {
                                         "Name",
                                         Names.RECOVERY_PLAN,
                                         "Specifies the recovery plan. By default, all are returned.")
-                                .at(0).called("FriendlyName")),
+                                .at(0)
+                                .called("FriendlyName")),
                 Cmdlet.of(
                         "Edit-AzRecoveryServicesAsrRecoveryPlan",
                         Module.SITE_RECOVERY,
                         "Changes the groups, virtual machines or actions of a recovery plan. Changes take effect immediately. In Azure, they require Update-AzRecoveryServicesAsrRecoveryPlan, and actions are edited only in the portal.",
                         "Edit-AzRecoveryServicesAsrRecoveryPlan -RecoveryPlan Evening -AppendGroup",
-                        Body.returning(call -> names(call).stream().flatMap(plan -> edit(call, plan).stream()).toList(),
-(_, after, _) -> RecoveryRows.groups(names(after).stream().flatMap(plan -> find(after, plan).stream()).toList())),
+                        Body.returning(
+                                call -> names(call).stream()
+                                        .flatMap(plan -> edit(call, plan).stream())
+                                        .toList(),
+                                (_, after, _) -> RecoveryRows.groups(names(after).stream()
+                                        .flatMap(plan -> find(after, plan).stream())
+                                        .toList())),
                         plan().required(),
                         Parameter.flag(
                                 "AppendGroup", "Adds a group at the end of the plan. A plan can have up to 7 groups."),
@@ -74,12 +88,14 @@ public final class PlanCmdlets {
                                         "AddProtectedItem",
                                         Names.VM,
                                         "Specifies the virtual machines to add to the group that -Group specifies.")
-                                .list().called("AddProtectedItems"),
+                                .list()
+                                .called("AddProtectedItems"),
                         Parameter.of(
                                         "RemoveProtectedItem",
                                         Names.VM,
                                         "Specifies the virtual machines to remove from the plan.")
-                                .list().called("RemoveProtectedItems"),
+                                .list()
+                                .called("RemoveProtectedItems"),
                         Parameter.of(
                                 "AddAction",
                                 Names.OTHER,
@@ -95,20 +111,36 @@ public final class PlanCmdlets {
                         Module.SITE_RECOVERY,
                         "Returns a completed job for saving a recovery plan. In this simulator, Edit-AzRecoveryServicesAsrRecoveryPlan has already saved the changes.",
                         "Update-AzRecoveryServicesAsrRecoveryPlan -RecoveryPlan Evening",
-                        (Body.Query) call -> RecoveryJobObjects.completed(call, "UpdateRecoveryPlan", names(call).stream().map(plan -> RecoveryRows.plan(call, plan).name())),
+                        (Body.Query) call -> RecoveryJobObjects.completed(
+                                call,
+                                "UpdateRecoveryPlan",
+                                names(call).stream()
+                                        .map(plan ->
+                                                RecoveryRows.plan(call, plan).name())),
                         plan().required()),
                 Cmdlet.of(
                         "Remove-AzRecoveryServicesAsrRecoveryPlan",
                         Module.SITE_RECOVERY,
                         "Removes a recovery plan. Replication of its virtual machines continues.",
                         "Remove-AzRecoveryServicesAsrRecoveryPlan -RecoveryPlan Evening",
-                        Body.returning(call -> names(call).stream().<Command>map(RecoveryCommand.RemoveRecoveryPlan::new).toList(),
-(before, after, _) -> RecoveryJobObjects.completed(after, "DeleteRecoveryPlan", names(before).stream().filter(plan -> find(before, plan).isPresent() && find(after, plan).isEmpty()))),
-plan().required().called("InputObject", "Name")));
+                        Body.returning(
+                                call -> names(call).stream()
+                                        .<Command>map(RecoveryCommand.RemoveRecoveryPlan::new)
+                                        .toList(),
+                                (before, after, _) -> RecoveryJobObjects.completed(
+                                        after,
+                                        "DeleteRecoveryPlan",
+                                        names(before).stream()
+                                                .filter(plan -> find(before, plan)
+                                                                .isPresent()
+                                                        && find(after, plan).isEmpty()))),
+                        plan().required().called("InputObject", "Name")));
     }
 
     static Parameter plan() {
-        return Parameter.of(PLAN, Names.RECOVERY_PLAN, "Specifies the recovery plan, as a name or an object.").list().called("InputObject")
+        return Parameter.of(PLAN, Names.RECOVERY_PLAN, "Specifies the recovery plan, as a name or an object.")
+                .list()
+                .called("InputObject")
                 .at(0)
                 .piped(Kind.RECOVERY_PLAN);
     }

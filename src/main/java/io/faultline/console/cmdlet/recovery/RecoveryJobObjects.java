@@ -1,12 +1,5 @@
 package io.faultline.console.cmdlet.recovery;
 
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.faultline.fabric.replica.RecoveryJob;
-import io.faultline.fabric.replica.RecoveryState;
-import java.util.stream.Stream;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -18,6 +11,13 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.fabric.command.Command;
+import io.faultline.fabric.replica.RecoveryJob;
+import io.faultline.fabric.replica.RecoveryState;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The job objects that Site Recovery cmdlets return and accept. As in Azure, each is a snapshot.
 final class RecoveryJobObjects {
@@ -34,11 +34,13 @@ final class RecoveryJobObjects {
 
     /// Returns the action with the jobs that it starts as its output.
     static Body.Action starting(Body.Action action) {
-        return Body.returning(action, (before, after, _) -> Listing.of(jobs(after).stream()
-                .skip(jobs(before).size())
-                .filter(job -> JobCmdlets.plans(before).stream().anyMatch(job.plan()::equalsIgnoreCase))
-                .map(job -> RecoveryRows.row(after, job))
-                .toList()));
+        return Body.returning(
+                action,
+                (before, after, _) -> Listing.of(jobs(after).stream()
+                        .skip(jobs(before).size())
+                        .filter(job -> JobCmdlets.plans(before).stream().anyMatch(job.plan()::equalsIgnoreCase))
+                        .map(job -> RecoveryRows.row(after, job))
+                        .toList()));
     }
 
     /// Returns an action that resumes or stops a job and writes the job if that changed it.

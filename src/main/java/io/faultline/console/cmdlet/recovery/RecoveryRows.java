@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.recovery;
 
-import java.util.stream.Stream;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Mistakes;
@@ -20,6 +19,7 @@ import io.faultline.kernel.SimTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Recovery plans and their runs, as tables: a line a group, a line a job or one of its steps.
 final class RecoveryRows {
@@ -39,7 +39,10 @@ final class RecoveryRows {
     }
 
     static List<Replication> replications(Call call, String plan) {
-        return plan(call, plan).vms().flatMap(vm -> call.state().replicas().of(vm).stream()).toList();
+        return plan(call, plan)
+                .vms()
+                .flatMap(vm -> call.state().replicas().of(vm).stream())
+                .toList();
     }
 
     static Listing plans(Call call) {
@@ -55,7 +58,7 @@ final class RecoveryRows {
                 var group = plan.groups().get(i);
                 rows.add(Row.of(Kind.RECOVERY_PLAN)
                         .with("Name", plan.name())
-.with("FriendlyName", plan.name())
+                        .with("FriendlyName", plan.name())
                         .with("Group", i + 1)
                         .with(
                                 "ReplicationProtectedItems",
@@ -80,7 +83,12 @@ final class RecoveryRows {
         }
         List<RecoveryJob> all = call.state().replicas().recovery().jobs();
         if (!call.has("Id")) {
-            return Listing.of(all.stream().filter(job -> call.text("State").map(job.state().toString()::equals).orElse(true)).map(job -> row(call, job)).toList());
+            return Listing.of(all.stream()
+                    .filter(job -> call.text("State")
+                            .map(job.state().toString()::equals)
+                            .orElse(true))
+                    .map(job -> row(call, job))
+                    .toList());
         }
         int id = call.number("Id").map(Number::intValue).orElse(0);
         if (id > all.size()) {
@@ -101,20 +109,22 @@ final class RecoveryRows {
         return Row.of(Kind.RECOVERY_JOB)
                 .with("Id", job.id())
                 .with("Name", job.kind())
-.with("JobType", job.kind())
+                .with("JobType", job.kind())
                 .with("TargetObjectName", job.plan())
                 .with("State", job.state())
                 .with("StateDescription", description(job))
                 .with("StartTime", Moments.dateTime(call, job.begun()))
                 .with("EndTime", job.isUnderWay() ? null : Moments.dateTime(call, end))
                 .with("Duration", seconds(end.microsSince(job.disaster()) / 1_000))
-.known(Integer.toString(job.id()));
+                .known(Integer.toString(job.id()));
     }
 
     private static String description(RecoveryJob job) {
         return job.state() == RecoveryState.SUSPENDED
                 ? "WaitingForManualAction: " + job.waits()
-                : job.isUnderWay() ? job.step().toString() : job.state() == RecoveryState.SUCCEEDED ? RecoveryJobObjects.COMPLETED : "";
+                : job.isUnderWay()
+                        ? job.step().toString()
+                        : job.state() == RecoveryState.SUCCEEDED ? RecoveryJobObjects.COMPLETED : "";
     }
 
     private static List<Row> steps(Call call, RecoveryJob job) {

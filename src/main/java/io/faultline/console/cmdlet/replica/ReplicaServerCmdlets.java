@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.replica;
 
-import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -9,6 +8,7 @@ import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Truth;
 import io.faultline.console.cmdlet.migration.Places;
 import io.faultline.console.rows.Kind;

@@ -206,19 +206,27 @@ public final class DiskFiles {
     }
 
     private static ShellFailure notFound(Call call, String path) {
-        return call.fails(ShellError.Kind.CLUSTER, "0x80070002", "ObjectNotFound", "The system cannot find the file specified. The virtual hard disk '" + path + "' does not exist.", "Run Get-VHD * to list the virtual hard disks.");
+        return call.fails(
+                ShellError.Kind.CLUSTER,
+                "0x80070002",
+                "ObjectNotFound",
+                "The system cannot find the file specified. The virtual hard disk '" + path + "' does not exist.",
+                "Run Get-VHD * to list the virtual hard disks.");
     }
 
     /// Earlier releases read the name of a missing file as the name of a VM. Older labs and scripts still may.
     private static void reportMissingFile(Call call, String path) {
         String name = vm(path);
-        boolean namesVm = name.contains("@") || Wildcard.isPattern(name) || call.state().vmsCalled(name).findAny().isPresent();
+        boolean namesVm = name.contains("@")
+                || Wildcard.isPattern(name)
+                || call.state().vmsCalled(name).findAny().isPresent();
         boolean hasFolder = path.contains("\\") || path.contains("/");
         if (!namesVm || (hasFolder && call.variables().options().strictPaths())) {
             throw notFound(call, path);
         }
         if (hasFolder) {
-            call.warn("The file '" + path + "' does not exist, so this command fails on Windows. The disk of '" + name + "' is resized instead.");
+            call.warn("The file '" + path + "' does not exist, so this command fails on Windows. The disk of '" + name
+                    + "' is resized instead.");
         }
     }
 
@@ -268,8 +276,10 @@ public final class DiskFiles {
                                 || one.vm().owner().equals(host(call)))
                         .toList());
         found.forEach(one -> warnOfAllocation(call, one.drive().file(), bytes));
-        if (found.isEmpty()) { reportMissingFile(call, text); }
-if (found.stream().allMatch(one -> one.drive().implicit())) {
+        if (found.isEmpty()) {
+            reportMissingFile(call, text);
+        }
+        if (found.stream().allMatch(one -> one.drive().implicit())) {
             return Lookup.vms(call, vm(text)).stream().map(vm -> new HardwareCommand.ResizeDisk(vm, bytes));
         }
         if (found.size() > 1 && path.isEmpty()) {

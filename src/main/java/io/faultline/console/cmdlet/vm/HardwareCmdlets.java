@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.vm;
 
-import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -8,6 +7,7 @@ import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Truth;
 import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.rows.Kind;

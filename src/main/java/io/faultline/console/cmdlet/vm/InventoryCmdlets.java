@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.vm;
 
-import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.cmdlet.Body;
@@ -10,6 +9,7 @@ import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.cmdlet.migration.Places;
 import io.faultline.console.cmdlet.migration.VhdPaths;

@@ -1,6 +1,5 @@
 package io.faultline.console.cmdlet.vm;
 
-import io.faultline.console.cmdlet.Reachability;
 import io.faultline.connectivity.Addresses;
 import io.faultline.connectivity.Computer;
 import io.faultline.connectivity.Echo;
@@ -12,6 +11,7 @@ import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;

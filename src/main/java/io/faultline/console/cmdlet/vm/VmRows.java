@@ -1,7 +1,7 @@
 package io.faultline.console.cmdlet.vm;
 
-import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.Moment;
+import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.cmdlet.migration.VhdPaths;
 import io.faultline.console.rows.DateTime;

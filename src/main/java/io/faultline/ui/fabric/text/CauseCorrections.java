@@ -1,16 +1,16 @@
 package io.faultline.ui.fabric.text;
 
+import io.faultline.fabric.HostId;
 import io.faultline.fabric.event.ClusterEvent;
-import io.faultline.fabric.host.DownReason;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HostEvent;
-import io.faultline.fabric.HostId;
-import java.util.List;
-import java.util.Optional;
 import io.faultline.fabric.event.PoolEvent;
-import io.faultline.kernel.Recorded;
 import io.faultline.fabric.event.ReplicationEvent;
 import io.faultline.fabric.event.StorageEvent;
+import io.faultline.fabric.host.DownReason;
+import io.faultline.kernel.Recorded;
+import java.util.List;
+import java.util.Optional;
 
 /// Corrects recorded causes for the Why tab. The history attributes everything that a timer does to the last event
 /// before the timer started. That link is part of the hash of stored attempts, so it is corrected when it is read.

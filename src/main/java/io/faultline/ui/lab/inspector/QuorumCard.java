@@ -1,6 +1,5 @@
 package io.faultline.ui.lab.inspector;
 
-import io.faultline.quorum.Formation;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Header;
@@ -11,6 +10,7 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
+import io.faultline.quorum.Formation;
 import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;

@@ -1,11 +1,11 @@
 package io.faultline.ui.lab.inspector;
 
-import io.faultline.quorum.Formation;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.host.Node;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.quorum.Formation;
 import io.faultline.quorum.QuorumArithmetic;
 import java.util.ArrayList;
 import java.util.Comparator;

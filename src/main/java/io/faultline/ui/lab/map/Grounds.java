@@ -1,12 +1,12 @@
 package io.faultline.ui.lab.map;
 
-import io.faultline.quorum.Formation;
 import io.faultline.connectivity.Link;
 import io.faultline.fabric.SiteId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.network.SiteLine;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.quorum.Formation;
 import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.ui.fabric.text.Amounts;
 import io.faultline.ui.fabric.view.Mark;

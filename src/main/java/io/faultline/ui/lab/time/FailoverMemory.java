@@ -1,12 +1,12 @@
 package io.faultline.ui.lab.time;
 
 import io.faultline.fabric.ClusterId;
+import io.faultline.fabric.VmId;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Vm;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.faultline.fabric.vm.Vm;
-import io.faultline.fabric.VmId;
-import io.faultline.fabric.state.FabricState;
 
 /// Decides which VMs are certain to find memory in a failover, wherever the VMs before them are placed.
 final class FailoverMemory {

@@ -1,9 +1,6 @@
 package io.faultline.ui.lab.time;
 
-import java.util.Comparator;
-import io.faultline.simulation.ExpectedTimers;
 import io.faultline.connectivity.Connectivity;
-import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.event.Timer;
@@ -14,10 +11,13 @@ import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmSpec;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
+import io.faultline.quorum.QuorumArithmetic;
+import io.faultline.simulation.ExpectedTimers;
 import io.faultline.ui.fabric.view.PendingView;
 import io.faultline.ui.fabric.view.SegmentView;
 import io.faultline.ui.fabric.view.SegmentView.Look;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

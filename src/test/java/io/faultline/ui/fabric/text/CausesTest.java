@@ -1,7 +1,5 @@
 package io.faultline.ui.fabric.text;
 
-import io.faultline.fabric.replica.ReplicaServer;
-import io.faultline.fabric.event.ReplicationEvent;
 import static io.faultline.testing.VmPlan.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +7,10 @@ import io.faultline.fabric.event.ClusterEvent;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HostEvent;
 import io.faultline.fabric.event.MigrationEvent;
+import io.faultline.fabric.event.ReplicationEvent;
 import io.faultline.fabric.event.VmEvent;
 import io.faultline.fabric.migration.MigrationType;
+import io.faultline.fabric.replica.ReplicaServer;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.testing.Fabrics;
@@ -134,7 +134,11 @@ class CausesTest {
     @Test
     void aStoppedReplicationIsNotBlamedOnItsResumption() {
         var resumed = new Recorded<Event>(
-                1, SimTime.ZERO, new ReplicationEvent.ReplicationResumed(0, story.vm("SQL01"), story.vm("SQL01")), 0, 1);
+                1,
+                SimTime.ZERO,
+                new ReplicationEvent.ReplicationResumed(0, story.vm("SQL01"), story.vm("SQL01")),
+                0,
+                1);
         var failed = new Recorded<Event>(
                 2,
                 SimTime.ofSeconds(30),

@@ -115,7 +115,8 @@ class VotesTest {
     @Test
     void onlyANodeThatWasIsolatedIsDownBecauseOfTheResiliencyPeriod() {
         story.fails("HV01", "HV02").settle();
-        VoteLosses losses = VoteLosses.of(story.state(), cluster(), Glances.of(story).events());
+        VoteLosses losses =
+                VoteLosses.of(story.state(), cluster(), Glances.of(story).events());
 
         assertThat(losses.of(story.host("HV01")).because()).isEqualTo("Down: the resiliency period expired");
         assertThat(losses.of(story.host("HV02")).because()).isEqualTo("Down: missed heartbeats");

@@ -1,42 +1,43 @@
 package io.faultline.ui.lab.time;
 
-import io.faultline.fabric.command.Incident;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import io.faultline.ui.fabric.text.Causes;
-import io.faultline.fabric.event.ClusterEvent;
-import io.faultline.fabric.host.DownReason;
-import java.time.Duration;
-import io.faultline.fabric.event.Event;
-import io.faultline.simulation.FabricSimulation;
-import io.faultline.quorum.Formation;
-import io.faultline.ui.lab.pane.Glances;
-import io.faultline.fabric.event.HostEvent;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.VmId;
+import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.command.Incident;
+import io.faultline.fabric.event.ClusterEvent;
+import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.HostEvent;
+import io.faultline.fabric.event.NetworkEvent;
+import io.faultline.fabric.event.PoolEvent;
+import io.faultline.fabric.event.ReplicationEvent;
+import io.faultline.fabric.event.Timer;
+import io.faultline.fabric.event.VmEvent;
+import io.faultline.fabric.host.DownReason;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.kernel.Recorded;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Snapshot;
+import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.quorum.Formation;
+import io.faultline.rehearsal.Play;
+import io.faultline.rehearsal.ReferenceSolution;
+import io.faultline.rehearsal.Stage;
+import io.faultline.simulation.FabricSimulation;
+import io.faultline.testing.Story;
+import io.faultline.ui.fabric.text.Causes;
+import io.faultline.ui.lab.pane.Glances;
+import io.faultline.workbench.model.NotableTimers;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import io.faultline.lab.Mode;
-import io.faultline.fabric.event.NetworkEvent;
-import io.faultline.workbench.model.NotableTimers;
 import java.util.Optional;
-import io.faultline.rehearsal.Play;
-import io.faultline.fabric.event.PoolEvent;
-import io.faultline.kernel.Recorded;
-import io.faultline.rehearsal.ReferenceSolution;
-import io.faultline.fabric.event.ReplicationEvent;
-import io.faultline.kernel.SimTime;
-import io.faultline.testing.Story;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
-import io.faultline.fabric.event.VmEvent;
-import io.faultline.fabric.VmId;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.faultline.rehearsal.Stage;
-import io.faultline.kernel.Snapshot;
-import io.faultline.fabric.state.FabricState;
-import io.faultline.fabric.event.Timer;
-import io.faultline.fabric.cluster.Cluster;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /// Compares forecasts, vote counts and causes with what happens in the reference run of every lab. Forecasts are
 /// checked on a copy of the simulation after each line, so nothing intervenes.
@@ -56,7 +57,8 @@ class ExplanationsTest {
             }
             Play play = Play.of(labs.lab(id), 1, Mode.GUIDED);
             List<Recorded<Event>> events = new ArrayList<>();
-            var simulation = FabricSimulation.start(play.lab().fabric(play.variant()), play.variant().seed());
+            var simulation = FabricSimulation.start(
+                    play.lab().fabric(play.variant()), play.variant().seed());
             Stage stage = new Stage(simulation, Optional.of(play), (event, _) -> events.add(event));
             new ReferenceSolution(labs, id)
                     .play(play, stage, () -> SAMPLES.add(new Sample(id + " at " + stage.now(), stage.snapshot())));
@@ -112,13 +114,15 @@ class ExplanationsTest {
         int checked = 0;
         for (Sample sample : SAMPLES) {
             Story story = Story.of(sample.snapshot());
-            for (var forecast : Forecast.of(story.state(), Glances.view(story).pending()).answers.entrySet()) {
+            for (var forecast : Forecast.of(story.state(), Glances.view(story).pending())
+                    .answers
+                    .entrySet()) {
                 SimTime due = new SimTime(forecast.getValue());
                 VmId vm = story.state().vm(forecast.getKey()).id();
                 story.simulation().advanceTo(due);
                 assertThat(story.simulation().history().since(0))
                         .as("%s: %s online at %s", sample.name(), vm, due)
-                        .anyMatch(entry -> entry.at().equals(due) 
+                        .anyMatch(entry -> entry.at().equals(due)
                                 && entry.event() instanceof VmEvent.VmHeartbeatOk online
                                 && online.vm().equals(vm));
                 checked++;
@@ -150,9 +154,12 @@ class ExplanationsTest {
         if (story.state().cluster(cluster.id()).up()) {
             return false; // no failed host was needed
         }
-        int missing = -Formation.availableVotes(story.state(), story.state().cluster(cluster.id())).spare();
+        int missing = -Formation.availableVotes(story.state(), story.state().cluster(cluster.id()))
+                .spare();
         for (HostId node : cluster.nodes()) {
-            if (missing > 0 && state.node(node).vote() > 0 && !story.state().host(node).isRunning()) {
+            if (missing > 0
+                    && state.node(node).vote() > 0
+                    && !story.state().host(node).isRunning()) {
                 story.isRepaired(node.name()).advance(HORIZON);
                 missing--;
                 assertThat(story.state().cluster(cluster.id()).up())
