@@ -1,16 +1,15 @@
-package io.faultline.console.cmdlet;
+package io.faultline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.blueprint.Script;
-import io.faultline.console.JournalCommand;
-import io.faultline.console.Moment;
-import io.faultline.console.Reply;
-import io.faultline.console.Rows;
-import io.faultline.console.ScriptRun;
-import io.faultline.console.ScriptStep;
-import io.faultline.console.ShellError;
-import io.faultline.console.Variables;
+import io.faultline.console.cmdlet.Body;
+import io.faultline.console.cmdlet.Cmdlet;
+import io.faultline.console.cmdlet.Module;
+import io.faultline.console.cmdlet.Names;
+import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.RemoteParameters;
+import io.faultline.console.cmdlet.Type;
 import io.faultline.console.interpreter.Catalog;
 import io.faultline.rehearsal.Entry;
 import io.faultline.rehearsal.Rehearsal;
