@@ -8,6 +8,10 @@ labs:
       - Validate servers and create a failover cluster
       - Add a Cluster Shared Volume and a quorum witness
       - Make a VM highly available and test its failover
+    events: [1135]
+    exams:
+      - "AZ-802: Implement high availability for Hyper-V VMs"
+      - "AZ-801 (retired): Implement a Windows Server failover cluster"
 
   - id: patch-a-host-without-downtime
     status: active
@@ -17,6 +21,10 @@ labs:
     objectives:
       - Drain, patch and resume a node
       - Compare the downtime of live migration and failover
+    keywords: [maintenance mode]
+    exams:
+      - "AZ-802: Implement high availability for Hyper-V VMs"
+      - "AZ-801 (retired): Manage failover clustering"
 
   - id: patch-the-whole-cluster
     status: active
@@ -27,6 +35,10 @@ labs:
       - Update all nodes in an updating run
       - Explain how VM priority affects a drain
       - Handle a failed update
+    keywords: [Windows Update]
+    events: [1006, 1007]
+    exams:
+      - "AZ-801 (retired): Manage failover clustering"
 
   - id: pull-the-plug
     status: active
@@ -36,6 +48,11 @@ labs:
     objectives:
       - Measure VM downtime after a host failure
       - Tune the resiliency period to meet an RTO
+    keywords: [Isolated node, Unmonitored VM]
+    events: [41, 1135, 1673, 1681, 6008]
+    exams:
+      - "AZ-802: Implement high availability for Hyper-V VMs"
+      - "AZ-801 (retired): Manage failover clustering"
 
   - id: one-host-too-many
     status: active
@@ -45,6 +62,10 @@ labs:
     objectives:
       - Calculate N+1 memory capacity
       - Use VM priorities when capacity is short
+    events: [1069, 1205, 21502]
+    exams:
+      - "AZ-802: Implement high availability for Hyper-V VMs"
+      - "AZ-801 (retired): Manage failover clustering"
 
   - id: team-the-uplinks
     status: active
@@ -54,6 +75,11 @@ labs:
     objectives:
       - Compare a network adapter failure with and without a team
       - Create a SET team and protect the network of a VM
+    events: [1255]
+    exams:
+      - "AZ-802: Configure NIC teaming on the Hyper-V host and VM"
+      - "AZ-802: Configure Hyper-V Virtual Switch"
+      - "AZ-801 (retired): Implement a Windows Server failover cluster"
 
   - id: two-nodes-one-missing-vote
     status: active
@@ -63,6 +89,9 @@ labs:
     objectives:
       - Explain when a two-node cluster loses quorum
       - Configure and test a quorum witness
+    events: [1135, 1177, 7024, 7031]
+    exams:
+      - "AZ-801 (retired): Implement a Windows Server failover cluster"
 
   - id: last-man-standing
     status: active
@@ -72,6 +101,9 @@ labs:
     objectives:
       - Count the votes after each node failure
       - Compare sequential and simultaneous failures
+    events: [1135, 1177]
+    exams:
+      - "AZ-801 (retired): Implement a Windows Server failover cluster"
 
   - id: compare-quorum-designs
     status: active
@@ -81,6 +113,9 @@ labs:
     objectives:
       - Predict the outcome of a site failure with and without a witness
       - Retry the failure and compare the downtime
+    events: [1135, 1177]
+    exams:
+      - "AZ-801 (retired): Implement a Windows Server failover cluster"
 
   - id: the-split-that-was-not
     status: active
@@ -91,6 +126,10 @@ labs:
       - Predict which site keeps quorum
       - Set a preferred site and place the witness
       - Recover with forced quorum
+    keywords: [multi-site cluster]
+    events: [1135, 1177, 1562, 1564, 1653]
+    exams:
+      - "AZ-801 (retired): Implement a Windows Server failover cluster"
 
   - id: redirected
     status: active
@@ -100,6 +139,11 @@ labs:
     objectives:
       - Recognize redirected access and the role of the coordinator node
       - Predict what happens to VMs when a volume fails
+    keywords: [Paused-Critical]
+    events: [157, 1069, 5120, 5142, 18524, 18528]
+    exams:
+      - "AZ-802: Troubleshoot storage issues"
+      - "AZ-801 (retired): Manage failover clustering"
 
   - id: move-the-disks-while-it-runs
     status: active
@@ -109,6 +153,9 @@ labs:
     objectives:
       - Move the virtual hard disks of a running VM
       - Estimate the duration, the space required and the impact on other VMs
+    events: [16050, 16060]
+    exams:
+      - "AZ-802: Manage Hyper-V virtual hard disks"
 
   - id: no-san
     status: active
@@ -118,6 +165,11 @@ labs:
     objectives:
       - Enable Storage Spaces Direct
       - Create a three-way mirror volume and run a VM on it
+    keywords: [hyperconverged]
+    events: [205, 304]
+    exams:
+      - "AZ-802: Implement and manage Storage Spaces Direct"
+      - "AZ-801 (retired): Implement and manage Storage Spaces Direct"
 
   - id: how-many-may-die
     status: active
@@ -127,6 +179,10 @@ labs:
     objectives:
       - Predict which drive and server failures a mirror tolerates
       - Explain pool quorum
+    events: [203, 205, 304, 309, 5142]
+    exams:
+      - "AZ-802: Implement and manage Storage Spaces Direct"
+      - "AZ-801 (retired): Implement and manage Storage Spaces Direct"
 
   - id: patch-with-s2d
     status: active
@@ -136,6 +192,10 @@ labs:
     objectives:
       - Patch a node in storage maintenance mode
       - Wait for resynchronization before the next node
+    events: [205, 304, 309, 5120]
+    exams:
+      - "AZ-802: Implement and manage Storage Spaces Direct"
+      - "AZ-801 (retired): Implement and manage Storage Spaces Direct"
 
   - id: the-slow-drive
     status: active
@@ -145,6 +205,11 @@ labs:
     objectives:
       - Find a drive with abnormal latency
       - Retire and remove it without reducing resiliency
+    events: [205, 206, 304]
+    exams:
+      - "AZ-802: Implement and manage Storage Spaces Direct"
+      - "AZ-802: Troubleshoot storage issues"
+      - "AZ-801 (retired): Implement and manage Storage Spaces Direct"
 
   - id: two-node-branch
     status: active
@@ -154,6 +219,10 @@ labs:
     objectives:
       - Add a witness to a two-node Storage Spaces Direct cluster
       - Use nested resiliency to tolerate a drive failure in each server
+    events: [203, 205, 304, 309]
+    exams:
+      - "AZ-802: Implement and manage Storage Spaces Direct"
+      - "AZ-801 (retired): Implement and manage Storage Spaces Direct"
 
   - id: the-vm-that-would-not-settle
     status: active
@@ -163,6 +232,9 @@ labs:
     objectives:
       - Explain why a busy VM migrates slowly
       - Compare compression, SMB with RDMA and quick migration
+    events: [20417]
+    exams:
+      - "AZ-802: Configure SMB Direct"
 
   - id: old-cpu-new-cpu-other-vendor
     status: active
@@ -172,6 +244,9 @@ labs:
     objectives:
       - Decide when processor compatibility mode is required
       - Move a VM between processor generations and manufacturers
+    keywords: [Intel, AMD]
+    exams:
+      - "AZ-802: Implement high availability for Hyper-V VMs"
 
   - id: access-denied-0x8009030e
     status: active
@@ -181,6 +256,10 @@ labs:
     objectives:
       - Diagnose a live migration authentication error
       - Configure Kerberos constrained delegation
+    keywords: [double hop]
+    events: [21501]
+    exams:
+      - "AZ-802: Troubleshoot Kerberos and authentication issues"
 
   - id: leave-the-old-host
     status: active
@@ -190,6 +269,9 @@ labs:
     objectives:
       - Move running VMs and their storage into a cluster
       - Make the moved VMs highly available
+    events: [21024, 21501]
+    exams:
+      - "AZ-802: Implement high availability for Hyper-V VMs"
 
   - id: set-up-hyper-v-replica
     status: active
@@ -200,6 +282,9 @@ labs:
       - Prepare a cluster as a Replica server, with a Replica Broker and firewall rules
       - Enable replication and complete the initial replication
       - Run a test failover
+    exams:
+      - "AZ-802: Configure Hyper-V Replica"
+      - "AZ-801 (retired): Protect virtual machines by using Hyper-V replicas"
 
   - id: the-site-is-gone
     status: active
@@ -210,6 +295,10 @@ labs:
       - Enable replication and run an unplanned failover
       - Fail back with reverse replication and a planned failover
       - Relate data loss and downtime to RPO and RTO
+    keywords: [failback]
+    exams:
+      - "AZ-802: Configure Hyper-V Replica"
+      - "AZ-801 (retired): Protect virtual machines by using Hyper-V replicas"
 
   - id: how-old-is-the-copy
     status: active
@@ -219,6 +308,9 @@ labs:
     objectives:
       - Calculate the bandwidth for normal and peak load
       - Choose a replication frequency that meets an RPO
+    exams:
+      - "AZ-802: Configure Hyper-V Replica"
+      - "AZ-801 (retired): Protect virtual machines by using Hyper-V replicas"
 
   - id: replica-is-red
     status: active
@@ -228,6 +320,10 @@ labs:
     objectives:
       - Diagnose Critical replication health
       - Resume and resynchronize replication
+    events: [32022, 32086, 32315, 33680]
+    exams:
+      - "AZ-802: Configure Hyper-V Replica"
+      - "AZ-801 (retired): Protect virtual machines by using Hyper-V replicas"
 
   - id: who-pulls-the-trigger
     status: active
@@ -238,6 +334,10 @@ labs:
       - Test a failover script against a WAN link failure
       - Recover from split-brain
       - Decide when an unplanned failover is justified
+    events: [32022, 32315]
+    exams:
+      - "AZ-802: Configure Hyper-V Replica"
+      - "AZ-801 (retired): Protect virtual machines by using Hyper-V replicas"
 
   - id: fail-over-to-azure
     status: active
@@ -248,6 +348,8 @@ labs:
       - Protect a VM with Azure Site Recovery
       - Build, test and run a recovery plan
       - Measure data loss and downtime against the RPO and RTO
+    exams:
+      - "AZ-801 (retired): Implement disaster recovery by using Azure Site Recovery"
 
   - id: three-failures-three-answers
     status: active
@@ -256,6 +358,9 @@ labs:
     prerequisites: [patch-a-host-without-downtime, pull-the-plug, the-site-is-gone]
     objectives:
       - Compare downtime and data loss in maintenance, a host failure and a site failure
+    exams:
+      - "AZ-802: Implement high availability for Hyper-V VMs"
+      - "AZ-802: Configure Hyper-V Replica"
 
   - id: on-call
     status: active
@@ -265,6 +370,13 @@ labs:
     objectives:
       - Find the cause of a failed drain or a slow VM in the event logs
       - Fix it with PowerShell
+    keywords: [anti-affinity]
+    events: [1127, 1137, 5121, 5136, 21024, 21111, 21502]
+    exams:
+      - "AZ-802: Manage event logs"
+      - "AZ-802: Troubleshoot connectivity issues"
+      - "AZ-802: Troubleshoot storage issues"
+      - "AZ-801 (retired): Manage failover clustering"
 
   - id: choose-for-the-scenario
     status: active
@@ -274,3 +386,5 @@ labs:
     objectives:
       - Match a technology to an RPO, an RTO and a fault domain
       - Justify the choice
+    exams:
+      - "AZ-802: Implement high availability for Hyper-V VMs"

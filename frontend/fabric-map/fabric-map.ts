@@ -10,6 +10,7 @@ import { dots, forgetWidths, hit, type Place } from './draw.js';
 import { drawGround, drawPartLabels } from './ground.js';
 import { drawHost, drawVm, remainder, type Brush } from './host.js';
 import { layOut, type HostBox, type Layout, type Row } from './layout.js';
+import { changedItem, reveal } from './reveal.js';
 import { drawNetworks, drawPlates, drawPlugs, drawRisers, drawTitle, drawWitness } from './strata.js';
 import { drawGlide, drawTraffic, way, type Glide } from './traffic.js';
 import { seen, type MapView, type SeenBy } from './view.js';
@@ -37,6 +38,8 @@ export class FabricMap extends ThingElement<MapView> {
     this.size = { width, height };
   });
   private layout: Layout | undefined;
+  /** The key of the item to scroll to after this update. */
+  private affected: string | undefined;
 
   connectedCallback(): void {
     super.connectedCallback();
@@ -67,6 +70,7 @@ export class FabricMap extends ThingElement<MapView> {
     super.show(next, follows);
     this.clock.hear(next.clock);
     this.now = next.clock?.at ?? 0;
+    if (before && follows) this.affected ??= changedItem(before, next, this.seenBy);
     if (before && follows && !calm() && next.clock.pace < FAST) {
       this.glide(before, next);
       this.close(before, next);
@@ -105,13 +109,13 @@ export class FabricMap extends ThingElement<MapView> {
   render() {
     const { view, size } = this;
     if (!view || !size.width) return nothing;
-    if (!Object.keys(view.hosts ?? {}).length) return this.nothingYet(view);
+    if (!Object.keys(view.hosts ?? {}).length && !view.parts) return this.nothingYet(view);
     const l = (this.layout = layOut(view, size.width, size.height));
     const b: Brush = {
       view, by: this.seenBy, now: this.now, selected: this.selected, closing: this.closing,
       gliding: new Set(this.glides.map((g) => g.vm)),
     };
-    return html`<svg viewBox="0 0 ${l.width} ${l.height}" style="height:${l.height * l.scale}px" role="tree"
+    return html`<svg viewBox="0 0 ${l.width} ${l.height}" style="height:${l.height * l.scale}px" role=${l.hosts.length + l.plates.length ? 'tree' : 'img'}
         aria-label=${mapWords(view, this.seenBy)} @keydown=${this.onKey} @click=${this.onClick} @contextmenu=${this.onContextMenu}>
       <defs><pattern id="free" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(15.3)"
         ><path d="M0 0V6" stroke="var(--fl-line)" stroke-width="1"/></pattern></defs>
@@ -150,7 +154,7 @@ export class FabricMap extends ThingElement<MapView> {
 
   private spot(key: string, words: string, place: Place, menu?: [number, number], level = 1, tooltip = false): SVGTemplateResult {
     return svg`<g class="item" role="treeitem" aria-level=${level} aria-selected=${this.selected === key} aria-haspopup="menu"
-        tabindex=${this.tabIndexOf(key, false)} data-key=${key} aria-label=${words}>${hit(place, tooltip ? words : undefined)}${menu ? dots(...menu) : nothing}</g>`;
+        tabindex=${this.tabIndexOf(key, !this.layout?.hosts.length && key === `volume:${this.layout?.plates[0]?.name}`)} data-key=${key} aria-label=${words}>${hit(place, tooltip ? words : undefined)}${menu ? dots(...menu) : nothing}</g>`;
   }
 
   private nothingYet(view: MapView) {
@@ -223,6 +227,9 @@ export class FabricMap extends ThingElement<MapView> {
 
   protected updated(changed: PropertyValues): void {
     super.updated(changed);
+    const affected = this.affected && this.item(this.affected);
+    if (affected) reveal(this, affected);
+    this.affected = undefined;
     if (this.focused && !(this.renderRoot as ShadowRoot).activeElement) this.item(this.focused)?.focus(); // a VM on its new host is a new spot
     const lost = this.focusKey && !this.item(this.focusKey);
     if (!lost) return;

@@ -69,10 +69,10 @@ function label(b: Brush, p: PartBox, part: PartView, x: number): SVGTemplateResu
   const ink = part.state.mark === 'up' ? 'var(--fl-up)' : colourOf(part.state.mark);
   const rest = fit([part.votes, part.say].filter(Boolean).join(' · '), room, condensed(12, 400));
   const short = textWidth(part.votes, condensed(12, 400)) <= room ? part.votes : fit(part.votes, room, condensed(12, 400));
-  return svg`<text class="w" x=${x} y=${y + 20} style="font-weight:600">${p.name}</text>
+  return svg`<text class="w" x=${x} y=${y + 20} style="font-weight:600">${fit(p.name, room, sans(13, 600))}</text>
     ${mark(part.state.mark, wx, wy - 10)}
     <text class=${beside ? 'w' : 'cd w'} x=${wx + (beside ? 17 : 15)} y=${wy} style="fill:${ink}">${firstThatFits([beside ? word : narrow], room - (wx - x) - 17)}</text>
-    <text class="c cd" x=${x} y=${beside ? y + 38 : y + 51}>${rest.includes('…') ? short : rest}</text>`;
+    <text class="c cd" x=${x} y=${beside ? y + 38 : y + 51}>${rest.includes('…') && short ? short : rest}</text>`;
 }
 
 const mark = (m: Mark, x: number, y: number) =>

@@ -1,5 +1,6 @@
 import { inOrder } from '../live/merge-patch.js';
 import type { HostView, MapView, VmView } from './view.js';
+import { TILE_HEIGHT, isCrowded, placeVolumes, volumeAreas, type VolumeBox } from './volume-layout.js';
 
 /** 3: everything. 2: VMs as named bricks. 1: VMs as thin bricks and a count. 0: a bar. By width of a host. */
 /** 0.5: a tile, when there are so many hosts that each has only room for what is most needed. */
@@ -60,7 +61,7 @@ export interface Layout {
   hosts: HostBox[];
   parts: PartBox[];
   hostsBottom: number;
-  plates: Array<{ name: string; x: number; y: number; w: number; h: number }>;
+  plates: VolumeBox[];
   /** There are so many volumes that they are small tiles in rows, without wires to the hosts. */
   volumeTiles: boolean;
   lines: number;
@@ -75,7 +76,6 @@ export const HEAD = 104; // to the first VM row of a full host
 const DENSE = 24; // more hosts than that are tiles
 const DENSE_IN_CROWD = 8; // the same where VMs are only counted, so that a large frame would be mostly empty
 const MOST_PLATES = 6; // more volumes than that are tiles
-const VOLUME_TILE = { least: 118, height: 28, gap: 6 };
 
 const levelOf = (w: number): Level => (w >= 160 ? 3 : w >= 96 ? 2 : w >= 48 ? 1 : 0);
 
@@ -87,11 +87,11 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
   const dense = all.length > (all.some(([, host]) => host.counts) ? DENSE_IN_CROWD : DENSE);
   const networkNames = inOrder(view.networks).map(([name]) => name);
   const volumes = inOrder(view.volumes);
-  const volumeTiles = volumes.length > (dense ? 4 : MOST_PLATES);
-  if (volumeTiles) volumes.sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }));
+  const manyVolumes = volumes.length > (dense ? 4 : MOST_PLATES);
+  if (manyVolumes) volumes.sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }));
   const labels = !torn ? 0 : groups.some((g) => g.hosts.length > 1) ? 58 : 74; // a label over one host takes three lines
 
-  const abreast = dense ? columnsOf(all.length, paneWidth, paneHeight - (volumeTiles ? 130 : 190) - 28 * networkNames.length) : 8;
+  const abreast = dense ? columnsOf(all.length, paneWidth, paneHeight - (manyVolumes ? 130 : 190) - 28 * networkNames.length) : 8;
   const { shelves, lines: perShelf } = shelve(groups, abreast, torn);
   const lines = shelves.length * perShelf;
   const perLine = Math.max(...shelves.map(columns));
@@ -109,8 +109,20 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
   const w = Math.min(dense ? 200 : 300, (span - 2 * inner - widest) / perLine);
   const level = dense ? 0.5 : levelOf(w);
 
+  const placed = shelves.map((shelf) => {
+    let next = left + (span - (columns(shelf) * w + gaps(shelf))) / 2;
+    return shelf.map((group) => {
+      const column = { ...group, x: next, w: group.columns * (w + gap) - gap };
+      next += column.w + between;
+      return column;
+    });
+  });
+  const sideBySide = torn && shelves.length === 1;
+  const areas = volumeAreas(volumes, sideBySide ? placed[0]! : [{ x: left, w: span, hosts: all }]);
+  const volumeTiles = manyVolumes || (sideBySide && areas.some(isCrowded));
+  const framed = sideBySide && areas.length > 0 && areas.every((area) => area.first === area.last); // no volume is shared by sites
   const tight = height < (torn ? 700 : 584) || dense;
-  const low = height < 500 && !torn && !dense; // beside an open dock: all three strata stay in sight
+  const low = height < (torn ? 580 : 500) && !dense; // beside an open dock: all three strata stay in sight
   const lineGap = dense ? 6 : 34;
   const networks = networkNames.map((name, i) => ({ name, y: (dense ? 80 : tight ? 84 : 94) + labels + (dense ? 28 : low ? 30 : tight ? 34 : 38) * i }));
   const hostsTop = networks.length ? networks[networks.length - 1]!.y + (dense ? 18 : low ? 30 : 40) : 84 + labels;
@@ -118,8 +130,8 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
   const broken = torn && groups.some((g, i) => g.part && i < groups.length - 1 && !joined(g));
   const slips = broken ? 24 : 0;
   const silent = volumes.every(([, volume]) => !volume.say);
-  const [gapBelow, plate] = volumeTiles ? [30, VOLUME_TILE.height] : dense ? [30, 78] : low ? [32, silent ? 60 : 78] : tight ? [38, 84] : [54, 88];
-  const below = slips + (volumes.length ? gapBelow + plate + (low ? 5 : tight ? 8 : 18) : 24);
+  const [gapBelow, plate] = volumeTiles ? [30, TILE_HEIGHT] : dense ? [30, 78] : low ? [32, silent ? 60 : framed || volumes.length > 1 ? 84 : 78] : tight ? [38, 84] : [54, 88];
+  const below = slips + (volumes.length ? gapBelow + plate + (low ? 5 : tight ? 8 : 18) + (framed ? 8 : 0) : 24);
   const most = Math.max(1, ...all.map(([name, host]) => host.counts?.belief.length ?? on(view, name).length));
   const wanted = Math.max(3, most);
   const least = level === 0.5 ? 46 : level === 3 ? (low ? HEAD + 34 + Math.min(3, most) * CLOSE_ROW : torn && tight ? 214 : tight ? 236 : 252) : level === 2 ? 62 + 26 + 3 * BRICK : level === 1 ? 132 : 120;
@@ -129,20 +141,19 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
   const room = (height - hostsTop - below - breaks) / lines;
   const h = Math.max(least, Math.min(Math.max(least, tall), room));
   // The hosts have made room for one row of volumes; further rows may have to be scrolled to.
-  const volumeGap = volumeTiles ? VOLUME_TILE.gap : 14;
-  const volumeColumns = Math.max(1, volumeTiles ? Math.floor((span + volumeGap) / (VOLUME_TILE.least + volumeGap)) : volumes.length);
-  const furtherRows = Math.max(0, Math.ceil(volumes.length / volumeColumns) - 1);
-  const used = hostsTop + lines * h + breaks + below + furtherRows * (plate + volumeGap);
+  const volumeBoxes = areas.flatMap((area) => placeVolumes(area, volumeTiles, plate));
+  const furtherRows = Math.max(0, ...volumeBoxes.map((box) => box.y));
+  const used = hostsTop + lines * h + breaks + below + furtherRows;
   const down = Math.max(0, Math.min(48, (height - used) / 2 - 4));
   networks.forEach((n) => (n.y += down));
 
   const step = groups.length > 4 ? 24 / (groups.length - 1) : 8;
   const hosts: HostBox[] = [];
   const parts: PartBox[] = [];
-  shelves.forEach((shelf, row) => {
+  placed.forEach((shelf, row) => {
     const shelfTop = down + hostsTop + row * (perShelf * h + (perShelf - 1) * lineGap + shelfGap);
-    let x = left + (span - (columns(shelf) * w + gaps(shelf))) / 2;
     shelf.forEach((group, i) => {
+      const { x } = group;
       const slip = broken ? i * step : 0;
       const line = row * perShelf;
       group.hosts.forEach(([name, host], k) => {
@@ -153,24 +164,15 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
         if (!host.counts) fill(box, on(view, name));
         hosts.push(box);
       });
-      const wide = group.columns * w + (group.columns - 1) * gap;
       if (torn && group.part) {
         const top = row === 0 ? down + 76 : shelfTop - 66;
-        const bottom = shelfTop + perShelf * h + (perShelf - 1) * lineGap + 14;
-        parts.push({ name: group.part, x, w: wide, slip, top, bottom, first: i === 0, last: i === shelf.length - 1, shelf: row, gap: between, joins: [joined(shelf[i - 1]), joined(group)] });
+        const bottom = shelfTop + perShelf * h + (perShelf - 1) * lineGap + (framed ? slips - slip + gapBelow + furtherRows + plate + 8 : 14);
+        parts.push({ name: group.part, x, w: group.w, slip, top, bottom, first: i === 0, last: i === shelf.length - 1, shelf: row, gap: between, joins: [joined(shelf[i - 1]), joined(group)] });
       }
-      x += wide + between;
     });
   });
   const hostsBottom = down + hostsTop + lines * h + breaks + slips;
-  const each = (span - (volumeColumns - 1) * volumeGap) / volumeColumns;
-  const plates = volumes.map(([name], i) => ({
-    name,
-    x: left + (i % volumeColumns) * (each + volumeGap),
-    y: hostsBottom + gapBelow + Math.floor(i / volumeColumns) * (plate + volumeGap),
-    w: each,
-    h: plate,
-  }));
+  const plates = volumeBoxes.map((box) => ({ ...box, y: box.y + hostsBottom + gapBelow }));
   return {
     scale, width, height: Math.max(height, used), top: down, left, right: left + span, networks, hosts, parts, hostsBottom, plates, volumeTiles, lines,
   };
@@ -186,13 +188,13 @@ const columns = (shelf: Group[]) => shelf.reduce((sum, g) => sum + g.columns, 0)
 
 /** The parts of a cut network in their order, or all members together; hosts outside of the cluster stand to the side. */
 function groupsOf(view: MapView, all: Array<[string, HostView]>): Group[] {
-  const group = (hosts: Array<[string, HostView]>, part?: string): Group => ({ hosts, columns: hosts.length, ...(part ? { part } : {}) });
+  const group = (hosts: Array<[string, HostView]>, part?: string): Group => ({ hosts, columns: Math.max(1, hosts.length), ...(part ? { part } : {}) });
   const members = all.filter(([, h]) => h.clustered);
   const parts = inOrder(view.parts);
   const inPart = (host: HostView) => parts.some(([name]) => name === host.part);
   const inParts = parts.map(([name]) => group(all.filter(([, h]) => h.part === name), name));
   const rest = members.filter(([, h]) => !inPart(h));
-  return [...inParts, ...bySite(rest).map((hosts) => group(hosts)), group(all.filter(([, h]) => !h.clustered && !inPart(h)))].filter((g) => g.hosts.length);
+  return [...inParts, ...bySite(rest).map((hosts) => group(hosts)), group(all.filter(([, h]) => !h.clustered && !inPart(h)))].filter((g) => g.hosts.length || g.part);
 }
 
 /** Hosts of one site stand together; in place of them all when there is but one site. */
@@ -203,7 +205,7 @@ function bySite(hosts: Array<[string, HostView]>): Array<Array<[string, HostView
 
 /** Groups side by side, in as few lines as will do; what does not fit beside the others begins a shelf below. */
 function shelve(groups: Group[], most: number, torn: boolean): { shelves: Group[][]; lines: number } {
-  const total = groups.reduce((sum, g) => sum + g.hosts.length, 0);
+  const total = groups.reduce((sum, g) => sum + g.columns, 0);
   if (!torn) {
     const lines = Math.max(1, Math.ceil(total / most));
     const perLine = Math.ceil(total / lines);
@@ -212,7 +214,7 @@ function shelve(groups: Group[], most: number, torn: boolean): { shelves: Group[
   }
   let best: { shelves: Group[][]; lines: number } | undefined;
   for (let lines = 1; lines <= Math.ceil(total / most) + 1; lines++) {
-    const sized = groups.map((g) => ({ ...g, columns: Math.ceil(g.hosts.length / lines) }));
+    const sized = groups.map((g) => ({ ...g, columns: Math.ceil(g.columns / lines) }));
     if (sized.some((g) => g.columns > most)) continue;
     const shelves: Group[][] = [[]];
     for (const g of sized) {

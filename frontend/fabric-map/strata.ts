@@ -5,6 +5,7 @@ import type { Brush } from './host.js';
 import { riser, type HostBox, type Layout, type PartBox } from './layout.js';
 import { traffic } from './traffic.js';
 import { seen, type VolumeView } from './view.js';
+import type { VolumeBox } from './volume-layout.js';
 import { drawVolumeTile } from './volume-tile.js';
 
 /** Name, state and a line about the cluster, top left. */
@@ -91,16 +92,16 @@ function strata(l: Layout): Array<{ from: number; to: number; slip: number }> {
 
 export function drawRisers(b: Brush, l: Layout): SVGTemplateResult {
   if (l.volumeTiles) return svg``;
-  return svg`${l.hosts.map((box) => l.plates.map((plate, i) => {
+  return svg`${l.hosts.map((box) => l.plates.map((plate) => {
     const volume = b.view.volumes[plate.name]!;
     const path = volume.paths[box.name];
     if (!path || box.level === 0.5) return nothing;
-    const x = foot(box, i, l.plates.length);
+    const x = foot(box, plate);
     const y = box.y + box.h;
     const on = x >= plate.x && x <= plate.x + plate.w ? '' : `M${x} ${plate.y - 14}H${x < plate.x ? plate.x + 10 : plate.x + plate.w - 10}V${plate.y}`;
     const end = on ? plate.y - 14 : plate.y;
     if (path === 'none') {
-      return svg`<path class="wire gone" d="M${x} ${y + 6}V${end}"/>${i === 0 ? svg`<path class="cut" d="M${x + 2.2} ${y + 20}l-4.38 16"/>` : nothing}`;
+      return svg`<path class="wire gone" d="M${x} ${y + 6}V${end}"/>${plate.index === 0 ? svg`<path class="cut" d="M${x + 2.2} ${y + 20}l-4.38 16"/>` : nothing}`;
     }
     const doubled = path !== 'direct';
     const tone = path === 'redirected' ? 'amber' : '';
@@ -112,29 +113,29 @@ export function drawRisers(b: Brush, l: Layout): SVGTemplateResult {
 /** The plugs, over the frames' edges. */
 export function drawPlugs(b: Brush, l: Layout): SVGTemplateResult {
   if (l.volumeTiles) return svg``;
-  return svg`<g aria-hidden="true">${l.hosts.map((box) => l.plates.map((plate, i) => {
+  return svg`<g aria-hidden="true">${l.hosts.map((box) => l.plates.map((plate) => {
     const path = b.view.volumes[plate.name]!.paths[box.name];
     if (!path || path === 'none' || box.level === 0.5) return nothing;
-    return svg`<rect x=${foot(box, i, l.plates.length) - 4} y=${box.y + box.h - 4} width="8" height="8"
+    return svg`<rect x=${foot(box, plate) - 4} y=${box.y + box.h - 4} width="8" height="8"
       fill=${path === 'redirected' ? 'var(--fl-isolated-fill)' : 'var(--fl-ink-2)'}/>`;
   }))}</g>`;
 }
 
 /** Where a volume's riser leaves a host; rows and volumes keep clear of each other. */
-function foot(box: HostBox, volume: number, volumes: number): number {
-  return box.x + box.w / 2 + (volume - (volumes - 1) / 2) * 18 + (box.line === 0 ? 0 : 9);
+function foot(box: HostBox, { index, count }: VolumeBox): number {
+  return box.x + box.w / 2 + (index - (count - 1) / 2) * 18 + (box.line === 0 ? 0 : 9);
 }
 
 export function drawPlates(b: Brush, l: Layout): SVGTemplateResult {
   if (l.volumeTiles) {
-    return svg`<text class="c" x=${l.left} y=${l.plates[0]!.y - 7}>${l.plates.length} volumes</text>
+    return svg`${l.plates.filter((p) => p.index === 0).map((p) => svg`<text class="c" x=${p.x} y=${p.y - 7}>${p.count} ${p.count === 1 ? 'volume' : 'volumes'}</text>`)}
       ${l.plates.map((plate) => drawVolumeTile(b, plate.name, b.view.volumes[plate.name]!, plate))}`;
   }
-  return svg`${l.plates.map((plate, i) => {
+  return svg`${l.plates.map((plate) => {
     const volume = b.view.volumes[plate.name]!;
     const holder = l.hosts.find((box) => box.name === volume.coordinator && box.level !== 0.5);
     return svg`${drawPlate(b, l, plate.name, volume, plate)}
-      ${holder ? flag(foot(holder, i, l.plates.length), plate.y - (plate.y - l.hostsBottom) / 2 - 12, i, l.right) : nothing}`;
+      ${holder ? flag(foot(holder, plate), plate.y - (plate.y - l.hostsBottom) / 2 - 12, plate.index, l.right) : nothing}`;
   })}`;
 }
 
@@ -151,7 +152,7 @@ const noteWays = (note: string): string[] => {
   return [note, kind, note.slice(note.lastIndexOf(', ') + 2), ''];
 };
 
-function drawPlate(b: Brush, l: Layout, name: string, volume: VolumeView, p: Layout['plates'][number]): SVGTemplateResult {
+function drawPlate(b: Brush, l: Layout, name: string, volume: VolumeView, p: VolumeBox): SVGTemplateResult {
   const state = seen(volume, b.by);
   const room = p.w - 24;
   const dense = l.hosts[0]?.level === 0.5; // no flags between so many risers: the coordinator is named
@@ -169,14 +170,16 @@ function drawPlate(b: Brush, l: Layout, name: string, volume: VolumeView, p: Lay
   });
   const copied = new Set(Object.values(b.view.volumes).flatMap((v) => v.disks.filter((d) => d.copied !== undefined).map((d) => d.vm)));
   const noteAt = p.x + 12 + textWidth(name, condensed(15, 600)) + 10;
-  const usedW = volume.usedText.length * 7.1;
+  const free = p.x + p.w - 12 - noteAt - (state.mark === 'up' ? 0 : 24 + textWidth(state.word, sans(12, 500)));
+  const usedText = [volume.usedText, volume.usedText.replace(' used', '')].find((text) => text.length * 7.1 <= free) ?? '';
+  const usedW = usedText.length * 7.1;
   return svg`
     <rect class="frame" x=${p.x} y=${p.y} width=${p.w} height=${p.h} rx="4"/>
     ${b.selected === `volume:${name}` ? svg`<rect class="chosen" x=${p.x} y=${p.y} width=${p.w} height=${p.h} rx="4"/>` : nothing}
-    <text class="n2" x=${p.x + 12} y=${p.y + 25} style="font-size:15px;font-weight:600">${name}</text>
+    <text class="n2" x=${p.x + 12} y=${p.y + 25} style="font-size:15px;font-weight:600">${fit(name, room, condensed(15, 600))}</text>
     ${state.mark === 'up' ? svg`<text class="c" x=${noteAt} y=${p.y + 25}>${dense ? '' : firstThatFits(noteWays(volume.note), p.x + p.w - noteAt - usedW - 24, sans(12))}</text>`
       : svg`${glyphAt(state.mark, noteAt, p.y + 14.5, 12)}<text class="c w" x=${noteAt + 18} y=${p.y + 25} style="fill:${colourOf(state.mark)}">${state.word}</text>`}
-    <text class="m e" x=${p.x + p.w - 12} y=${p.y + 25}>${volume.usedText}</text>
+    <text class="m e" x=${p.x + p.w - 12} y=${p.y + 25}>${usedText}</text>
     <rect x=${x} y=${p.y + 38} width=${Math.max(0, p.x + p.w - 12 - x)} height="14" fill="url(#free)" stroke="var(--fl-hair)"/>
     ${blocks.map((d) => {
       const vm = b.view.vms[d.vm];

@@ -47,6 +47,7 @@ export interface HostView extends Seen {
   counts?: { belief: CountView[]; truth?: CountView[] };
   /** Member of the cluster; the others stand to the side. */
   clustered: boolean;
+  cluster?: string;
   /** 1, or 0 for a vote taken away; a host outside has none. */
   vote?: number;
   cpu?: MeterView;
@@ -80,6 +81,8 @@ export interface VolumeView extends Seen {
   usedText: string;
   say?: string;
   coordinator?: string;
+  /** It is drawn below the nodes of this cluster. */
+  cluster?: string;
   /** Host name to how it reaches the volume. */
   paths: Record<string, 'direct' | 'refs' | 'redirected' | 'none'>;
   capacity: number;

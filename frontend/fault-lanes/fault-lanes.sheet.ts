@@ -57,7 +57,8 @@ button:focus-visible { outline: 2px solid var(--fl-focus); outline-offset: -1px;
 .slash { position: absolute; top: calc(50% - 14px); width: 2.5px; height: 28px; background: var(--fl-fault); transform: translateX(-1px) skewX(var(--fl-fault-angle)); z-index: 1; pointer-events: none; }
 .now { width: 2px; top: 1px !important; background: var(--fl-ink); z-index: 2; }
 .now b { position: absolute; top: 0; left: 2px; background: var(--fl-ink); color: var(--fl-ground); font: 500 11px/17px var(--fl-sans); padding: 0 6px; }
-.now.late b { left: auto; right: 2px; }
+.now.late b { left: auto; right: 2px; white-space: nowrap; }
+.now.beyond { background: none; }
 
 .picked { width: 2px; top: -19px !important; background: var(--fl-focus); z-index: 2; }
 .moment { position: sticky; z-index: 4; bottom: 0; display: flex; flex-wrap: wrap; align-items: center; gap: 4px; padding: 4px 8px 5px 12px; border-top: 1px solid var(--fl-line); background: var(--fl-raised); }

@@ -79,6 +79,11 @@ export class FaultLanes extends LiveElement<LanesView> {
     return Math.max(0, Math.min(1, (at - from) / Math.max(1, to - from)));
   }
 
+  /** Whether the label of the present has no room to the right of its line. */
+  private get late(): boolean {
+    return (1 - this.share(this.now)) * this.width < 24;
+  }
+
   private left = (at: number): string => `${(this.share(at) * 100).toFixed(2)}%`;
 
   private clockTime(at: number): string {
@@ -103,13 +108,15 @@ export class FaultLanes extends LiveElement<LanesView> {
     if (!runs.some(([, run]) => Object.keys(run.lanes ?? {}).length)) return html`<p class="empty">The timeline is empty because there are no hosts.</p>`;
     const parts = this.parts && v.failovers !== undefined;
     const ticksAt = ticks(v.from, v.to, v.clock.origin, Math.max(2, this.width / 92));
-    const fine = ticksAt.length > 1 && ticksAt[1]! - ticksAt[0]! < 6e7;
+    const labeled = ticksAt.filter((at) => this.share(at) * this.width < this.width - (v.failovers ? 156 : 44));
+    if (!labeled.length) labeled.push(v.from);
+    const fine = [...ticksAt, ...labeled].some((at) => (at + v.clock.origin) % 6e7);
     return html`
       <button class="more first" aria-expanded=${this.history ? 'true' : 'false'} title="Go to an earlier moment" @click=${() => this.turn(false, !this.history)}>History</button>
       ${v.failovers ? html`<button class="more" aria-expanded=${parts ? 'true' : 'false'} @click=${() => this.turn(!parts, false)}>Failover phases</button>` : nothing}
       <div class="lanes" role="group" aria-label="Timeline" ?hidden=${parts || this.history} @click=${this.pick} style="--lane:${this.lane(runs.map(([, run]) => run))}px">
         <div class="row ticks"><span></span><div class="track">
-          ${ticksAt.map((at) => this.share(at) * this.width < this.width - (v.failovers ? 140 : 24) ? html`<span class="tick" style="left:${this.left(at)}">${this.clockTime(at).slice(0, fine ? 8 : 5)}</span>` : nothing)}
+          ${labeled.map((at) => html`<span class="tick" style="left:${this.left(at)}">${this.clockTime(at).slice(0, fine ? 8 : 5)}</span>`)}
         </div></div>
         ${repeat(runs, ([key]) => key, ([, run]) => this.run(run, ticksAt))}
       </div>
@@ -155,9 +162,9 @@ export class FaultLanes extends LiveElement<LanesView> {
         ${ticksAt.map((at) => html`<i class="grid" style="left:${this.left(at)}"></i>`)}
         ${inWindow.map(([, m]) => html`<i class="line ${m.kind}" style="left:${this.left(m.at)}"></i>`)}
         ${pending.map(([, p]) => html`<i class="pend" style="left:${this.left(p.at)}"></i>`)}
-        ${this.moment && this.moment.at >= v.from ? html`<i class="picked" style="left:${this.left(this.moment.at)}"></i>` : nothing}
+        ${this.moment && this.moment.at >= v.from && this.moment.at <= v.to ? html`<i class="picked" style="left:${this.left(this.moment.at)}"></i>` : nothing}
         <i class="future" style="left:${this.left(this.now)}"></i>
-        <i class="now ${this.share(this.now) > 0.94 ? 'late' : ''}" style="left:${this.left(this.now)}"><b>now</b></i>
+        <i class="now ${this.late ? 'late' : ''} ${this.now > v.to ? 'beyond' : ''}" style="left:${this.left(this.now)}"><b>now${this.now > v.to ? ' ›' : ''}</b></i>
       </div></div>`;
   }
 
@@ -168,7 +175,7 @@ export class FaultLanes extends LiveElement<LanesView> {
       ...pending.map(([, p]) => ({ seq: '', at: p.at, text: `${p.text} ${this.clockTime(p.at)}`, kind: 'pending', weight: 1 })),
     ];
     const now = x(this.now);
-    const tag: [number, number] = this.share(this.now) > 0.94 ? [now - 40, now] : [now, now + 40];
+    const tag: [number, number] = this.late ? [now - 46, now] : [now, now + 40];
     return placed(items, x, this.width, [tag]).map((m) => m.seq
       ? html`<button class="ev ${m.kind}" tabindex="-1" style="left:${m.left}px;max-width:${m.room}px" aria-label="${m.text}, ${this.clockTime(m.at)}"
           @click=${() => this.selectMark(m.seq, marks)}>${m.text}</button>`

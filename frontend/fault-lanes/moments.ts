@@ -33,7 +33,7 @@ export function momentBar(moment: Moment, actions: MomentActions) {
     <button class="go" aria-label="Clear the selected moment" @click=${() => actions.select(undefined)}>×</button></div>`;
 }
 
-/** Reaches the whole attempt, of which the lanes show only the last minutes: a slider, and the latest commands. */
+/** Reaches the whole attempt, of which the lanes show only the latest events: a slider, and the latest commands. */
 export function momentList(commands: PastCommandView[], selected: number, now: number, actions: MomentActions) {
   const second = secondOf(selected);
   const slide = (event: Event) => actions.select({ at: (event.target as HTMLInputElement).valueAsNumber * 1e6 });

@@ -60,7 +60,7 @@ function taken(all: ShippedView[]): Headline | undefined {
     lead: `${who} failed over and lost`,
     figure: lost.micros ? lasting(lost.micros) : 'no data',
     ...(lost.micros ? { bytes: size(lost.bytes) } : {}),
-    tail: `${all.length > 1 ? `${worst.title} lost the most data. ` : ''}${note}`,
+    tail: `${all.length > 1 && lost.micros ? `These figures are for ${worst.title}, which had the oldest recovery point. ` : ''}${note}`,
   };
 }
 

@@ -35,7 +35,7 @@ function columns(servers: number, width: number, each: number): number {
 function head(name: string, s: ServerView, selected: string | undefined, stop: Stop): TemplateResult {
   const note = serverNote(s);
   const key = `host:${name}`;
-  return html`<div class="name ${selected === key ? 'sel' : ''}" role="rowheader" data-list="drives" data-key=${key} tabindex=${stop('drives', key, false)} aria-label="${name}, ${s.state.word}, ${note.text}" title="${name}, ${s.state.word}"><svg viewBox="0 0 12 12" aria-hidden="true" style="color:${colourOf(s.state.mark)}">${shape(s.state.mark)}</svg>
+  return html`<div class="name ${selected === key ? 'sel' : ''}" role="rowheader" data-list="drives" data-key=${key} tabindex=${stop('drives', key, false)} aria-label="${name}, ${s.state.mark === 'up' ? `${note.text}, ${s.state.word}` : `${s.state.word}, ${note.text}`}" title="${name}, ${s.state.word}"><svg viewBox="0 0 12 12" aria-hidden="true" style="color:${colourOf(s.state.mark)}">${shape(s.state.mark)}</svg>
     <b>${named(name)}</b><span class="note ${note.short ? 'short' : ''}">${s.state.mark === 'up' ? note.text : s.state.word}</span></div>`;
 }
 
@@ -46,11 +46,11 @@ function column(d: DriveView, largest: number, dense: boolean): TemplateResult {
   const high = (d.size / largest) * (dense ? HIGH / 2 : HIGH);
   const part = (gb: number | undefined) => ((gb ?? 0) / d.size) * 100;
   const letters = (text: string | undefined, gb: number | undefined) =>
-    text && !dense ? html`<b class=${((gb ?? 0) / d.size) * high < 18 ? 'above' : ''}>${text}</b>` : nothing;
+    text && !dense ? html`<b class=${((gb ?? 0) / d.size) * high < 18 ? 'above' : ''} data-symbol=${text}></b>` : nothing;
   const mine = d.mine ?? 0;
   return html`<div class="body" style="height:${d.cache ? Math.max(high, 30) : high}px">
     ${d.state.cut ? html`<i class="half"></i><i class="half right"></i><i class="fault"></i>` : nothing}
-    ${d.cache ? html`<em>cache</em>` : html`
+    ${d.cache ? html`<em data-symbol="cache"></em>` : html`
       ${d.planned ? html`<i class="planned" style="height:${part(d.planned)}%"></i>` : nothing}
       ${d.coming ? html`<i class="coming" style="height:${part(d.coming)}%">${letters(d.arriving, d.coming)}</i>` : nothing}
       ${mine ? html`<i class="mine" style="height:${part(mine)}%">${d.stale ? html`<i class="stale" style="height:${(d.stale / mine) * 100}%"></i>` : nothing}${letters(d.letters, mine)}</i>` : nothing}

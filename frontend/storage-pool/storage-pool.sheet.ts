@@ -98,6 +98,7 @@ h3 { font-size: 15px; font-weight: 600; color: var(--fl-ink); }
 .body .planned { border: 1px dashed var(--fl-motion-fill); }
 .body .coming { border-color: var(--fl-motion-fill); background: var(--fl-motion-tint); }
 .body b { position: absolute; inset: auto 0 calc(50% - 7px); font: 600 14px/14px var(--fl-cond); text-align: center; word-break: break-all; }
+[data-symbol]::before { content: attr(data-symbol); } /* part of the drawing, not of the label */
 .body b.above { bottom: 100%; }
 .body .coming b { color: var(--fl-motion); }
 .slot { height: 17px; font: 400 12px/17px var(--fl-mono); text-align: center; color: var(--fl-ink-2); overflow: hidden; }

@@ -21,6 +21,7 @@ export function driveWords(name: string, server: string, d: DriveView, chosen: C
   if (d.stale) parts.push(`${size(d.stale)} stale`);
   if (d.coming) parts.push(`${size(d.coming)} being copied here`);
   if (d.shared) parts.push(`${many(d.shared, 'extent')} shared with the selected drive`);
+  parts.push(d.state.cut ? 'lost' : `slot ${d.slot}`); // the visible label, for voice control
   return parts.join(', ');
 }
 

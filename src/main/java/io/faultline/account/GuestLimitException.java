@@ -9,6 +9,6 @@ public final class GuestLimitException extends RuntimeException {
 
     /// @param what a plural noun, such as `attempts`
     public GuestLimitException(int limit, String what) {
-        super("A guest can have at most " + limit + " " + what + ". Join a class to keep your work and start more.");
+        super("A guest can have at most " + limit + " " + what + ". Select Keep my work to start more.");
     }
 }

@@ -19,6 +19,10 @@ public record Person(PersonId id, String name, Role role) implements Authenticat
         return role == Role.GUEST;
     }
 
+    public boolean isLocalProfile() {
+        return role == Role.PROFILE;
+    }
+
     @Override
     public String getName() {
         return name;

@@ -8,7 +8,9 @@ public enum Role {
     INSTRUCTOR,
     LEARNER,
     /// An anonymous learner in no class, who has the rights of a learner.
-    GUEST;
+    GUEST,
+    /// A local profile: a former guest with a name and a recovery phrase. It has no class and never expires.
+    PROFILE;
 
     /// For annotations, which take constants only; equal to `INSTRUCTOR.name()`.
     public static final String INSTRUCTORS = "INSTRUCTOR";
@@ -22,6 +24,6 @@ public enum Role {
 
     /// Spring Security's spelling of a role.
     String authority() {
-        return "ROLE_" + (this == GUEST ? LEARNER : this).name();
+        return "ROLE_" + (this == GUEST || this == PROFILE ? LEARNER : this).name();
     }
 }

@@ -44,9 +44,9 @@ final class DraftLint {
             List<Finding> all = kind == CheckKind.FULL ? LabLint.check(folder, lab, LabLint.SEEDS, progress) : quick;
             var items = new ArrayList<>(checkId(files));
             all.forEach(finding -> items.add(item(finding.code(), finding.problem(), !quick.contains(finding))));
-            boolean hasVariants =
-                    all.stream().noneMatch(finding -> finding.code().equals("L041"));
-            return report(items, hasVariants ? lab.modes() : List.of());
+            boolean canStart =
+                    all.stream().noneMatch(finding -> List.of("L041", "L026").contains(finding.code()));
+            return report(items, canStart ? lab.modes() : List.of());
         } catch (ProblemException unreadable) {
             return report(
                     unreadable.problems().stream()

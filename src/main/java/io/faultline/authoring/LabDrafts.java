@@ -7,6 +7,7 @@ import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.rehearsal.exercise.ExerciseQuestion;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Labs;
@@ -194,6 +195,20 @@ public class LabDrafts {
                 throw new AuthoringException("“" + path + "” was changed elsewhere. Open it again to see the changes.");
             }
         });
+    }
+
+    /// Returns the steps and points of a draft.
+    @ForInstructors
+    public LabOutline outline(String id) {
+        return new QuestionInserter(tables.findTexts(get(id).id())).outline();
+    }
+
+    /// Adds a question to `lab.yaml`, and its task to the end of a step's text.
+    @ForInstructors
+    public void addQuestion(String id, ExerciseQuestion question, QuestionPlacement placement) {
+        changeFiles(id, files -> new QuestionInserter(files)
+                .insert(question, placement)
+                .forEach((path, text) -> files.put(path, DraftLimits.clean(text))));
     }
 
     /// Returns the state of a draft's checks.

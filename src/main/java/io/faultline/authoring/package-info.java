@@ -1,8 +1,9 @@
-/// Labs that instructors write in the browser: drafts, their checks, zip files and publication to classes. Start at
-/// [io.faultline.authoring.LabDrafts] and [io.faultline.authoring.LabPublishing].
+/// Labs that instructors write in the browser: drafts, their checks, zip files and publication to classes.
+/// Start at [io.faultline.authoring.LabDrafts] and [io.faultline.authoring.LabPublishing]. An exercise by
+/// demonstration starts at [io.faultline.authoring.SolutionRecordings].
 ///
-/// A draft is untrusted. Its files exist only in the database and in memory, and the server reads it as a lab only
-/// after a separate process has done so within limits of time and memory.
+/// A draft is untrusted. Its files exist only in the database and in memory, and the server reads it as a
+/// lab only after a separate process has done so within limits of time and memory.
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
@@ -15,6 +16,7 @@
             "workbench :: *",
             "account",
             "rehearsal",
+            "rehearsal :: exercise",
             "blueprint",
             "lab",
             "lab :: *",

@@ -128,6 +128,7 @@ public class GuestAccess {
     }
 
     /// Signs out every guest for good. Their work is deleted when it expires.
+    /// Local profiles are signed out too.
     @ForAdministrator
     public void signOutAll() {
         transactions.executeWithoutResult(_ -> {

@@ -48,26 +48,30 @@ public final class Grader {
     private final List<HintBought> bought = new ArrayList<>();
     private final Set<String> stuck = new TreeSet<>();
     private final LabViewCache views;
+    private final int setupCommands;
     private FabricState state;
-    private SimTime now = SimTime.ZERO;
+    private SimTime now;
     private @Nullable SimTime handedIn;
     private @Nullable Moment last;
     /// What was worked out last, while it is still true.
     private @Nullable Sheet sheet;
 
-    private Grader(Lab lab, Variant variant, Mode mode) {
+    /// Creates a grader that starts after the lab's setup, whose commands are not the learner's.
+    public Grader(Lab lab, Variant variant, Mode mode, FabricState state, SimTime now, int setupCommands) {
         this.lab = lab;
         this.mode = mode;
         this.views = new LabViewCache(variant);
         this.guards = new GuardWatch(lab.guards(), variant);
-        this.state = lab.fabric(variant);
+        this.state = state;
+        this.now = now;
+        this.setupCommands = setupCommands;
         this.steps = new StepSequence(lab, variant, mode, state, Moment.quiet(now, state, views));
         this.evidence = new EvidenceReview(steps);
     }
 
     /// At the beginning of an attempt.
     public static Grader of(Lab lab, Variant variant, Mode mode) {
-        return new Grader(lab, variant, mode);
+        return new Grader(lab, variant, mode, lab.fabric(variant), SimTime.ZERO, 0);
     }
 
     /// @param after the state when the instant of this entry is over
@@ -79,7 +83,7 @@ public final class Grader {
         passTo(entry.at());
         FabricState before = state;
         state = after;
-        boolean byLearner = entry.line() > 0 && !faultLines.contains(entry.line());
+        boolean byLearner = entry.line() > setupCommands && !faultLines.contains(entry.line());
         Moment moment = Moment.of(entry, before, after, views, lab.startsAt(), byLearner)
                 .after(last);
         last = moment;

@@ -3,8 +3,8 @@ package io.faultline.grading;
 import io.faultline.fabric.Rows;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
-import io.faultline.fabric.vm.VmPort;
 import io.faultline.lab.view.GuestInterrupted;
+import io.faultline.lab.view.LabView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,10 +14,7 @@ final class Guests {
     private Guests() {}
 
     static boolean answers(FabricState state, Vm vm) {
-        return vm.isRunning()
-                && vm.heartbeatOk()
-                && !VmPort.isCutOff(vm)
-                && state.host(vm.owner()).isRunning();
+        return LabView.isOnline(state, vm);
     }
 
     /// @param event what came between the two

@@ -33,6 +33,7 @@ public record Lab(
         WindowsVersion windows,
         List<Mode> modes,
         Variants variants,
+        LabSetup setup,
         List<Fault> faults,
         List<Step> steps,
         List<Check> checks,
@@ -133,7 +134,12 @@ public record Lab(
 
     /// The fabric that a variant begins with; whose vote is set aside is drawn by its seed.
     public FabricState fabric(Variant variant) {
-        return FirstState.of(variants.blueprint(variant).state(), new Dice(variant.seed()));
+        return FirstState.of(variants.blueprint(variant).state(), new Dice(simulationSeed(variant)));
+    }
+
+    /// Returns the seed of the simulation, which the setup can fix for all attempts.
+    public long simulationSeed(Variant variant) {
+        return setup.seed().orElse(variant.seed());
     }
 
     /// Returns the warnings about the blueprint of a variant, such as exceeded Microsoft limits.
@@ -155,6 +161,7 @@ public record Lab(
                 windows,
                 modes,
                 variants,
+                setup,
                 faults,
                 steps.stream().map(step -> step.filled(variant.about(step))).toList(),
                 checks.stream()

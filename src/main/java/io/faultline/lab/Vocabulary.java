@@ -11,6 +11,7 @@ import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.Program;
+import io.faultline.lab.view.HostHealthView;
 import io.faultline.lab.view.LabView;
 import io.faultline.lab.view.PoolView;
 import io.faultline.lab.view.RecoveryPlanView;
@@ -18,6 +19,7 @@ import io.faultline.lab.view.ReplicaServerView;
 import io.faultline.lab.view.ReplicationView;
 import io.faultline.lab.view.SiteLineView;
 import io.faultline.lab.view.UpdatingView;
+import io.faultline.lab.view.VmConfigView;
 import io.faultline.source.Nearest;
 import io.faultline.source.Problem;
 import io.faultline.source.YamlNode;
@@ -43,6 +45,8 @@ public final class Vocabulary {
             LabView.HostView.class,
             LabView.VmView.class,
             LabView.CsvView.class,
+            HostHealthView.class,
+            VmConfigView.class,
             UpdatingView.class,
             PoolView.class,
             PoolView.DiskView.class,
@@ -98,7 +102,7 @@ public final class Vocabulary {
     }
 
     /// An expression of our own.
-    Expression sound(String text) {
+    public Expression sound(String text) {
         return new Expression(text, () -> program(text));
     }
 

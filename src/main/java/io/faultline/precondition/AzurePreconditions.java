@@ -36,7 +36,7 @@ public final class AzurePreconditions {
 
     private AzurePreconditions() {}
 
-    static List<Refusal> replicate(FabricState state, Vm vm, ReplicationSettings settings, HostId azure) {
+    public static List<Refusal> replicate(FabricState state, Vm vm, ReplicationSettings settings, HostId azure) {
         List<Refusal> found = new ArrayList<>();
         boolean often = settings.interval().equals(Duration.ofSeconds(30));
         if (!often && !settings.interval().equals(Duration.ofMinutes(5))) {

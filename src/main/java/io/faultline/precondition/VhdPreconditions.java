@@ -5,6 +5,7 @@ import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VhdMove;
 import io.faultline.fabric.VhdPath;
 import io.faultline.fabric.VolumeId;
+import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.migration.StorageMove;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.DataDisk;
@@ -153,6 +154,16 @@ public final class VhdPreconditions {
                                         + ". Turn it off first.")))
                 .or(() -> withoutCheckpoints(vm))
                 .or(() -> ReplicatedDiskPreconditions.change(state, vm, slot));
+    }
+
+    /// Online resizing requires a SCSI controller and Windows Server 2012 R2.
+    public static Optional<Refusal> resize(FabricState state, Vm vm, VhdPath path) {
+        boolean online = !VmDrives.find(vm, path).orElseThrow().slot().ide()
+                && state.host(vm.owner()).windows().isAtLeast(WindowsVersion.WS2012R2);
+        if (vm.holdsMemory() && !online) {
+            return Optional.of(inUse(path, "attached to " + vm.id()));
+        }
+        return withoutCheckpoints(vm).or(() -> idle(state, vm));
     }
 
     /// Checks that the VM has the slot, and that it is empty.

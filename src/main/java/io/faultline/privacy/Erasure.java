@@ -69,12 +69,20 @@ final class Erasure {
         audit.append(courseClass.course(), by, note);
     }
 
+    /// Erases a local profile, which belongs to no course and appears in no audit log.
+    void eraseProfile(PersonId profile) {
+        evict(Set.of(profile));
+        rows.delete("person", "id", List.of(profile.value()));
+    }
+
+    private void evict(Set<PersonId> owners) {
+        attempts.evict(repository.attemptsOf(owners).stream().map(AttemptId::new).collect(Collectors.toSet()));
+        workshops.evict(repository.workshopsOf(owners).stream().map(WorkshopId::new).toList());
+    }
+
     private AuditRedaction erase(
             CourseId course, Set<PersonId> learners, CourseDirectory directory, Optional<ClassId> deletedClass) {
-        attempts.evict(
-                repository.attemptsOf(learners).stream().map(AttemptId::new).collect(Collectors.toSet()));
-        workshops.evict(
-                repository.workshopsOf(learners).stream().map(WorkshopId::new).toList());
+        evict(learners);
         learners.forEach(sessions::endAll);
         rows.delete("person", "id", PrivacyRepository.values(learners));
         var redactor = new Redactor(directory, learners, deletedClass);

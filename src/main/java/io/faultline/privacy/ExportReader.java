@@ -29,17 +29,17 @@ final class ExportReader {
     private final UnaryOperator<String> withoutOthers;
     private final Map<Long, String> assignmentTitles = new HashMap<>();
 
-    /// Prepares an export from a class.
+    /// Prepares an export from a class, or of a local profile.
     ///
     /// @param withoutOthers removes the names of other learners from a comment
-    ExportReader(JdbcClient sql, ClassId classId, UnaryOperator<String> withoutOthers) {
+    ExportReader(JdbcClient sql, Optional<ClassId> classId, UnaryOperator<String> withoutOthers) {
         this.sql = sql;
         this.withoutOthers = withoutOthers;
-        sql.sql("select id, title from assignment where class_id = ?")
-                .param(classId.value())
+        classId.ifPresent(id -> sql.sql("select id, title from assignment where class_id = ?")
+                .param(id.value())
                 .query(row -> {
                     assignmentTitles.put(row.getLong("id"), row.getString("title"));
-                });
+                }));
     }
 
     Optional<String> assignmentTitle(long id) {

@@ -47,7 +47,8 @@ final class LearnerArchive {
             .with(new DefaultPrettyPrinter().withObjectIndenter(INDENT).withArrayIndenter(INDENT));
     private static final String CONTENTS = """
             Files
-              account.json    The account, enrollment, external identities, exceptions and final grade overrides
+              account.json    The account, enrollment, external identities, exceptions, final grade overrides
+                              and saved environments
               grades.json     The grade in each assignment, and how each attempt's points were calculated
               attempts/       One file per attempt or sandbox: answers, drafts, results, comments and typed commands
               workshops/      One file per workshop that the learner owns
@@ -93,7 +94,7 @@ final class LearnerArchive {
         Mentions others = directory.mentions(classmates, Optional.of(courseClass.id()), ANOTHER_LEARNER);
         List<String> names = directory.names(accounts.stream());
         UnaryOperator<String> withoutOthers = text -> others.inFreeText(text, names);
-        var reader = new ExportReader(sql, courseClass.id(), withoutOthers);
+        var reader = new ExportReader(sql, Optional.of(courseClass.id()), withoutOthers);
         var entries = log.stream()
                 .map(ClassAuditEntry::entry)
                 .filter(entry ->
@@ -108,18 +109,36 @@ final class LearnerArchive {
                 add(zip, name, reader.document(ExportedTable.PERSON, id));
             }
             add(zip, "grades", Optional.of(grades(courseClass.id(), learner.id(), withoutOthers)));
-            for (long id : repository.attemptsOf(accounts)) {
-                add(zip, "attempts/attempt-" + id, reader.document(ExportedTable.ATTEMPT, id));
-            }
-            for (long id : repository.workshopsOf(accounts)) {
-                add(zip, "workshops/workshop-" + id, reader.document(ExportedTable.WORKSHOP, id));
-            }
+            addWork(zip, reader, accounts);
             add(zip, "audit-log", Optional.of(entries));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
         String day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).toString();
         return new LearnerExport("learner-" + learner.id().value() + "-" + day + ".zip", bytes.toByteArray());
+    }
+
+    /// Writes the account and work of a local profile, which has no class, grades or audit entries.
+    LearnerExport writeProfile(PersonId profile) {
+        var reader = new ExportReader(sql, Optional.empty(), UnaryOperator.identity());
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            add(zip, "account", reader.document(ExportedTable.PERSON, profile.value()));
+            addWork(zip, reader, Set.of(profile));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        LocalDate day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+        return new LearnerExport("profile-" + day + ".zip", bytes.toByteArray());
+    }
+
+    private void addWork(ZipOutputStream zip, ExportReader reader, Set<PersonId> accounts) throws IOException {
+            for (long id : repository.attemptsOf(accounts)) {
+                add(zip, "attempts/attempt-" + id, reader.document(ExportedTable.ATTEMPT, id));
+            }
+            for (long id : repository.workshopsOf(accounts)) {
+                add(zip, "workshops/workshop-" + id, reader.document(ExportedTable.WORKSHOP, id));
+            }
     }
 
     private String readMe(CourseClass courseClass, String name, List<String> unreleased) {

@@ -6,7 +6,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /// Writes YAML as people do: a key a line, a list item a line, and what belongs together in braces.
-public final class Page {
+final class Page {
     private static final Pattern PLAIN =
             Pattern.compile("(?!(?i:null|true|false|yes|no|on|off)$)[A-Za-z][\\w. -]*(?<! )");
 
@@ -18,7 +18,7 @@ public final class Page {
     }
 
     /// `{ name: HV01, site: Site1 }`, without the keys whose value is empty.
-    public static String map(Object... keysAndValues) {
+    static String map(Object... keysAndValues) {
         StringJoiner map = new StringJoiner(", ", "{ ", " }");
         for (int i = 0; i < keysAndValues.length; i += 2) {
             String value = keysAndValues[i + 1].toString();
@@ -30,7 +30,7 @@ public final class Page {
     }
 
     /// Left out when the value is empty.
-    public Page put(String key, Object value) {
+    Page put(String key, Object value) {
         if (!value.toString().isEmpty()) {
             text.append(key).append(": ").append(value).append('\n');
         }
@@ -38,7 +38,7 @@ public final class Page {
     }
 
     /// Left out when there are none.
-    public Page list(String key, List<String> items) {
+    Page list(String key, List<String> items) {
         if (!items.isEmpty()) {
             String margin = " ".repeat(key.length() - key.stripLeading().length() + 2);
             text.append(key).append(":\n");
@@ -52,7 +52,7 @@ public final class Page {
         return this;
     }
 
-    public Page open(String key) {
+    Page open(String key) {
         text.append(key).append(":\n");
         return this;
     }

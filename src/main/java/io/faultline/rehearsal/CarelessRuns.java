@@ -53,7 +53,7 @@ final class CarelessRuns {
     CarelessRuns(Play play, LabSolution golden) {
         this.play = play;
         this.golden = golden;
-        reference = LabRun.start(play);
+        reference = LabRun.start(play).answering(golden.implied());
         for (Move written : golden.moves()) {
             Move move = written instanceof Move.Typed typed ? reference.resolve(typed) : written;
             String step = currentStep();
@@ -164,7 +164,7 @@ final class CarelessRuns {
     /// Returns whether the careless command is accepted, makes a difference, and costs nothing. A task that stays open
     /// where the reference solution finishes its step counts as lost, even if later commands would complete it.
     boolean earnsFullPoints(Mistake mistake) {
-        LabRun run = LabRun.start(play);
+        LabRun run = LabRun.start(play).answering(golden.implied());
         mistake.moves().subList(0, mistake.index()).forEach(run::make);
         FabricState before = run.stage().state();
         for (int i = mistake.index(); i < mistake.moves().size(); i++) {

@@ -106,6 +106,7 @@ final class CorrectedResults {
     private static boolean isWrongInEverySolution(Check check, SequencedMap<LabSolution, LabRun> runs) {
         List<LabRun> expectedToEarn = runs.entrySet().stream()
                 .filter(run -> !run.getKey().mustFail().contains(check.id()))
+                .filter(run -> !run.getKey().implied().contains(check))
                 .map(run -> run.getValue())
                 .toList();
         return !expectedToEarn.isEmpty() && expectedToEarn.stream().allMatch(run -> isJudgedWrong(check, run));

@@ -19,12 +19,14 @@ import java.util.TreeSet;
 final class Faults {
     private final Play play;
     private final Grader grader;
+    private final SimTime start;
     private final Set<String> gone = new TreeSet<>();
     private final List<String> misfires = new ArrayList<>();
 
-    Faults(Play play, Grader grader) {
+    Faults(Play play, Grader grader, SimTime start) {
         this.play = play;
         this.grader = grader;
+        this.start = start;
     }
 
     /// A fault whose time is known.
@@ -43,7 +45,7 @@ final class Faults {
 
     private Optional<SimTime> from(Fault fault) {
         return switch (fault.anchor()) {
-            case BEGINNING -> Optional.of(SimTime.ZERO);
+            case BEGINNING -> Optional.of(start);
             case STEP_OPENED -> grader.openedAt(fault.step());
             case STEP_DONE -> grader.actionsFinishedAt(fault.step());
         };

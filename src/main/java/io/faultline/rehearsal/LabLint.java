@@ -1,8 +1,10 @@
 package io.faultline.rehearsal;
 
 import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabFolder;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +59,7 @@ public final class LabLint {
         return findings.all();
     }
 
-    /// Returns the seeds to play; none if one of them has no variant.
+    /// Returns the seeds to play; none if one of them has no variant or an invalid setup.
     private static List<Long> checkDefinition(LabFolder folder, Lab lab, int seeds, Findings findings) {
         LabLintTexts.check(folder, lab, findings);
         LabLintSteps.check(lab, findings);
@@ -76,6 +78,11 @@ public final class LabLint {
         }
         for (long seed : drawn) {
             lab.blueprintWarnings(lab.variant(seed)).forEach(warning -> findings.add("W022", warning));
+            List<Problem> invalidSetup = SetupPlayer.validate(Play.of(lab, seed, Mode.ASSISTED));
+            if (!invalidSetup.isEmpty()) {
+                invalidSetup.forEach(problem -> findings.add("L026", problem));
+                return List.of();
+            }
         }
         LabLintShown.check(folder, lab, drawn.getFirst(), findings);
         LabLintNames.check(folder, lab, drawn, findings);

@@ -1,6 +1,5 @@
 package io.faultline.rehearsal;
 
-import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
@@ -19,17 +18,17 @@ final class LabLintLearners {
             Play play = Play.of(lab, seed, Mode.ASSISTED);
             ReferenceTrace reference = ReferenceTrace.of(play, golden);
             for (DerivedLearner learner : DerivedLearner.values()) {
-                report(play, learner, LearnerRun.play(play, reference, learner).sheet(), findings);
+                report(play, learner, LearnerRun.play(play, reference, learner), findings);
             }
         }
     }
 
     /// Reports only the first loss in full, because it usually causes the others.
-    private static void report(Play play, DerivedLearner learner, Sheet sheet, Findings findings) {
+    private static void report(Play play, DerivedLearner learner, LabRun run, Findings findings) {
         Lab lab = play.lab();
         List<Verdict> lost = Stream.concat(
-                        sheet.verdicts().stream().filter(verdict -> !LabRun.isEarned(verdict)),
-                        sheet.guards().stream().filter(guard -> guard.state() != Verdict.State.OPEN))
+                        run.verdicts().stream().filter(verdict -> !LabRun.isEarned(verdict)),
+                        run.sheet().guards().stream().filter(guard -> guard.state() != Verdict.State.OPEN))
                 .sorted(Comparator.comparing(verdict -> isUngraded(lab, verdict)))
                 .toList();
         if (lost.isEmpty()) {

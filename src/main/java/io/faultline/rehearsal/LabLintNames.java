@@ -8,6 +8,7 @@ import io.faultline.lab.Check;
 import io.faultline.lab.EventPattern;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabFolder;
 import io.faultline.lab.view.EventFields;
 import io.faultline.source.Nearest;
@@ -41,7 +42,7 @@ final class LabLintNames {
             return;
         }
         List<FabricState> fabrics =
-                seeds.stream().map(seed -> lab.fabric(lab.variant(seed))).toList();
+                seeds.stream().map(seed -> Play.of(lab, seed, Mode.ASSISTED).initialState()).toList();
         LabLintNames names = new LabLintNames(folder, fabrics, findings);
         for (Check check : lab.checks()) {
             check.tense().patterns().forEach(pattern -> names.pattern(check.line(), pattern));

@@ -3,7 +3,6 @@ package io.faultline.rehearsal;
 import io.faultline.grading.Grader;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
-import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.IntConsumer;
 
 /// What can be said of a lab by running it: nothing, its solutions, and its golden solution with each move left
@@ -47,14 +45,17 @@ final class LabLintRuns {
 
     void check(List<Long> seeds, IntConsumer progress) {
         List<LabSolution> solutions = readSolutions();
+        if (!findings.valuesOf("L011").isEmpty()) {
+            return; // every solution would stop at the step that cannot open
+        }
         List<LabRun> goldenRuns = new ArrayList<>();
+        SolutionReview review = new SolutionReview(lab, findings);
         for (long seed : seeds) {
             Play play = Play.of(lab, seed, Mode.ASSISTED);
             untouched(play);
             SequencedMap<LabSolution, LabRun> runs = run(play, solutions);
-            Set<String> outdated = CorrectedResults.findOutdatedAnswers(lab, runs, findings);
+            review.check(runs);
             runs.forEach((solution, run) -> {
-                prove(play, solution, run, outdated);
                 if (solution.isGolden()) {
                     goldenRuns.add(run);
                 }
@@ -62,8 +63,12 @@ final class LabLintRuns {
             progress.accept((int) (50 * seed / seeds.getLast()));
         }
         solutions.stream().filter(LabSolution::isGolden).findFirst().ifPresent(golden -> {
-            LabLintPace.check(lab, golden, goldenRuns, findings);
-            LabLintExam.check(lab, goldenRuns.stream().map(LabRun::sheet).toList(), findings);
+            // An unfinished run says nothing about the duration or the answers.
+            if (goldenRuns.size() == seeds.size()
+                    && goldenRuns.stream().allMatch(run -> run.sheet().open().isEmpty() || findings.isSound())) {
+                LabLintPace.check(lab, golden, goldenRuns, findings);
+                LabLintExam.check(lab, goldenRuns.stream().map(LabRun::sheet).toList(), findings);
+            }
             if (findings.isSound()) {
                 LabLintLines.check(lab, golden, seeds.getFirst(), findings);
                 LabLintLearners.check(lab, golden, seeds, findings);
@@ -95,9 +100,9 @@ final class LabLintRuns {
 
     private void untouched(Play play) {
         Rehearsal rehearsal = Rehearsal.of(play);
-        Scene start = Scene.of(LabView.of(rehearsal.state(), SimTime.ZERO).values())
+        Scene start = Scene.of(LabView.of(rehearsal.state(), rehearsal.now()).values())
                 .with(play.variant().values());
-        rehearsal.advanceTo(SimTime.ZERO.plus(UNTOUCHED));
+        rehearsal.advanceTo(rehearsal.now().plus(UNTOUCHED));
         Sheet sheet = rehearsal.stage().grader().map(Grader::sheet).orElseThrow();
         for (Check check : lab.checks()) {
             int points = sheet.verdict(check.id()).map(Verdict::points).orElse(0);
@@ -150,89 +155,6 @@ final class LabLintRuns {
             }
         }
         return runs;
-    }
-
-    /// @param outdated checks whose expected result is no longer known
-    private void prove(Play play, LabSolution solution, LabRun run, Set<String> outdated) {
-        List<Verdict> verdicts = run.sheet().verdicts().stream()
-                .filter(verdict -> !outdated.contains(verdict.checkId()))
-                .toList();
-        if (solution.isWrong()) {
-            wrong(play, solution, run, verdicts);
-        } else {
-            right(play, solution, run, verdicts);
-        }
-    }
-
-    private void right(Play play, LabSolution solution, LabRun run, List<Verdict> verdicts) {
-        for (Entry.Refused refused : run.refusals()) {
-            String line = refused.line().text();
-            findings.add(
-                    "L021",
-                    Problem.at(
-                                    solution.file(),
-                                    refused.line().line(),
-                                    line,
-                                    "'" + line + "' fails" + on(play) + ": "
-                                            + refused.refusals().getFirst().text())
-                            .maybe("Check whether an earlier operation is still in progress."));
-        }
-        for (Verdict verdict : verdicts) {
-            if (!LabRun.isEarned(verdict)) {
-                findings.add(
-                        "L021",
-                        Problem.at(
-                                        solution.file(),
-                                        0,
-                                        verdict.checkId(),
-                                        "This correct solution does not pass the check '" + verdict.checkId() + "'"
-                                                + on(play) + ": " + verdict.seen())
-                                .maybe("Allow more time, or make the check accept every valid approach."));
-            }
-        }
-        if (run.sheet().score().penalty() > 0 || run.sheet().score().voided()) {
-            findings.add(
-                    "L021",
-                    Problem.at(solution.file(), 0, "", "This correct solution violates a constraint" + on(play) + "."));
-        }
-        for (String fault : run.misfires()) {
-            findings.add(
-                    "L021",
-                    "lab.yaml",
-                    lab.faults().stream()
-                            .filter(one -> one.id().equals(fault))
-                            .findFirst()
-                            .map(one -> one.line())
-                            .orElse(0),
-                    fault,
-                    "The 'run' of the fault '" + fault + "' is not a valid command" + on(play) + ".",
-                    "Check its spelling.");
-        }
-    }
-
-    private void wrong(Play play, LabSolution solution, LabRun run, List<Verdict> verdicts) {
-        for (Verdict verdict : verdicts) {
-            boolean earned = LabRun.isEarned(verdict);
-            differs(play, solution, verdict, earned, earned ? "passes" : "fails", "Make the check stricter.");
-        }
-        for (Verdict guard : run.sheet().guards()) {
-            boolean kept = guard.state() == Verdict.State.OPEN;
-            differs(play, solution, guard, kept, kept ? "satisfies" : "violates", "Make the constraint stricter.");
-        }
-    }
-
-    private void differs(Play play, LabSolution solution, Verdict verdict, boolean kept, String does, String maybe) {
-        if (kept == solution.mustFail().contains(verdict.checkId())) {
-            findings.add(
-                    "L022",
-                    Problem.at(
-                                    solution.file(),
-                                    0,
-                                    verdict.checkId(),
-                                    "This wrong solution " + does + " '" + verdict.checkId() + "'" + on(play)
-                                            + (verdict.seen().isEmpty() ? "." : ": " + verdict.seen()))
-                            .maybe(kept ? maybe : "Add it to mustFail."));
-        }
     }
 
     private void everyMoveCounts(LabRun reference, LabSolution golden) {

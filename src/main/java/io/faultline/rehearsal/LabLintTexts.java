@@ -7,6 +7,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.Variant;
@@ -160,7 +161,7 @@ final class LabLintTexts {
             return Optional.empty();
         }
         Variant variant = lab.variant(1);
-        FabricState begin = lab.fabric(variant);
+        FabricState begin = new Play(lab, variant, Mode.ASSISTED).initialState();
         Reply reply = Shell.interpret(begin, SimTime.ZERO, variant.text(line));
         return reply instanceof Reply.Failed(ShellError error)
                         && error.kind() != ShellError.Kind.STATE

@@ -7,6 +7,7 @@ import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Check;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Scene;
 import io.faultline.lab.Sentence;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
 final class LabRun {
     private final Play play;
     private final Rehearsal rehearsal;
+    private List<Check> implied = List.of();
+    private Runnable answerImplied = () -> {};
 
     private LabRun(Play play, Rehearsal rehearsal) {
         this.play = play;
@@ -41,13 +44,30 @@ final class LabRun {
     /// @param between is shown the stage before each move and at the end
     /// @throws ProblemException when a line cannot be understood, or is not allowed in the lab
     static LabRun of(Play play, LabSolution solution, Consumer<Stage> between) {
-        LabRun run = start(play);
+        LabRun run = start(play).answering(solution.implied());
         for (Move move : solution.moves()) {
             between.accept(run.rehearsal.stage());
             run.make(move);
         }
         between.accept(run.rehearsal.stage());
         return run;
+    }
+
+    /// Answers these questions by itself from now on, also during a wait, and returns this run.
+    LabRun answering(List<Check> questions) {
+        var answers = new ImpliedAnswers(play.lab(), questions);
+        implied = questions;
+        answerImplied = () -> answers.answerDue(grader(), (_, _) -> {});
+        rehearsal.reportTo((_, _) -> answerImplied.run());
+        answerImplied.run();
+        return this;
+    }
+
+    /// Returns the verdicts of all checks except the questions that the run answers by itself.
+    List<Verdict> verdicts() {
+        return sheet().verdicts().stream()
+                .filter(verdict -> implied.stream().noneMatch(check -> check.id().equals(verdict.checkId())))
+                .toList();
     }
 
     void make(Move move) {
@@ -58,6 +78,7 @@ final class LabRun {
                 said.answers()
                         .forEach((check, text) -> rehearsal.stage().answer(check, text.about(about(check, scene))));
         }
+        answerImplied.run();
     }
 
     /// Returns whether the move ran without an error. It may name something that does not exist yet, or any more.
@@ -144,7 +165,7 @@ final class LabRun {
         Sheet sheet = sheet();
         return sheet.score().penalty() == 0
                 && !sheet.score().voided()
-                && sheet.verdicts().stream().allMatch(LabRun::isEarned);
+                && verdicts().stream().allMatch(LabRun::isEarned);
     }
 
     static boolean isEarned(Verdict verdict) {

@@ -15,12 +15,14 @@ import java.util.stream.Stream;
 ///
 /// @param file     as messages name it
 /// @param mustFail ids of the checks that it loses and of the house rules that it breaks; none for a right one
-record LabSolution(String file, boolean isWrong, List<String> mustFail, List<Move> moves) {
+/// @param implied  the questions that it neither answers nor must fail; see [ImpliedAnswers]
+record LabSolution(String file, boolean isWrong, List<String> mustFail, List<Move> moves, List<Check> implied) {
     static final String FOLDER = "solutions";
 
     LabSolution {
         mustFail = List.copyOf(mustFail);
         moves = List.copyOf(moves);
+        implied = List.copyOf(implied);
     }
 
     boolean isGolden() {
@@ -31,7 +33,7 @@ record LabSolution(String file, boolean isWrong, List<String> mustFail, List<Mov
     LabSolution without(Move move) {
         List<Move> rest = new ArrayList<>(moves);
         rest.remove(move);
-        return new LabSolution(file, isWrong, mustFail, rest);
+        return new LabSolution(file, isWrong, mustFail, rest, implied);
     }
 
     /// @throws io.faultline.source.ProblemException when it cannot be read
@@ -59,6 +61,11 @@ record LabSolution(String file, boolean isWrong, List<String> mustFail, List<Mov
         YamlNode script = wrong || root.isMap() ? root.required("script") : root;
         List<Move> moves =
                 script.list().stream().map(node -> Move.of(node, lab, checks)).toList();
-        return new LabSolution(file, wrong, mustFail, moves);
+        List<Check> implied = lab.checks().stream()
+                .filter(check -> check.question().isPresent() && !mustFail.contains(check.id()))
+                .filter(check -> moves.stream()
+                        .noneMatch(move -> move instanceof Move.Said said && said.answers().containsKey(check.id())))
+                .toList();
+        return new LabSolution(file, wrong, mustFail, moves, implied);
     }
 }

@@ -34,14 +34,14 @@ final class LearnerRun {
 
     private record Postponed(String step, Move answer) {}
 
-    private LearnerRun(Play play, DerivedLearner learner) {
+    private LearnerRun(Play play, ReferenceTrace reference, DerivedLearner learner) {
         this.lab = play.lab();
         this.learner = learner;
-        this.run = LabRun.start(play);
+        this.run = LabRun.start(play).answering(reference.implied());
     }
 
     static LabRun play(Play play, ReferenceTrace reference, DerivedLearner learner) {
-        LearnerRun playing = new LearnerRun(play, learner);
+        LearnerRun playing = new LearnerRun(play, reference, learner);
         for (Played played : reference.moves()) {
             playing.make(played);
         }

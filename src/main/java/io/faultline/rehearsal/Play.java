@@ -1,6 +1,7 @@
 package io.faultline.rehearsal;
 
 import io.faultline.console.ConsoleOptions;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Variant;
@@ -10,6 +11,11 @@ public record Play(Lab lab, Variant variant, Mode mode) {
 
     public static Play of(Lab lab, long seed, Mode mode) {
         return new Play(lab, lab.variant(seed), mode);
+    }
+
+    /// Returns the environment as the learner finds it, after the lab's setup.
+    FabricState initialState() {
+        return lab.setup().script().isEmpty() ? lab.fabric(variant) : Rehearsal.of(this).state();
     }
 
     /// Returns the options of the learner's prompt, with which solutions are played too.

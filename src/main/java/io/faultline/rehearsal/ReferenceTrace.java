@@ -2,6 +2,7 @@ package io.faultline.rehearsal;
 
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// What each move of a reference solution achieved. Derived learners read from it what a wait is for.
-record ReferenceTrace(List<Played> moves) {
+record ReferenceTrace(List<Played> moves, List<Check> implied) {
 
     /// One move and its results.
     ///
@@ -27,7 +28,7 @@ record ReferenceTrace(List<Played> moves) {
 
     static ReferenceTrace of(Play play, LabSolution solution) {
         Lab lab = play.lab();
-        LabRun run = LabRun.start(play);
+        LabRun run = LabRun.start(play).answering(solution.implied());
         List<Played> moves = new ArrayList<>();
         Set<String> before = Set.of();
         for (Move move : solution.moves()) {
@@ -44,7 +45,7 @@ record ReferenceTrace(List<Played> moves) {
             }
             before = passed;
         }
-        return new ReferenceTrace(List.copyOf(moves));
+        return new ReferenceTrace(List.copyOf(moves), solution.implied());
     }
 
     private static void keepTimingOfLastTask(List<Played> moves) {

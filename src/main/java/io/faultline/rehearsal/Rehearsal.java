@@ -42,7 +42,7 @@ public final class Rehearsal {
     private final Optional<SimTime> until;
     private final List<Entry> entries = new ArrayList<>();
     private final Consumer<Entry> teller;
-    private final RunProgress progress;
+    private RunProgress progress;
     private final TreeMap<Integer, ScriptLine> asked = new TreeMap<>();
     private final Variables variables;
     private boolean hasFailed;
@@ -94,7 +94,7 @@ public final class Rehearsal {
     /// A run of a lab that goes on line by line.
     public static Rehearsal of(Play play) {
         FabricState start = play.lab().fabric(play.variant());
-        return new Rehearsal(start, play.variant().seed(), Optional.of(play), Witness.NOBODY);
+        return new Rehearsal(start, play.lab().simulationSeed(play.variant()), Optional.of(play), Witness.NOBODY);
     }
 
     /// @throws ProblemException when a line cannot be understood, with its file and line
@@ -184,6 +184,11 @@ public final class Rehearsal {
 
     public FabricState state() {
         return stage.state();
+    }
+
+    /// Replaces the listener that is called after each event and whenever time has passed.
+    void reportTo(RunProgress listener) {
+        progress = listener;
     }
 
     /// Where the lab is played.

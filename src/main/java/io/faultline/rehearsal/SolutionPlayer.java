@@ -1,6 +1,7 @@
 package io.faultline.rehearsal;
 
 import io.faultline.blueprint.ScriptLine;
+import io.faultline.grading.Grader;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Scene;
 import io.faultline.lab.reader.LabFolder;
@@ -28,10 +29,13 @@ public final class SolutionPlayer {
     /// @param solution the file name without `.yaml`, such as `golden`
     /// @param percent how many of its lines to play, from 0 to 100
     public static void play(LabFolder folder, Play play, String solution, int percent, Target target) {
-        List<Move> moves =
-                LabSolution.read(folder, solution + ".yaml", play.lab()).moves();
+        LabSolution read = LabSolution.read(folder, solution + ".yaml", play.lab());
+        List<Move> moves = read.moves();
+        ImpliedAnswers implied = ImpliedAnswers.correctFor(play, read);
         Rehearsal rehearsal = Rehearsal.of(play);
         synchronize(rehearsal, target);
+        Grader grader = rehearsal.stage().grader().orElseThrow();
+        implied.answerDue(grader, target::answer);
         for (Move move : moves.subList(0, moves.size() * percent / 100)) {
             Scene scene = LabView.scene(rehearsal.state(), rehearsal.now(), play.variant());
             switch (move) {
@@ -43,6 +47,7 @@ public final class SolutionPlayer {
                         target.answer(check, value);
                     });
             }
+            implied.answerDue(grader, target::answer);
         }
     }
 

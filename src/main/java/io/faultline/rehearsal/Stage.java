@@ -47,16 +47,32 @@ public final class Stage {
     private final Simulation<FabricState, Command, Event, Timer> simulation;
     private long seen;
     private boolean types;
+    private boolean announces;
+    private final SimTime start;
     private final TreeMap<Integer, Variables> variables = new TreeMap<>();
 
     public Stage(Simulation<FabricState, Command, Event, Timer> simulation, Optional<Play> play, Witness witness) {
         this.simulation = simulation;
         this.witness = witness;
         this.consoleOptions = play.map(Play::consoleOptions).orElse(ConsoleOptions.DEFAULT);
+        play.ifPresent(of -> SetupPlayer.play(of, simulation, witness));
+        this.start = simulation.now();
         this.seen = simulation.history().count();
         simulation.history().retainFromNow();
-        this.grader = play.map(of -> Grader.of(of.lab(), of.variant(), of.mode()));
-        this.faults = play.flatMap(of -> grader.map(judge -> new Faults(of, judge)));
+        this.grader = play.map(of -> new Grader(
+                of.lab(), of.variant(), of.mode(), simulation.state(), start, simulation.snapshot().lines()));
+        this.faults = play.flatMap(of -> grader.map(judge -> new Faults(of, judge, start)));
+    }
+
+    /// Returns the time at which the learner starts: the end of the lab's setup.
+    public SimTime start() {
+        return start;
+    }
+
+    /// Reports every command to the witness as one of the lab from now on.
+    Stage announcing() {
+        announces = true;
+        return this;
     }
 
     /// Types the lines of scheduled tasks itself from now on. An attempt does not want that: its journal has them.
@@ -107,7 +123,12 @@ public final class Stage {
     /// @return the number that its events name as their line
     public int submit(Command command) {
         try {
-            return simulation.submitOrRollBack(command);
+            FabricState before = state();
+            int number = simulation.submitOrRollBack(command);
+            if (announces) {
+                witness.given(number, Shell.print(before, now(), command));
+            }
+            return number;
         } catch (RuntimeException fault) {
             simulation.history().retainFromNow();
             throw fault;

@@ -66,7 +66,7 @@ public final class WayOn {
         } catch (ProblemException ofAnother) {
             return Optional.empty();
         }
-        LabRun run = LabRun.on(play, here.get());
+        LabRun run = LabRun.on(play, here.get()).answering(solution.implied());
         for (int i = opened.indexOf(true); i >= 0 && i < solution.moves().size(); i++) {
             make(run, solution.moves().get(i));
         }

@@ -20,6 +20,7 @@
             "replica",
             "connectivity",
             "spaces",
+            "units",
             "fabric",
             "fabric :: *",
             "kernel"

@@ -123,7 +123,7 @@ public final class ReplicaReceiver {
     }
 
     /// A CSV for a node, a disk of its own for a host that stands alone.
-    private static boolean isOf(FabricState state, Volume volume, HostId host) {
+    public static boolean isOf(FabricState state, Volume volume, HostId host) {
         return state.isNode(host)
                 ? volume.isCsv() && state.node(host).cluster().equals(volume.cluster())
                 : volume.cluster() == null && (volume.share() || host.equals(volume.coordinator()));

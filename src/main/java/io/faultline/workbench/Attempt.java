@@ -241,6 +241,11 @@ public final class Attempt {
         return access().state() == AttemptAccess.State.TIME_UP ? mine().handIn() : ifAccepted(LiveAttempt::handIn);
     }
 
+    /// Stores the current simulated time, after all earlier commands. The clock keeps its pace.
+    public CompletableFuture<Void> storeClock() {
+        return ifAccepted(live -> live.change(pace -> pace));
+    }
+
     public CompletableFuture<Void> pause() {
         return ifAccepted(live -> live.change(Pace::paused));
     }

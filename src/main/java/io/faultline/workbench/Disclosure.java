@@ -7,6 +7,7 @@ import io.faultline.lab.Fault;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
+import io.faultline.lab.LabSetup;
 import io.faultline.lab.LabSource;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Question;
@@ -106,9 +107,10 @@ public record Disclosure(Mode mode, boolean resultsVisible) {
             steps.add(hiddenSteps.contains(step.id()) ? step.placeholder(steps.size() + 1) : step.inMode(mode));
         }
         return showsPoints()
-                ? copy(lab, lab.faults(), steps, lab.checks(), lab.guards(), lab.hints(), lab.source())
+                ? copy(lab, lab.setup(), lab.faults(), steps, lab.checks(), lab.guards(), lab.hints(), lab.source())
                 : copy(
                         lab,
+                        LabSetup.NONE,
                         List.of(),
                         steps,
                         lab.checks().stream()
@@ -121,6 +123,7 @@ public record Disclosure(Mode mode, boolean resultsVisible) {
 
     private static Lab copy(
             Lab lab,
+            LabSetup setup,
             List<Fault> faults,
             List<Step> steps,
             List<Check> checks,
@@ -139,6 +142,7 @@ public record Disclosure(Mode mode, boolean resultsVisible) {
                 lab.windows(),
                 lab.modes(),
                 lab.variants(),
+                setup,
                 faults,
                 steps,
                 checks,

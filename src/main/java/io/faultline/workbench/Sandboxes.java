@@ -10,11 +10,9 @@ import io.faultline.workbench.live.ScriptPlayback;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
-import io.faultline.workbench.model.CommandLine;
 import io.faultline.workbench.model.ImportedSandbox;
-import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Opening;
-import io.faultline.workbench.model.Written;
+import io.faultline.workbench.model.SandboxHistory;
 import io.faultline.workbench.replay.Tasks;
 import io.faultline.workbench.store.AttemptDeletion;
 import io.faultline.workbench.store.AttemptTables;
@@ -26,7 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// Opens sandboxes that have a history already, and saves a sandbox as a file for `simulate`.
+/// Opens sandboxes that have a history already, and reads the history of a sandbox.
 final class Sandboxes {
     private static final int LONGEST_FILE = 1_000_000;
 
@@ -157,16 +155,7 @@ final class Sandboxes {
         return own;
     }
 
-    /// Returns the blueprint with the commands that changed the environment. Scheduled tasks run theirs again by
-    /// themselves.
-    String save(Opening sandbox) {
-        Written written = around.lines().written(sandbox.id());
-        List<ScriptFile.TimedCommand> commands = written.lines().stream()
-                .filter(line -> line.kind() == JournalLine.Kind.COMMAND && !line.isSpoiled())
-                .filter(line ->
-                        new CommandLine(0, line.at(), line.text(), false).task().isEmpty())
-                .map(line -> new ScriptFile.TimedCommand(line.at(), line.text()))
-                .toList();
-        return ScriptFile.write(sandbox.blueprint(), sandbox.seed(), commands, written.end());
+    SandboxHistory history(Opening sandbox) {
+        return new SandboxHistory(sandbox.blueprint(), sandbox.seed(), around.lines().written(sandbox.id()));
     }
 }

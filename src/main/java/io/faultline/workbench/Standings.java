@@ -54,6 +54,17 @@ public final class Standings {
         return SheetTables.checks(sql, attempts);
     }
 
+    /// Returns those of the attempts in which a hint was read, also one that was free.
+    public Set<AttemptId> withHints(Collection<AttemptId> attempts) {
+        if (attempts.isEmpty()) {
+            return Set.of();
+        }
+        return sql.sql("select distinct attempt_id from attempt_line where kind = 'HINT' and attempt_id in "
+                        + AttemptIds.sqlList(attempts))
+                .query((row, _) -> new AttemptId(row.getLong(1)))
+                .set();
+    }
+
     /// Since when the owner of each has been in front of it; those whose owner is not are left out.
     public Map<AttemptId, Instant> hereSince(Collection<AttemptId> attempts) {
         return open.ownersSince(attempts);

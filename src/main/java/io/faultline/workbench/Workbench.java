@@ -25,6 +25,7 @@ import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.RetryPoint;
+import io.faultline.workbench.model.SandboxHistory;
 import io.faultline.workbench.model.Sitting;
 import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
@@ -186,11 +187,18 @@ public class Workbench {
     /// Returns a source of the file for `simulate` that holds a sandbox's blueprint and its commands so far.
     @ForSignedIn
     public Supplier<String> sandboxFile(AttemptId id) {
+        Supplier<SandboxHistory> history = sandboxHistory(id);
+        return () -> history.get().toScriptFile();
+    }
+
+    /// Returns a source of what is stored of a sandbox so far, for use on any thread.
+    @ForSignedIn
+    public Supplier<SandboxHistory> sandboxHistory(AttemptId id) {
         Opening opening = mayBeSeen(id);
         if (opening.task() instanceof Task.OfLab) {
             throw notYours();
         }
-        return () -> sandboxes.save(opening);
+        return () -> sandboxes.history(opening);
     }
 
     /// Returns all tries of an attempt in order. The last one counts.

@@ -15,6 +15,7 @@
             "lab",
             "lab :: *",
             "blueprint",
+            "blueprint :: edit",
             "advisor",
             "advisor :: *",
             "console",

@@ -3,6 +3,9 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.account.PersonName;
+import io.faultline.account.ProfileAccounts;
+import io.faultline.blueprint.edit.EnvironmentDocument;
 import io.faultline.course.assignments.ClassCopyPlan;
 import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.LateRule;
@@ -69,6 +72,9 @@ class ExamRestrictionsTest {
         assertThat(workbench.restrictions().ofPractice(ExamClass.LAB)).isPresent();
         room.accounts.actAs(room.accounts.guests.create());
         assertRestricted(() -> workbench.open(ExamClass.LAB), "Guests cannot open it");
+        ProfileAccounts profiles = room.get(ProfileAccounts.class);
+        room.accounts.actAs(profiles.create(new PersonName("Ada", "ada"), profiles.drawPhrase()).orElseThrow());
+        assertRestricted(() -> workbench.open(ExamClass.LAB), "Guests cannot open it");
 
         room.assignmentTables.release(exam.id(), Optional.of(school.opens));
         assertThat(workbench.restrictions()).isEqualTo(Restrictions.NONE);
@@ -116,6 +122,8 @@ class ExamRestrictionsTest {
         assertThat(heard.getLast().advisor()).isPresent();
         assertRestricted(() -> workbench.open(SANDBOX), "The sandbox is closed");
         assertRestricted(() -> workbench.openFile("a.yaml", ""), "The sandbox is closed");
+        var environment = EnvironmentDocument.read("a.yaml", "hosts: [HV01]");
+        assertRestricted(() -> room.bench.environments.start(environment), "The sandbox is closed");
         assertThat(sandbox.step()).isCompletedExceptionally();
         assertThat(work.step()).isCompletedExceptionally();
         assertThat(room.assignments.start(homework.id())).isInstanceOf(StartResult.Unavailable.class);

@@ -5,6 +5,7 @@ import io.faultline.account.Database;
 import io.faultline.account.ExternalIdentity;
 import io.faultline.account.Person;
 import io.faultline.authoring.AuthoringRoom;
+import io.faultline.blueprint.edit.EnvironmentDocument;
 import io.faultline.course.access.ExternalEnrollment;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
@@ -120,6 +121,7 @@ public final class SchoolDay {
     private void work(List<String> lines) {
         var pupil = room.learner(name("Pupil")).person();
         room.accounts.remember(pupil);
+        room.bench.environments.create(EnvironmentDocument.empty());
         var attempt = ((StartResult.At) room.assignments.start(assignment.id())).attempt();
         room.bench.play(attempt, lines);
         room.bench.drafts.keep(attempt, "explained", name("Bec"));

@@ -85,8 +85,9 @@ class AxeIT extends Journey {
         page.getByText("No settings have been changed.").waitFor();
         check("the settings of a cluster");
         JoinIT.button(page, "Cancel").click();
+        JoinIT.button(page, "Quorum details").click();
         JoinIT.button(page, "Witness…").click();
-        page.getByText("This witness is already configured.").waitFor();
+        page.getByText("No settings have been changed.").waitFor();
         check("the witness of a cluster");
         JoinIT.button(page, "Cancel").click();
         JoinIT.button(page, "Check configuration").click();

@@ -142,7 +142,11 @@ class JoinIT extends Journey {
 
     /// Opens the start page as a new learner.
     static void join(Page visitor, String name) {
-        String cookies = LearnerSession.create(URI.create(server().url()), classCode(), name);
+        join(visitor, name, classCode());
+    }
+
+    static void join(Page visitor, String name, String code) {
+        String cookies = LearnerSession.create(URI.create(server().url()), code, name);
         visitor.context()
                 .addCookies(Stream.of(cookies.split("; *", -1))
                         .map(cookie -> cookie.split("=", 2))

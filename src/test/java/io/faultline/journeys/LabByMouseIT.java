@@ -79,6 +79,6 @@ class LabByMouseIT extends Journey {
     }
 
     private Locator entry(String words) {
-        return page.getByRole(AriaRole.MENUITEM, new GetByRoleOptions().setName(words));
+        return Menus.item(page, words);
     }
 }

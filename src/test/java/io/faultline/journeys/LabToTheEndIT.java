@@ -32,6 +32,11 @@ class LabToTheEndIT extends Journey {
         picture("result");
         org.assertj.core.api.Assertions.assertThat(Axe.serious(page, "a result"))
                 .isEmpty();
+
+        open("/");
+        assertThat(page.locator(".lab .pass")).hasText("Passed with guidance");
+        assertThat(page.locator(".returning")).containsText("Repeat unaided: Unplanned failover");
+        picture("study-progress");
     }
 
     /// A normal run has one lab with the mouse, above, and one by keys, below.

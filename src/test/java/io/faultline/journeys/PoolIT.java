@@ -29,7 +29,7 @@ class PoolIT extends Journey {
         JoinIT.button(page, "Storage").click();
         JoinIT.button(page, "New volume…").click();
         page.getByLabel("Name").fill("Data");
-        page.getByLabel("Size").fill("2");
+        page.getByLabel("Size").fill("2 TB");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         assertThat(dialog).containsText("New-Volume");
         assertThat(dialog.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText("Two servers")))
@@ -37,7 +37,7 @@ class PoolIT extends Journey {
         assertThat(pool()).containsText("Data (planned)");
         picture("pool-new-volume");
         List<String> faults = new ArrayList<>(Axe.serious(page, "a volume that is thought of"));
-        JoinIT.button(page, "Create Data").click();
+        JoinIT.button(page, "Create").click();
         assertThat(pool().getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Data")))
                 .isVisible();
         assertThat(page.locator("command-line")).containsText("New-Volume");
@@ -88,6 +88,6 @@ class PoolIT extends Journey {
     }
 
     private Locator entry(String words) {
-        return page.getByRole(AriaRole.MENUITEM, new GetByRoleOptions().setName(Pattern.compile("^" + words)));
+        return Menus.item(page, words);
     }
 }

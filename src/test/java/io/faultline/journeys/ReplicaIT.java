@@ -79,7 +79,6 @@ class ReplicaIT extends Journey {
     }
 
     private Locator entry(String words) {
-        return page.getByRole(AriaRole.MENUITEM, new GetByRoleOptions().setName(Pattern.compile("^" + words)))
-                .first();
+        return Menus.item(page, words);
     }
 }

@@ -26,6 +26,7 @@ public final class Way {
     private final Variant variant;
     private final Lab lab;
     private final Iterator<Move> moves;
+    private final ImpliedAnswers implied;
     private final Rehearsal rehearsal;
     private final Deque<Deed> due = new ArrayDeque<>();
 
@@ -46,10 +47,11 @@ public final class Way {
         read = library.lab(id);
         variant = read.variant(1);
         lab = read.filled(variant);
-        moves = LabSolution.read(library.folder(id), solution + ".yaml", read)
-                .moves()
-                .iterator();
-        rehearsal = Rehearsal.of(new Play(read, variant, Mode.ASSISTED));
+        LabSolution written = LabSolution.read(library.folder(id), solution + ".yaml", read);
+        Play play = new Play(read, variant, Mode.ASSISTED);
+        moves = written.moves().iterator();
+        implied = ImpliedAnswers.correctFor(play, written);
+        rehearsal = Rehearsal.of(play);
     }
 
     /// Of a lab that is shipped.
@@ -72,6 +74,11 @@ public final class Way {
     public Optional<Deed> next(SimTime now) {
         if (now.isAfter(rehearsal.now())) {
             rehearsal.advanceTo(now);
+        }
+        if (due.isEmpty()) {
+            implied.answerDue(
+                    rehearsal.stage().grader().orElseThrow(),
+                    (check, value) -> due.add(new Deed.Answer(lab.check(check).orElseThrow(), value)));
         }
         while (due.isEmpty() && moves.hasNext()) {
             due.addAll(deeds(moves.next()));

@@ -48,6 +48,7 @@ public final class BenchRoom {
     public final Collector collector;
     public final Workbench workbench;
     public final Drafts drafts;
+    public final SavedEnvironments environments;
 
     public BenchRoom(AccountRoom accounts, Oversight oversight, LabLibrary library) {
         this(accounts, oversight, library, Givens.NONE);
@@ -80,6 +81,7 @@ public final class BenchRoom {
         eviction = new AttemptEviction(attempts);
         collector = new Collector(attempts);
         workbench = new Workbench(attempts, around, accounts.current, oversight, givens, accounts.accounts);
+        environments = new SavedEnvironments(accounts.database.sql(), transactions, accounts.current, workbench, accounts.clock);
         drafts = new Drafts(accounts.database.sql(), accounts.current, attempts, around);
     }
 

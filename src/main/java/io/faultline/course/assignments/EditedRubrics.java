@@ -62,6 +62,7 @@ public record EditedRubrics(Map<String, QuestionRubric> byCheck) {
                 lab.windows(),
                 lab.modes(),
                 lab.variants(),
+                lab.setup(),
                 lab.faults(),
                 lab.steps(),
                 lab.checks().stream()

@@ -17,6 +17,7 @@ record PersonReference(String table, String column, List<String> key, String lab
     static final List<PersonReference> MOVED = List.of(
             ATTEMPTS,
             WORKSHOPS,
+            of("saved_environment", "owner_id", "Environments", "id"),
             of("exam_extra_time", "learner_id", "Extra time for exams", "class_id"),
             of("exam_make_up", "learner_id", "Make-up exams", "assignment_id"),
             of("exam_pause", "learner_id", "", "id"),

@@ -53,30 +53,34 @@ public final class GuestTables {
                 .single();
     }
 
+    /// Returns the guests and local profiles.
     public List<PersonId> all() {
-        return sql.sql("select id from person where role = 'GUEST' order by id")
+        return sql.sql("select id from person where role in ('GUEST', 'PROFILE') order by id")
                 .query((row, _) -> new PersonId(row.getLong("id")))
                 .list();
     }
 
     /// Returns the guests who were created before the given time and have neither had an attempt open nor changed a
-    /// workshop since.
+    /// workshop or an environment since.
     public List<PersonId> inactiveSince(Instant time) {
         return sql.sql("""
                         select p.id from person p where p.role = 'GUEST' and p.created_at < :time
                         and not exists (select 1 from attempt a where a.owner_id = p.id and a.last_seen_at >= :time)
                         and not exists (select 1 from workshop w where w.owner_id = p.id and w.updated_at >= :time)
+                        and not exists (select 1 from saved_environment e where e.owner_id = p.id and e.updated_at >= :time)
                         order by p.id""")
                 .param("time", time.atOffset(ZoneOffset.UTC))
                 .query((row, _) -> new PersonId(row.getLong("id")))
                 .list();
     }
 
-    /// Returns when a guest last had an attempt open or changed a workshop, or else was created; empty for anyone else.
+    /// Returns when a guest last had an attempt open or changed a workshop or an environment, or else was
+    /// created; empty for anyone else.
     public Optional<Instant> lastActive(PersonId guest) {
         return sql.sql("""
                         select greatest(
                             coalesce((select max(a.last_seen_at) from attempt a where a.owner_id = p.id), p.created_at),
+                            coalesce((select max(e.updated_at) from saved_environment e where e.owner_id = p.id), p.created_at),
                             coalesce((select max(w.updated_at) from workshop w where w.owner_id = p.id), p.created_at))
                         from person p where p.id = ? and p.role = 'GUEST'""")
                 .param(guest.value())
@@ -85,7 +89,7 @@ public final class GuestTables {
     }
 
     public void transferWork(PersonId guest, PersonId owner) {
-        for (String table : List.of("attempt", "workshop")) {
+        for (String table : List.of("attempt", "workshop", "saved_environment")) {
             sql.sql("update " + table + " set owner_id = ? where owner_id = ?")
                     .params(owner.value(), guest.value())
                     .update();

@@ -119,7 +119,7 @@ public final class LabLibrary {
                         "Write it as: - { id: " + node.text() + ", status: active }");
                 continue;
             }
-            node.onlyKeys("id", "status", "section", "feature", "objectives", "prerequisites");
+            node.onlyKeys("id", "status", "section", "feature", "objectives", "prerequisites", "keywords", "events", "exams");
             YamlNode id = node.required("id");
             if (entries.stream().anyMatch(entry -> entry.id().equals(id.text()))) {
                 id.report("The lab '" + id.text() + "' is listed twice.", "Remove the duplicate.");
@@ -142,7 +142,11 @@ public final class LabLibrary {
                     node.optional("section").map(YamlNode::text).orElse(""),
                     node.optional("feature").map(YamlNode::text).orElse(""),
                     items(node, "objectives").stream().map(YamlNode::text).toList(),
-                    items(node, "prerequisites").stream().map(YamlNode::text).toList()));
+                    items(node, "prerequisites").stream().map(YamlNode::text).toList(),
+                    new CatalogEntry.SearchTags(
+                            items(node, "keywords").stream().map(YamlNode::text).toList(),
+                            items(node, "events").stream().map(event -> event.number(0, 65_535)).toList(),
+                            items(node, "exams").stream().map(YamlNode::text).toList())));
         }
         return List.copyOf(entries);
     }

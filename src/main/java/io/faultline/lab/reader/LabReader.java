@@ -14,6 +14,7 @@ import io.faultline.lab.Guard;
 import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
 import io.faultline.lab.LabOrigin;
+import io.faultline.lab.LabSetup;
 import io.faultline.lab.LabSource;
 import io.faultline.lab.Language;
 import io.faultline.lab.MarkingRules;
@@ -69,6 +70,7 @@ final class LabReader {
             "params",
             "require",
             "set",
+            "setup",
             "faults",
             "allow",
             "interactiveConsole",
@@ -161,6 +163,7 @@ final class LabReader {
                 windows,
                 root.optional("modes").map(LabReader::modes).orElse(List.of(Mode.values())),
                 variants,
+                root.optional("setup").map(LabSetup::read).orElse(LabSetup.NONE),
                 faults,
                 steps,
                 checks,
@@ -234,7 +237,7 @@ final class LabReader {
 
     /// What only makes sense where there is something to break has no place here.
     private Variants withoutFabric(YamlNode root, Params params, Language language) {
-        for (String key : List.of("blueprint", "windows", "set", "faults", "allow", "guards")) {
+        for (String key : List.of("blueprint", "windows", "set", "setup", "faults", "allow", "guards")) {
             root.optional(key)
                     .ifPresent(node -> node.report(
                             "'" + key

@@ -144,7 +144,10 @@ public final class Wording {
     private YamlNode named(YamlNode node) {
         Matcher found = LOOK_UP.matcher(node.text());
         while (found.find()) {
-            known(node, found.group(1), found.group(3), names.getOrDefault(found.group(1), Set.of()));
+            // An expression that tests for the name expects an object that is created later.
+            if (!node.text().contains(found.group(2) + found.group(3) + found.group(2) + " in " + found.group(1))) {
+                known(node, found.group(1), found.group(3), names.getOrDefault(found.group(1), Set.of()));
+            }
         }
         literals(node, OF_VM, "vms", names.getOrDefault("vms", Set.of()));
         literals(node, OF_EVENT, "the events", Set.copyOf(EventFields.eventNames()));

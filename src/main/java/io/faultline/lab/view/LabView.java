@@ -1,6 +1,8 @@
 package io.faultline.lab.view;
 
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.fabric.vm.VmPort;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Scene;
 import io.faultline.lab.Variant;
@@ -129,7 +131,9 @@ public record LabView(
             String migrationPerformance,
             List<String> scheduledTasks,
             List<String> adaptersUp,
-            Map<String, List<String>> uplinks) {}
+            Map<String, List<String>> uplinks,
+            List<String> windowsFeatures,
+            HostHealthView health) {}
 
     /// @param state     `Off`, `Running`, `Paused`, `PausedCritical`, `Saved`
     /// @param role      what its cluster believes: `Online`, `Pending`, `Unmonitored`, `Offline`, `Failed`
@@ -157,7 +161,9 @@ public record LabView(
             List<String> features,
             String compatibility,
             boolean networkConnected,
-            boolean protectedNetwork) {}
+            boolean protectedNetwork,
+            boolean online,
+            VmConfigView config) {}
 
     /// A volume of a cluster.
     ///
@@ -174,6 +180,14 @@ public record LabView(
             boolean csv,
             String fileSystem,
             Map<String, String> access) {}
+
+    /// Returns whether the guest has booted, its host runs, and its network has not failed.
+    public static boolean isOnline(FabricState state, Vm vm) {
+        return vm.isRunning()
+                && vm.heartbeatOk()
+                && !VmPort.isCutOff(vm)
+                && state.host(vm.owner()).isRunning();
+    }
 
     public static LabView of(FabricState counted, SimTime now) {
         FabricState state = ThinGrowth.at(counted, now);

@@ -205,7 +205,9 @@ final class LabViewFactory {
                         .filter(adapter -> adapter.hasLink(state.networks()))
                         .map(PhysicalAdapter::name)
                         .toList(),
-                uplinks);
+                uplinks,
+                host.software().features().active().stream().map(Object::toString).toList(),
+                HostHealthView.of(state, host));
     }
 
     private static VmView view(FabricState state, Vm vm, String migration) {
@@ -227,7 +229,9 @@ final class LabViewFactory {
                 vm.features() == null ? List.of() : vm.features().names(),
                 hardware.compatible() ? hardware.mode().toString() : "Off",
                 VmLink.of(state, vm) == VmLink.CONNECTED,
-                VmPort.of(vm).monitored());
+                VmPort.of(vm).monitored(),
+                LabView.isOnline(state, vm),
+                VmConfigView.of(state, vm));
     }
 
     private static CsvView view(FabricState state, Volume volume) {

@@ -44,7 +44,10 @@ public record ReplicationView(
         long cycles,
         long missed,
         double changeRate,
-        long recoveryHistory) {
+        long recoveryHistory,
+        boolean primaryOnline,
+        boolean replicaOnline,
+        boolean testVm) {
 
     static Map<String, ReplicationView> all(FabricState state, SimTime now) {
         Map<String, ReplicationView> all = new TreeMap<>();
@@ -73,6 +76,9 @@ public record ReplicationView(
                 r.tally().cycles(),
                 r.tally().missed(),
                 r.log().rate(),
-                r.settings().recoveryHistory());
+                r.settings().recoveryHistory(),
+                LabView.isOnline(state, state.vm(r.primary())),
+                LabView.isOnline(state, state.vm(r.replica())),
+                r.test() != null);
     }
 }

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 /// @param speed   Mbit/s each way, now; endless when only the ports limit it, 0 when it is lost
 /// @param latency milliseconds there and back
 /// @param loss    packets of 100 that are lost
-public record SiteLineView(boolean up, double speed, long latency, long loss) {
+/// @param healthy whether it is up, and no fault degrades it
+public record SiteLineView(boolean up, double speed, long latency, long loss, boolean healthy) {
 
     /// By the names of both sites, whichever is said first.
     static Map<String, Map<String, SiteLineView>> all(FabricState state) {
@@ -29,6 +30,6 @@ public record SiteLineView(boolean up, double speed, long latency, long loss) {
     private static SiteLineView of(SiteLine line) {
         double speed = line.speed() == SiteLine.UNLIMITED ? Double.POSITIVE_INFINITY : line.speed() * 8 / 1e6;
         return new SiteLineView(
-                line.up(), speed, line.line().latencyMillis(), line.line().lossPercent());
+                line.up(), speed, line.line().latencyMillis(), line.line().lossPercent(), line.isWhole());
     }
 }

@@ -2,6 +2,7 @@ package io.faultline.proof.runbook;
 
 import io.faultline.advisor.ScenarioField;
 import io.faultline.assessment.check.Phrases;
+import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.ClusterSettings;
 import io.faultline.fabric.storage.Volume;

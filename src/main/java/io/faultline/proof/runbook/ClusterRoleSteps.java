@@ -1,6 +1,7 @@
 package io.faultline.proof.runbook;
 
 import io.faultline.advisor.ActualEnvironment;
+import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.vm.Vm;

@@ -3,6 +3,7 @@ package io.faultline.proof.runbook;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.assessment.check.Change;
+import io.faultline.blueprint.BlueprintTree;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;

@@ -1,6 +1,7 @@
 package io.faultline.proof.runbook;
 
 import io.faultline.advisor.VmSettings;
+import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.replica.ReplicationState;
 import io.faultline.fabric.vm.Vm;

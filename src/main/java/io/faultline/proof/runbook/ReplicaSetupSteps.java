@@ -3,6 +3,7 @@ package io.faultline.proof.runbook;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
 import io.faultline.assessment.check.Phrases;
+import io.faultline.blueprint.BlueprintTree;
 import io.faultline.design.DesignValues;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.WindowsVersion;

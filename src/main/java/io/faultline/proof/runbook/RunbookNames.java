@@ -2,6 +2,7 @@ package io.faultline.proof.runbook;
 
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.blueprint.Blueprint;
+import io.faultline.blueprint.BlueprintTree;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;

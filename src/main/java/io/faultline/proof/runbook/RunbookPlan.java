@@ -4,6 +4,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.check.VerdictState;
+import io.faultline.blueprint.BlueprintTree;
 import io.faultline.proof.DesignBlueprint;
 import io.faultline.proof.Fabric;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.WitnessChanges;
+import io.faultline.blueprint.BlueprintTree;
 import io.faultline.design.StorageLayout;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.MigrationAuthentication;

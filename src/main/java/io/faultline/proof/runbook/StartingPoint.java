@@ -6,6 +6,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Told;
 import io.faultline.assessment.AssessedDesign;
+import io.faultline.blueprint.BlueprintTree;
 import io.faultline.design.DesignHost;
 import io.faultline.design.InfrastructureDesign;
 import java.util.Collections;

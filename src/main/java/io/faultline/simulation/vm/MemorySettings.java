@@ -7,34 +7,19 @@ import io.faultline.fabric.command.HardwareCommand.SetMemory;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HardwareEvent.VmMemorySet;
 import io.faultline.fabric.event.Timer;
-import io.faultline.fabric.host.Host;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.DynamicMemory;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmState;
 import io.faultline.kernel.Turn;
+import io.faultline.precondition.VmMemoryPreconditions;
 import java.util.List;
 import java.util.Optional;
 
 /// Set-VMMemory: while a VM with dynamic memory runs, its minimum may be lowered and its maximum raised; all else needs
 /// it off.
 final class MemorySettings {
-    private static final long MINIMUM_MEGABYTES = 32;
-
     private MemorySettings() {}
-
-    /// Returns the error for startup memory below Hyper-V's minimum or above the maximum of the host's version.
-    static Optional<Refusal> checkStartup(String vm, long bytes, Host host) {
-        long maximumMegabytes = host.windows().maximumVmMemoryBytes() >> 20;
-        if (bytes >= MINIMUM_MEGABYTES << 20 && bytes <= maximumMegabytes << 20) {
-            return Optional.empty();
-        }
-        return Optional.of(new Refusal(
-                "InvalidParameter",
-                "OutOfRange",
-                "Invalid startup memory amount assigned for '" + vm + "': " + bytes + " bytes. Assign "
-                        + MINIMUM_MEGABYTES + " MB to " + maximumMegabytes + " MB with a unit, such as 4GB."));
-    }
 
     static void set(SetMemory c, Turn<FabricState, Event, Timer> turn) {
         Vm vm = turn.state().vm(c.vm());
@@ -61,7 +46,7 @@ final class MemorySettings {
             return;
         }
         Optional<Refusal> outOfRange =
-                checkStartup(c.vm().name(), next.startup(), turn.state().host(vm.owner()));
+                VmMemoryPreconditions.checkStartup(c.vm().name(), next.startup(), turn.state().host(vm.owner()));
         if (c.startup() != null && outOfRange.isPresent()) {
             refuse(turn, c.vm(), List.of(outOfRange.get()));
         } else if (dynamic && !next.isSound()) {

@@ -6,7 +6,6 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VhdPath;
 import io.faultline.fabric.VmId;
-import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HardwareEvent;
@@ -71,20 +70,10 @@ final class VhdFiles {
                 ? Optional.of(VhdPreconditions.notFound(path))
                 : VhdPreconditions.size(bytes)
                         .or(() -> VhdPreconditions.mounted(state, path))
-                        .or(() -> vm == null ? Optional.empty() : checkResize(state, vm, path))
+                        .or(() -> vm == null ? Optional.empty() : VhdPreconditions.resize(state, vm, path))
                         .or(() -> VhdPreconditions.space(state, path.volume(), growth, turn.now()));
         VmId id = vm == null ? null : vm.id();
         decide(host, path, refusal, new HardwareEvent.VhdResized(id, path.volume(), path.file(), bytes), turn);
-    }
-
-    /// Online resizing requires a SCSI controller and Windows Server 2012 R2.
-    private static Optional<Refusal> checkResize(FabricState state, Vm vm, VhdPath path) {
-        boolean online = !VmDrives.find(vm, path).orElseThrow().slot().ide()
-                && state.host(vm.owner()).windows().isAtLeast(WindowsVersion.WS2012R2);
-        if (vm.holdsMemory() && !online) {
-            return Optional.of(VhdPreconditions.inUse(path, "attached to " + vm.id()));
-        }
-        return VhdPreconditions.withoutCheckpoints(vm).or(() -> VhdPreconditions.idle(state, vm));
     }
 
     static void mount(HardwareCommand.MountVhd c, Turn<FabricState, Event, Timer> turn) {

@@ -28,6 +28,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Turn;
 import io.faultline.precondition.HardwareRules;
 import io.faultline.precondition.VhdPreconditions;
+import io.faultline.precondition.VmMemoryPreconditions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ final class VmInventory {
                             + "' already exists. Hyper-V allows duplicate names, but this simulator does not."));
         }
         HardwareRules.role(state, c.host()).ifPresent(refusals::add);
-        MemorySettings.checkStartup(c.name(), c.memoryBytes(), state.host(c.host()))
+        VmMemoryPreconditions.checkStartup(c.name(), c.memoryBytes(), state.host(c.host()))
                 .ifPresent(refusals::add);
         Optional<VhdPath> replaced = c.replacedFile(state.maintenance().vhds());
         FabricState cleared =

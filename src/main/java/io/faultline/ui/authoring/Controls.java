@@ -1,6 +1,7 @@
 package io.faultline.ui.authoring;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AttachmentType;
 import com.vaadin.flow.component.html.Div;
@@ -8,10 +9,16 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.server.streams.DownloadHandler;
 import com.vaadin.flow.server.streams.DownloadResponse;
+import io.faultline.authoring.AuthoringException;
 import io.faultline.authoring.LabDrafts;
 import io.faultline.ui.course.Count;
+import io.faultline.ui.shell.Later;
 import java.io.ByteArrayInputStream;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /// The small elements that the pages of this package share.
 final class Controls {
@@ -48,6 +55,26 @@ final class Controls {
                 "Download zip");
         link.addClassName("btn");
         return link;
+    }
+
+    /// Shows the result of a request, or the reason for its refusal, if the component is still on the page.
+    ///
+    /// @param ended runs first, however the request has ended
+    static <T> void await(
+            Component owner, CompletableFuture<T> request, Runnable ended, Consumer<T> done, Consumer<String> refused) {
+        var outcome = request.handle((_, failure) ->
+                Optional.ofNullable(failure instanceof CompletionException ? failure.getCause() : failure));
+        Later.show(UI.getCurrent(), outcome, failure -> {
+            ended.run();
+            if (!owner.isAttached()) {
+                return;
+            }
+            if (failure.orElse(null) instanceof AuthoringException refusal) {
+                refused.accept(refusal.reason());
+            } else {
+                done.accept(request.join());
+            }
+        });
     }
 
     static String describeSkipped(List<String> skipped) {

@@ -4,6 +4,7 @@ import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.BeforeLeaveEvent;
@@ -19,6 +20,8 @@ import io.faultline.authoring.DraftChecks;
 import io.faultline.authoring.DraftLimits;
 import io.faultline.authoring.LabDrafts;
 import io.faultline.authoring.LabPublishing;
+import io.faultline.authoring.SolutionRecording;
+import io.faultline.authoring.SolutionRecordings;
 import io.faultline.course.Undo;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
@@ -48,12 +51,14 @@ class LabEditorView extends Div implements BeforeEnterObserver {
 
     private final LabDrafts drafts;
     private final LabPublishing publishing;
+    private final SolutionRecordings recordings;
     private final Undo undo;
     private final CurrentPerson current;
 
-    LabEditorView(LabDrafts drafts, LabPublishing publishing, Undo undo, CurrentPerson current) {
+    LabEditorView(LabDrafts drafts, LabPublishing publishing, SolutionRecordings recordings, Undo undo, CurrentPerson current) {
         this.drafts = drafts;
         this.publishing = publishing;
+        this.recordings = recordings;
         this.undo = undo;
         this.current = current;
         addClassName("lab-editor-page");
@@ -98,9 +103,11 @@ class LabEditorView extends Div implements BeforeEnterObserver {
                     "lab-actions",
                     mode,
                     Controls.button("Preview", this::preview, "primary"),
+                    Controls.button("Add question…", this::addQuestion),
                     Controls.download(drafts, lab),
                     replace);
             add(Controls.box("lab-editor-head", new Div(back, title), actions), told);
+            recordings.findByLab(lab).ifPresent(recording -> add(describeRecorded(recording)));
             add(Controls.box("lab-editor-panes", files, Controls.box("lab-side", findings, classes)));
             addAttachListener(attach -> {
                 Registration polls = attach.getUI().addPollListener(_ -> poll());
@@ -174,6 +181,30 @@ class LabEditorView extends Div implements BeforeEnterObserver {
                 told.refuse(failure, "The open file has text that could not be saved.");
             }
             return !files.hasUnsavedText();
+        }
+
+        private static Div describeRecorded(SolutionRecording recording) {
+            return Controls.box(
+                    "lab-recorded",
+                    new Span("This lab was generated from your recording, and you need not edit its files. "
+                            + "Try it with Preview, then publish it under Classes. "),
+                    new Anchor(ExerciseView.pathOf(recording), "Change checks, points or text"));
+        }
+
+        private void addQuestion() {
+            String failure = "A question cannot be added.";
+            if (!isSaved(failure)) {
+                return;
+            }
+            try {
+                AddQuestionDialog.open(drafts, lab, step -> {
+                    told.note("The question was added to “" + step.title() + "”.", "Its check is in lab.yaml, and its task is at the end of " + step.path() + ".");
+                    files.open(DraftLimits.DEFINITION);
+                    refresh();
+                });
+            } catch (AuthoringException refused) {
+                told.refuse(failure, refused.reason());
+            }
         }
 
         private void runFullCheck() {

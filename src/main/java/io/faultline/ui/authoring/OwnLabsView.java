@@ -2,12 +2,14 @@ package io.faultline.ui.authoring;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.dependency.StyleSheet;
+import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
@@ -24,6 +26,7 @@ import io.faultline.authoring.DraftLimits;
 import io.faultline.authoring.LabDrafts;
 import io.faultline.authoring.LabPublishing;
 import io.faultline.authoring.LabUsage;
+import io.faultline.authoring.SolutionRecordings;
 import io.faultline.course.classes.UndoableAction;
 import io.faultline.lab.Lab;
 import io.faultline.ui.course.Count;
@@ -55,14 +58,16 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
 
     private final LabDrafts drafts;
     private final LabPublishing publishing;
+    private final SolutionRecordings recordings;
     private final InstantSource clock;
     private final Told told = new Told();
     private final Div lists = new Div();
     private final H1 heading = new H1("Own labs");
 
-    OwnLabsView(LabDrafts drafts, LabPublishing publishing, InstantSource clock) {
+    OwnLabsView(LabDrafts drafts, LabPublishing publishing, SolutionRecordings recordings, InstantSource clock) {
         this.drafts = drafts;
         this.publishing = publishing;
+        this.recordings = recordings;
         this.clock = clock;
         addClassName("own-labs");
         heading.getElement().setAttribute("tabindex", "-1");
@@ -82,18 +87,19 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
             add(new Nothing("Only instructors can write labs. You are an assistant in your classes."));
             return;
         }
-        var lead = new Paragraph("Copy a lab, change its texts and checks, and publish it to your classes. "
+        var lead = new Paragraph("Record an exercise by solving it yourself, or copy a lab and change it. "
                 + "Learners see nothing until you publish.");
         lead.addClassName("dim");
         var upload =
                 new FileButton("Upload zip…", DraftLimits.MAX_ZIP_MEGABYTES, (_, zip) -> upload(zip), this::refuse);
-        add(lead, Controls.box("lab-actions", Controls.button("Copy a lab…", this::chooseTemplate, "primary"), upload));
+        add(lead, Controls.box("lab-actions", Controls.button("Record an exercise…", OwnLabsView::explainRecording, "primary"), Controls.button("Copy a lab…", this::chooseTemplate), upload));
         add(told, lists);
         showLabs();
     }
 
     private void showLabs() {
         lists.removeAll();
+        lists.add(new RecordingList(recordings, this::showChangedLabs));
         List<AuthoredLab> all = drafts.list();
         var current = all.stream().filter(lab -> lab.deletedAt().isEmpty()).toList();
         if (current.isEmpty()) {
@@ -144,6 +150,25 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
     private static ListItem item(AuthoredLab lab, Component title, String facts, Div actions) {
         actions.getElement().setAttribute("role", "group").setAttribute("aria-label", lab.title());
         return new ListItem(new Div(new H3(title), Controls.note(facts)), actions);
+    }
+
+    private static void explainRecording() {
+        var dialog = new Dialog();
+        dialog.addClassName("lab-dialog");
+        dialog.setHeaderTitle("Record an exercise");
+        dialog.add(new OrderedList(
+                new ListItem("Start an environment, from a template or one of your own."),
+                new ListItem("For a troubleshooting exercise, break it, for example with Inject fault."),
+                new ListItem("Select Record solution, and solve the exercise with the menus or the console."),
+                new ListItem("Stop the recording, and choose which of its results are graded.")));
+        Runnable choose = () -> {
+            dialog.close();
+            Desk.go("/environments");
+        };
+        var next = Controls.button("Choose an environment", choose, "primary");
+        dialog.getFooter().add(Controls.button("Cancel", dialog::close), next);
+        dialog.open();
+        next.focus();
     }
 
     private void chooseTemplate() {
@@ -218,6 +243,10 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
         } catch (AuthoringException refused) {
             told.refuse("Nothing was changed.", refused.reason());
         }
+        showChangedLabs();
+    }
+
+    private void showChangedLabs() {
         showLabs();
         heading.getElement().callJsFunction("focus");
     }

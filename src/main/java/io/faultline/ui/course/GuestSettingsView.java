@@ -50,7 +50,7 @@ class GuestSettingsView extends Div implements BeforeEnterObserver {
                 new Section(
                         state,
                         new Paragraph("While it is on, anyone who can reach this server can become a guest. "
-                                + "Turning it off does not affect existing guests."),
+                                + "Turning it off does not affect existing guests, but local profiles cannot sign in."),
                         toggle),
                 new Section(
                         count,
@@ -80,7 +80,7 @@ class GuestSettingsView extends Div implements BeforeEnterObserver {
             guests.signOutAll();
             told.note("All guests have been signed out.", "Their work is deleted when it expires.");
         };
-        new Question("Sign out all guests?", "They cannot return to their work.", "Cancel", "Sign out all", signOut)
+        new Question("Sign out all guests?", "They cannot return to their work. Local profiles are signed out too, but are kept.", "Cancel", "Sign out all", signOut)
                 .open();
     }
 }

@@ -29,7 +29,7 @@ public final class ScenarioExamBanners {
 
     /// Adds a banner for each scenario exam that the visitor is sitting.
     public void addTo(HasComponents page) {
-        if (!visitor.isIn() || visitor.teaches() || visitor.isGuest()) {
+        if (!visitor.isIn() || visitor.teaches() || visitor.isGuest() || visitor.isLocalProfile()) {
             return;
         }
         for (MyAssignment given : assignments.mine()) {

@@ -4,23 +4,20 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.typed.Typed;
 import io.faultline.typed.Writing;
 import java.math.BigDecimal;
-import java.util.Locale;
 
 /// A number from a range, whole unless it may have decimals.
 public final class FigureField extends TypedField<BigDecimal> {
 
-    private static final BigDecimal ENDLESS = BigDecimal.valueOf(Integer.MAX_VALUE);
-
     private final Writing writing = FormField.writing();
-    private final BigDecimal least;
-    private final BigDecimal most;
+    private final long least;
+    private final long most;
     private int decimals;
     private String unit = "";
 
     public FigureField(String label, long least, long most) {
         super(label);
-        this.least = BigDecimal.valueOf(least);
-        this.most = BigDecimal.valueOf(most);
+        this.least = least;
+        this.most = most;
         getElement().setAttribute("inputmode", "numeric");
     }
 
@@ -39,35 +36,7 @@ public final class FigureField extends TypedField<BigDecimal> {
 
     @Override
     Typed<BigDecimal> typed(String text) {
-        var bare = text.strip().replaceFirst("(?<=[KMGkmg])b(ps|/s)$", "bit/s").replaceFirst("Bps$", "B/s");
-        boolean named = !unit.isEmpty() && bare.toLowerCase(Locale.ROOT).endsWith(unit.toLowerCase(Locale.ROOT));
-        return writing.number(
-                        named ? bare.substring(0, bare.length() - unit.length()) : bare,
-                        example(),
-                        number -> within(number).fault().isEmpty())
-                .then(this::within);
-    }
-
-    private BigDecimal example() {
-        return most.min(decimals == 0 ? BigDecimal.TEN : new BigDecimal("4.5"));
-    }
-
-    private Typed<BigDecimal> within(BigDecimal number) {
-        var quoted = "“" + writing.shown(number) + "” ";
-        if (number.compareTo(least) < 0 && most.compareTo(ENDLESS) >= 0) {
-            return new Typed.Unclear<>(quoted + "is less than " + writing.shown(least) + ".");
-        }
-        if (number.compareTo(least) < 0 || number.compareTo(most) > 0) {
-            return new Typed.Unclear<>(
-                    quoted + "is not between " + writing.shown(least) + " and " + writing.shown(most) + ".");
-        }
-        if (number.stripTrailingZeros().scale() <= decimals) {
-            return new Typed.Read<>(number);
-        }
-        return new Typed.Unclear<>(quoted
-                + (decimals == 0
-                        ? "is not a whole number. Enter it without decimal places."
-                        : "has more than " + decimals + " decimal places. Round the value."));
+        return new NumberRange(least, most, decimals, unit).read(writing, text);
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.function.Function;
 /// What the bench of now and the bench of the past share: map, lanes, inspector, and what is selected in them.
 abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
     private final MapPane map;
+    private final Inspector inspector;
     private final ObjectMenu menu;
     private Optional<Thing> selected = Optional.empty();
 
@@ -36,7 +37,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
     BenchPage(Attempt attempt, Component above, Function<Glance, List<Decision>> decisions) {
         super(attempt);
         menu = new ObjectMenu(this);
-        Inspector inspector = slot(new Inspector(this, attempt, glance -> explains(attempt, glance)));
+        inspector = slot(new Inspector(this, attempt, glance -> explains(attempt, glance)));
         LanesPane lanes = slot(new LanesPane(this, attempt.startsAt(), decisions, inspector::revealCauses));
         BreakMenu breaking = slot(new BreakMenu(this));
         ClusterMenu cluster = slot(new ClusterMenu(this));
@@ -71,6 +72,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
     @Override
     public void turned(Step step) {
         map.selectView(step.view().orElse(""));
+        inspector.adaptTo(step);
     }
 
     @Override

@@ -12,8 +12,10 @@ import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.signals.Signal;
+import io.faultline.authoring.SolutionRecordings;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
+import io.faultline.ui.authoring.RecordingBar;
 import io.faultline.ui.exam.ExamBanner;
 import io.faultline.ui.lab.sandbox.RunbookPane;
 import io.faultline.ui.lab.sandbox.SandboxTools;
@@ -25,6 +27,7 @@ import io.faultline.ui.shell.PageGuard;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Drafts;
 import io.faultline.workbench.Errands;
+import io.faultline.workbench.SavedEnvironments;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
 import io.faultline.workbench.model.AttemptAccess;
@@ -46,11 +49,13 @@ import org.springframework.security.access.AccessDeniedException;
 public class BenchScreen extends Div
         implements LabPageAdmission.Limited, BeforeEnterObserver, HasDynamicTitle, HasHead {
     private final Workbench workbench;
+    private final SavedEnvironments environments;
     private final Advisors advisors;
     private final Errands errands;
     private final Drafts drafts;
     private final RunbookRehearsals rehearsals;
     private final WorkshopSandboxes workshopSandboxes;
+    private final SolutionRecordings recordings;
     private final InstantSource clock;
     private final Div head = new Div();
     private final Div act = new Div();
@@ -63,17 +68,21 @@ public class BenchScreen extends Div
 
     BenchScreen(
             Workbench workbench,
+            SavedEnvironments environments,
             Advisors advisors,
             Errands errands,
             Drafts drafts,
             RunbookRehearsals rehearsals,
             WorkshopSandboxes workshopSandboxes,
+            SolutionRecordings recordings,
             InstantSource clock) {
         this.rehearsals = rehearsals;
         this.workshopSandboxes = workshopSandboxes;
+        this.recordings = recordings;
         this.clock = clock;
         this.workbench = workbench;
         this.drafts = drafts;
+        this.environments = environments;
         this.advisors = advisors;
         this.errands = errands;
         addClassName("bench-screen");
@@ -154,9 +163,12 @@ public class BenchScreen extends Div
                             .findWorkshop(attempt.id())
                             .map(workshop -> new RunbookPane(runbook, workshop, attempt, bench)))
                     .ifPresent(pane -> bench.layout().text(bench.slot(pane)));
-            bench.layout().text(bench.slot(new SandboxTools(workbench, attempt, bench, retries)));
+            bench.layout().text(bench.slot(new SandboxTools(workbench, environments, attempt, bench, retries)));
         }
         open = bench;
+        if (recordings.canRecord(attempt)) {
+            add(bench.slot(new RecordingBar(recordings, attempt.id())));
+        }
         if (attempt.purpose() != Purpose.PRACTICE) {
             banner = new ExamBanner(attempt, clock);
             add(banner);

@@ -22,6 +22,7 @@ import java.util.Set;
 final class Notices extends Div implements Pane {
     private final Attempt attempt;
     private final Div lines = new Div();
+    private final ConfirmationBar confirmation = new ConfirmationBar(this::answer);
     private final Set<Notice> dismissed = new HashSet<>();
     private final Set<String> broken = new HashSet<>();
     private Shown shown = new Shown(false, List.of());
@@ -34,7 +35,12 @@ final class Notices extends Div implements Pane {
         this.attempt = attempt;
         addClassName("notices");
         getElement().setAttribute("tabindex", "-1");
-        add(lines);
+        add(lines, confirmation);
+    }
+
+    private void answer(String choice) {
+        attempt.reply(choice);
+        keepFocus();
     }
 
     /// Who breaks a house rule is told at once, and what it costs; what was broken before the page came is in the text.
@@ -56,6 +62,7 @@ final class Notices extends Div implements Pane {
     public void show(Glance glance) {
         boolean over = glance.view().sheet().filter(Sheet::handedIn).isPresent();
         glance.view().sheet().filter(_ -> !over).ifPresent(this::watchRules);
+        confirmation.show(attempt.isReadOnly() ? List.of() : glance.view().notices());
         List<Notice> open = glance.view().notices().stream()
                 .filter(notice -> !notice.kind().isAboutPrompt())
                 .filter(notice -> !dismissed.contains(notice) && !(over && isAboutTime(notice)))
@@ -132,10 +139,14 @@ final class Notices extends Div implements Pane {
         return line;
     }
 
+    private void keepFocus() {
+        getElement().executeJs("this.focus({preventScroll: true})"); // the button goes, its place stays
+    }
+
     private NativeButton button(String text, Runnable action) {
         NativeButton button = new NativeButton(text, click -> {
             action.run();
-            getElement().executeJs("this.focus({preventScroll: true})"); // the button goes, its place stays
+            keepFocus();
         });
         button.addClassNames("btn", "small");
         return button;

@@ -7,6 +7,7 @@
 ///            moves          menus                  what several panes show and offer
 ///                           forms
 ///                           actions
+///                           wizards
 ///            pane           words                  what all panes share
 /// ```
 @NullMarked

@@ -27,7 +27,7 @@ final class VariantCard extends Section {
         } else if (!result.isOver() && result.own()) {
             add(new Paragraph("The values of this variant appear after you submit the lab."));
         } else {
-            add(new NativeDetails("Parameters, as named by the lab author", values(result.variant())));
+            add(new NativeDetails("Values used in this attempt", values(result.variant())));
         }
     }
 

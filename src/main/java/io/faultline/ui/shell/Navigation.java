@@ -26,9 +26,10 @@ final class Navigation extends Nav {
     Navigation(Visitor visitor) {
         setAriaLabel("Main");
         places.add(Place.of("", "Labs", "bench", "result"));
-        if (visitor.isIn() && !visitor.teaches() && !visitor.isGuest()) {
+        if (visitor.isIn() && !visitor.teaches() && !visitor.isGuest() && !visitor.isLocalProfile()) {
             places.add(Place.of("grades", "My grades"));
         }
+        places.add(Place.of("environments", "Environments"));
         places.add(Place.of("advisor", "Advisor"));
         places.add(Place.of("workshops", "Workshops", "invitation"));
         if (visitor.teaches()) {

@@ -71,7 +71,7 @@ final class Trouble extends Div {
     }
 
     static Trouble guestLimit(GuestLimitException limit) {
-        return new Trouble(GuestLimitException.TITLE, String.valueOf(limit.getMessage()), "/join", "Join a class");
+        return new Trouble(GuestLimitException.TITLE, String.valueOf(limit.getMessage()), "/account", "Keep my work");
     }
 
     static Trouble databaseUnavailable(OutageNotice notice, String address) {

@@ -32,6 +32,10 @@ public final class Visitor {
         return person().filter(Person::isGuest).isPresent();
     }
 
+    public boolean isLocalProfile() {
+        return person().filter(Person::isLocalProfile).isPresent();
+    }
+
     public boolean teaches() {
         return session.hasRole(Role.INSTRUCTORS);
     }

@@ -1,5 +1,7 @@
 package io.faultline.workbench.live;
 
+import io.faultline.kernel.SimTime;
+import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Notice.Kind;
 import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.StorableText;
@@ -98,12 +100,11 @@ final class CommandInput {
         boolean changed =
                 notices.set(Kind.WAITING, isWaiting(run) ? Optional.of(given.progress(run)) : Optional.empty());
         changed |= notices.set(Kind.QUEUED, queue.toNotice());
-        if (!isHeld(run) || !given.isAsking()) {
-            changed |= notices.set(Kind.CONFIRMING, Optional.empty());
-        } else if (!notices.has(Kind.CONFIRMING)) {
-            notices.add(Kind.CONFIRMING, run.now(), "The console is waiting for your answer.");
-            changed = true;
-        }
+        changed |= notices.set(
+                Kind.CONFIRMING,
+                isHeld(run) && given.isAsking()
+                        ? Optional.of(new Notice(Kind.CONFIRMING, SimTime.ZERO, given.question()))
+                        : Optional.empty());
         return changed;
     }
 

@@ -112,6 +112,10 @@ public final class GivenLines {
         return line.isAsking();
     }
 
+    String question() {
+        return line.question();
+    }
+
     boolean readsLine() {
         return line.readsLine();
     }

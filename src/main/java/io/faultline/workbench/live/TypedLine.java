@@ -35,6 +35,7 @@ public final class TypedLine {
     private OperationProgress progress = new OperationProgress("", List.of(), SimTime.ZERO);
     private boolean asking;
     private boolean readsLine;
+    private String question = "";
     private boolean ended;
     private boolean cleaningUp;
     private int commands;
@@ -118,6 +119,11 @@ public final class TypedLine {
         awaited = Awaited.NOTHING;
     }
 
+    /// Returns the message of its last confirmation; empty if there is none, or if it takes any text.
+    String question() {
+        return question;
+    }
+
     /// Whether its question takes any text, and not a choice.
     boolean readsLine() {
         return readsLine;
@@ -155,6 +161,7 @@ public final class TypedLine {
         step.question().ifPresent(question -> outcomes.add(new Outcome.Told(question.text())));
         asking = step.question().isPresent();
         readsLine = step.question().filter(Confirmation::takesLine).isPresent();
+        question = readsLine ? "" : step.question().map(Confirmation::message).orElse("");
         progress = new OperationProgress(step.cmdlet(), step.awaited(), run.now());
         awaited = ended ? Awaited.NOTHING : Awaited.by(step, refused, run.now());
         return outcomes.size() == 1

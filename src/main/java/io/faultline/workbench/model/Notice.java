@@ -18,7 +18,7 @@ public record Notice(Kind kind, SimTime at, String text) {
         UPGRADED,
         /// A command holds the prompt. The text is its progress, and the time is when it began to wait.
         WAITING,
-        /// A command waits for the answer to a confirmation.
+        /// A command waits for the answer to a confirmation. The text is the question, or empty for `Read-Host`.
         CONFIRMING,
         /// Commands wait for the prompt. The text has one line for each.
         QUEUED,

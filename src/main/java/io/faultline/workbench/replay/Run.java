@@ -61,6 +61,9 @@ public final class Run {
     /// @param observer also sees every event
     Run(Verbs verbs, Beginning beginning, Witness observer) {
         this.speeds = SpeedHistory.begun(beginning.state());
+        long seed = beginning.play().map(play -> play.lab().simulationSeed(play.variant())).orElse(beginning.seed());
+        var simulation = verbs.start(beginning.state(), seed);
+        this.snapshots.keep(simulation.snapshot());
         Witness log = new Witness() {
             @Override
             public void saw(Recorded<Event> event, FabricState state) {
@@ -71,11 +74,10 @@ public final class Run {
 
             @Override
             public void given(int number, String line) {
-                commands.add(new CommandLine(number, now(), line, true));
+                commands.add(new CommandLine(number, simulation.now(), line, true));
             }
         };
-        this.stage = new Stage(verbs.start(beginning.state(), beginning.seed()), beginning.play(), log);
-        this.snapshots.keep(stage.snapshot());
+        this.stage = new Stage(simulation, beginning.play(), log);
     }
 
     public SimTime now() {
@@ -95,7 +97,9 @@ public final class Run {
 
     /// Like [#advanceTo], but stops at the first instant at which a condition holds, and returns whether it does.
     boolean advanceUntil(SimTime until, BooleanSupplier reached) {
-        for (int instants = 0; !reached.getAsBoolean() && stage.advanceToNext(until); instants++) {
+        // An empty journal, or a moment selected for a retry, can end within the lab's setup.
+        SimTime limit = stage.start().isAfter(until) ? stage.start() : until;
+        for (int instants = 0; !reached.getAsBoolean() && stage.advanceToNext(limit); instants++) {
             bound(instants);
         }
         return reached.getAsBoolean();

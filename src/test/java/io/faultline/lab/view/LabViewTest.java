@@ -117,7 +117,7 @@ class LabViewTest {
     @Test
     void aLineBetweenTwoSitesIsTheSameFromEitherEnd() {
         LabView view = LabView.of(Blueprints.shipped("second-site").state(), SimTime.ZERO);
-        SiteLineView line = new SiteLineView(true, 100, 20, 0);
+        SiteLineView line = new SiteLineView(true, 100, 20, 0, true);
         assertThat(view.siteLines())
                 .containsEntry("Lyon", Map.of("Turin", line))
                 .containsEntry("Turin", Map.of("Lyon", line));

@@ -17,6 +17,8 @@ import io.faultline.account.GuestAccounts;
 import io.faultline.account.Person;
 import io.faultline.account.Role;
 import io.faultline.authoring.LabDrafts;
+import io.faultline.authoring.SolutionRecordings;
+import io.faultline.blueprint.edit.EnvironmentDocument;
 import io.faultline.course.Assignments;
 import io.faultline.course.Courses;
 import io.faultline.course.Joining;
@@ -35,7 +37,9 @@ import io.faultline.course.classes.JoinResult;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.course.staff.InvitationResult;
 import io.faultline.lab.Mode;
+import io.faultline.workbench.SavedEnvironments;
 import io.faultline.workbench.Workbench;
+import io.faultline.workbench.model.Task;
 import io.faultline.workshop.Facilitation;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -78,7 +82,7 @@ class RouteRolesTest extends SpringBrowserlessTest {
 
     /// The headings of the pages that refuse a visitor themselves.
     private static final Pattern REFUSAL = Pattern.compile(
-            "Attempt not found|You do not have access to this workshop|Only the administrator of|Only instructors can write labs");
+            "Attempt not found|Environment not found|You do not have access to this workshop|Only the administrator of|Only instructors can write labs");
 
     @Autowired
     private ApplicationContext beans;
@@ -161,6 +165,9 @@ class RouteRolesTest extends SpringBrowserlessTest {
         var invitation = (InvitationResult.Created)
                 beans.getBean(StaffInvitations.class).invite(courseClass.id(), StaffRole.ASSISTANT, "Cy");
         parameters.put("lab", beans.getBean(LabDrafts.class).copy("one-host-too-many", "Routes"));
+        var sandbox = beans.getBean(Workbench.class).open(new Task.FreeBench("two-nodes-san"));
+        var recording = beans.getBean(SolutionRecordings.class).start(sandbox).join();
+        parameters.put("recording", String.valueOf(recording.id()));
         Person learner = join(courseClass, "Ada");
         Person classmate = join(courseClass, "Bo");
         actAs(Optional.of(learner));
@@ -176,6 +183,7 @@ class RouteRolesTest extends SpringBrowserlessTest {
                 "workshop",
                 String.valueOf(
                         beans.getBean(Facilitation.class).create("Routes").value()));
+        parameters.put("environment", String.valueOf(beans.getBean(SavedEnvironments.class).create(EnvironmentDocument.empty())));
         parameters.put("version", "1");
         parameters.put("check", "defend");
         visitors.put('N', Optional.empty());

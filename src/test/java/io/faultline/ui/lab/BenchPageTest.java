@@ -9,8 +9,10 @@ import com.vaadin.flow.component.UI;
 import io.faultline.ui.lab.inspector.Inspector;
 import io.faultline.ui.lab.pane.CardToggle;
 import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.Seat;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +31,7 @@ class BenchPageTest extends BrowserlessTest {
             bench.type("Invoke-Fault -PowerLoss HV04");
             seat.pass(Duration.ofSeconds(1));
             assertThat(isExpanded(bench, "migration")).isFalse();
-            assertThat(isExpanded(bench, "quorum")).isTrue();
+            assertThat(isExpanded(bench, "quorum")).isFalse();
 
             Glance glance = bench.last().orElseThrow();
             boolean[] explains = {false};
@@ -41,6 +43,23 @@ class BenchPageTest extends BrowserlessTest {
             assertThat(text(inspector, "why-tab"))
                     .contains("HV04 lost power", "SQL01 live migrated")
                     .doesNotContain("Hidden", "SQL01 started pass 1");
+        }
+    }
+
+    @Test
+    void quorumDetailsOpenInAStepAboutQuorumAndWhenItIsLost() {
+        try (Seat seat = Seat.at("two-nodes-one-missing-vote")) {
+            OpenBench bench = open(seat, "logical");
+            assertThat(isExpanded(bench, "quorum")).isTrue();
+            bench.select(Optional.of(Things.host("HV01")));
+            assertThat(isExpanded(bench, "quorum")).isFalse();
+        }
+        try (Seat seat = Seat.at("patch-a-host-without-downtime")) {
+            OpenBench bench = open(seat, "logical");
+            assertThat(isExpanded(bench, "quorum")).isFalse();
+            bench.type("Invoke-Fault -PowerLoss HV01, HV02, HV04");
+            seat.pass(Duration.ofMinutes(1));
+            assertThat(isExpanded(bench, "quorum")).isTrue();
         }
     }
 

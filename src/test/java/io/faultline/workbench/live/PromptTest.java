@@ -124,17 +124,29 @@ class PromptTest {
     void aConfirmationTakesOnlyItsAnswerAndAnEmptyOneMeansYes() {
         open(TestBench.TASK);
         enter("Stop-VM SQL01 -TurnOff -Confirm", "Stop-VM WEB01 -TurnOff -Confirm");
-        assertThat(notice(Notice.Kind.CONFIRMING)).isPresent();
+        assertThat(notice(Notice.Kind.CONFIRMING)).get().asString().contains("on target \"SQL01\"");
         assertThat(texts()).singleElement().asString().contains("on target \"SQL01\"", "[Y] Yes");
 
         reply("maybe");
         assertThat(texts().getLast()).contains("on target \"SQL01\"");
         reply("n");
         assertThat(texts().getLast()).contains("on target \"WEB01\"");
+        assertThat(notice(Notice.Kind.CONFIRMING)).get().asString().contains("on target \"WEB01\"");
         assertThat(commands()).isEmpty();
         reply("");
         assertThat(commands()).extracting(CommandLine::text).containsExactly("Stop-VM -Name WEB01 -TurnOff");
         assertThat(screen.last().notices()).isEmpty();
+    }
+
+    @Test
+    void readHostOffersNoYesOrNoQuestion() {
+        open(TestBench.TASK);
+        enter("Read-Host 'Name'");
+
+        assertThat(screen.last().notices())
+                .filteredOn(notice -> notice.kind() == Notice.Kind.CONFIRMING)
+                .extracting(Notice::text)
+                .containsExactly("");
     }
 
     @Test

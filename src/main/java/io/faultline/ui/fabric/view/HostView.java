@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record HostView(
         int order,
         boolean clustered,
+        @Nullable String cluster,
         @Nullable String part,
         @Nullable String site,
         @Nullable CountsView counts,

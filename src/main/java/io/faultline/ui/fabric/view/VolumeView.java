@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param usedText    "2.4 of 4.0 TB used"
 /// @param say         one sentence on what this means right now
 /// @param coordinator host that carries the black flag
+/// @param cluster     the volume is drawn below its nodes
 /// @param paths       host name to how it reaches the volume
 /// @param capacity    in the unit of the disks' sizes
 public record VolumeView(
@@ -20,6 +21,7 @@ public record VolumeView(
         String usedText,
         @Nullable String say,
         @Nullable String coordinator,
+        @Nullable String cluster,
         SortedMap<String, Path> paths,
         double capacity,
         List<Disk> disks) {

@@ -6,7 +6,10 @@ import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.migration.MigrationType;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.ui.lab.wizards.CommandWizard;
 import java.util.List;
+import java.util.function.Function;
 
 /// One thing that can be done to an object: an entry of its menu, with the cmdlet that it stands for.
 public sealed interface Action {
@@ -43,8 +46,9 @@ public sealed interface Action {
         }
     }
 
-    /// Runs a command that changes nothing, and shows its output in the console.
-    record Query(String words, String line, String unless) implements Action {}
+    /// Opens a wizard, which is built from the state at the time when the action is selected.
+    record Wizard(String words, String line, Function<FabricState, CommandWizard> wizard, String unless)
+            implements Action {}
 
     /// Asks where to.
     record Move(String words, VmId vm, MigrationType type, String unless) implements Action {
@@ -77,14 +81,6 @@ public sealed interface Action {
         @Override
         public String unless() {
             return "";
-        }
-    }
-
-    /// Asks where its changes shall be shipped, and how often.
-    record Replicate(String words, VmId vm, String unless) implements Action {
-        @Override
-        public String line() {
-            return "Enable-VMReplication -VMName " + vm + " -ReplicaServerName …";
         }
     }
 

@@ -3,7 +3,6 @@ package io.faultline.ui.lab.actions;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.words.Things;
-import java.util.ArrayList;
 import java.util.List;
 
 /// What can be done to a thing in the state that it is in, in groups as a menu shows them. What makes no sense now is
@@ -12,8 +11,8 @@ import java.util.List;
 public final class Actions {
     private Actions() {}
 
-    public static List<List<Action>> of(FabricState state, Thing thing) {
-        List<List<Action>> groups = switch (thing.kind()) {
+    public static List<ActionGroup> of(FabricState state, Thing thing) {
+        List<ActionGroup> groups = switch (thing.kind()) {
             case "vm" ->
                 Things.vm(state, thing.name())
                         .map(vm -> VmActions.of(state, vm))
@@ -30,10 +29,12 @@ public final class Actions {
                 Things.drive(state, thing.name())
                         .map(drive -> DriveActions.of(state, drive))
                         .orElse(List.of());
+            case "broker" ->
+                Things.broker(state, thing.name()).stream()
+                        .map(broker -> ActionGroup.inline(ReplicaServerActions.of(state, broker)))
+                        .toList();
             default -> List.of();
         };
-        List<List<Action>> filled = new ArrayList<>(groups);
-        filled.removeIf(List::isEmpty);
-        return filled;
+        return groups.stream().filter(group -> !group.actions().isEmpty()).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.actions;
 
+import io.faultline.console.CommandText;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.NodeState;
 import io.faultline.fabric.WindowsVersion;
@@ -12,10 +13,12 @@ import io.faultline.fabric.storage.StoragePool;
 import io.faultline.fabric.task.UpdatingOptions;
 import io.faultline.fabric.task.UpdatingRun;
 import io.faultline.pool.Evacuation;
-import io.faultline.ui.fabric.text.Amounts;
 import io.faultline.ui.lab.actions.Action.Plain;
 import io.faultline.ui.lab.actions.Action.Risky;
 import io.faultline.ui.lab.actions.Action.Warning;
+import io.faultline.ui.lab.wizards.ClusterCandidates;
+import io.faultline.ui.lab.wizards.CreateClusterWizard;
+import io.faultline.ui.lab.wizards.ValidationWizard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +28,7 @@ public final class ClusterActions {
     private ClusterActions() {}
 
     public static List<Action> of(FabricState state, Cluster cluster) {
-        List<Action> found = new ArrayList<>();
+        List<Action> found = new ArrayList<>(ProvisioningActions.build(state, cluster));
         String down = cluster.up() ? "" : "the cluster is down";
         Optional<UpdatingRun> run = state.maintenance().underWay(cluster.id());
         if (run.isPresent()) {
@@ -45,6 +48,7 @@ public final class ClusterActions {
                             "Update " + cluster.id(),
                             "Cancel")));
         }
+        found.addAll(ReplicaServerActions.of(state, cluster));
         boolean newer =
                 cluster.nodes().stream().allMatch(node -> state.host(node).windows() != cluster.version());
         if (newer) {
@@ -59,25 +63,23 @@ public final class ClusterActions {
                             "Update functional level",
                             "Cancel")));
         }
+        found.addAll(ProvisioningActions.dismantle(state, cluster));
         return found;
     }
 
-    /// A cluster of all hosts that stand alone; beside another one it needs two of them.
+    /// Returns the item that creates a cluster; empty if there are too few standalone hosts.
     public static List<Action> without(FabricState state) {
         List<HostId> hosts = candidates(state);
         if (hosts.isEmpty()) {
             return List.of();
         }
-        int number = 1;
-        while (isTaken(state, "CLU" + number)) {
-            number++;
-        }
-        return List.of(new Plain(
-                state.clusters().isEmpty()
-                        ? "Create Cluster (all hosts)"
-                        : "Create Cluster from " + Amounts.names(names(hosts)),
-                new OperatorCommand.CreateCluster("CLU" + number, hosts, false),
-                ""));
+        boolean possible = hosts.stream().anyMatch(host -> CreateClusterWizard.obstacle(state, host).isEmpty());
+        String obstacle = possible ? "" : CreateClusterWizard.obstacle(state, hosts.getFirst()).orElseThrow();
+        return List.of(new Action.Wizard(
+                "Create Cluster…",
+                "New-Cluster -Name … -Node …",
+                CreateClusterWizard::of,
+                obstacle.replaceFirst("\\.$", "")));
     }
 
     /// Returns the validation of the hosts that could form a new cluster; empty if there are none.
@@ -85,28 +87,27 @@ public final class ClusterActions {
         List<HostId> hosts = candidates(state);
         return hosts.isEmpty()
                 ? List.of()
-                : List.of(new Action.Query(
-                        "Validate Configuration", "Test-Cluster -Node " + String.join(",", names(hosts)), ""));
+                : List.of(new Action.Wizard(
+                        "Validate Configuration…",
+                        "Test-Cluster -Node …",
+                        ValidationWizard::ofServers,
+                        hosts.stream().anyMatch(host -> ValidationWizard.canValidate(state, host))
+                                ? ""
+                                : "no standalone host has the Failover Clustering feature"));
     }
 
     public static Action validate(Cluster cluster) {
-        return new Action.Query("Validate Cluster", "Test-Cluster -Cluster " + cluster.id(), "");
+        return new Action.Wizard(
+                "Validate Cluster…",
+                "Test-Cluster -Cluster " + CommandText.quote(cluster.id().name()),
+                _ -> ValidationWizard.ofCluster(cluster.id()),
+                "");
     }
 
+    /// Beside an existing cluster, a new one is offered only for two or more hosts.
     private static List<HostId> candidates(FabricState state) {
-        List<HostId> hosts = state.hosts().stream()
-                .filter(host -> host.node() == null && !state.isAzure(host.id()))
-                .map(Host::id)
-                .toList();
+        List<HostId> hosts = ClusterCandidates.of(state);
         return hosts.size() < (state.clusters().isEmpty() ? 1 : 2) ? List.of() : hosts;
-    }
-
-    private static boolean isTaken(FabricState state, String name) {
-        return state.clusters().stream().anyMatch(cluster -> cluster.id().name().equalsIgnoreCase(name));
-    }
-
-    private static List<String> names(List<HostId> hosts) {
-        return hosts.stream().map(HostId::name).toList();
     }
 
     /// Up and heard, or down, and not the last.
@@ -154,7 +155,7 @@ public final class ClusterActions {
                     "Add Node to " + c.id(),
                     new OperatorCommand.AddNode(c.id(), host.id()),
                     host.windows().joins(c.version())
-                            ? ""
+                            ? (c.up() ? "" : "the cluster is down")
                             : "it runs Windows Server " + host.windows() + " and " + c.id() + " is at functional level "
                                     + c.version()));
         }
@@ -163,7 +164,7 @@ public final class ClusterActions {
                 found.add(new Plain(
                         "Reinstall with Windows Server " + version,
                         new OperatorCommand.InstallHost(host.id(), version),
-                        host.isRunning() ? "" : host.id() + " is not responding"));
+                        !host.isRunning() ? host.id() + " is not responding" : state.vmsOn(host.id()).isEmpty() ? "" : "move or delete its VMs first"));
             }
         }
         return found;

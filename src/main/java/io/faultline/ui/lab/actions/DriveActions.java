@@ -21,8 +21,8 @@ import java.util.List;
 public final class DriveActions {
     private DriveActions() {}
 
-    static List<List<Action>> of(FabricState state, Drive drive) {
-        return List.of(usage(state, drive), maintenance(drive), incidents(state, drive));
+    static List<ActionGroup> of(FabricState state, Drive drive) {
+        return List.of(ActionGroup.inline(usage(state, drive)), ActionGroup.inline(maintenance(drive)), new ActionGroup(ActionGroup.FAULTS, incidents(state, drive)));
     }
 
     private static List<Action> usage(FabricState state, Drive drive) {

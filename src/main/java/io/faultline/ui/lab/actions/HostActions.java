@@ -21,19 +21,20 @@ import java.util.stream.Stream;
 final class HostActions {
     private HostActions() {}
 
-    static List<List<Action>> of(FabricState state, Host host) {
+    static List<ActionGroup> of(FabricState state, Host host) {
         if (state.isAzure(host.id())) {
             return List.of();
         }
         return List.of(
-                node(state, host),
-                ClusterActions.membership(state, host),
-                machine(state, host),
-                DriveActions.maintenance(state, host),
-                ReplicaActions.server(state, host),
-                LogonActions.of(state, host),
-                Stream.concat(HostFaults.main(state, host).stream(), HostFaults.more(state, host).stream())
-                        .toList());
+                new ActionGroup(ActionGroup.MORE, node(state, host)),
+                new ActionGroup(host.node() == null ? "" : ActionGroup.MORE, ClusterActions.membership(state, host)),
+                ActionGroup.inline(ProvisioningActions.of(state, host)),
+                new ActionGroup("Power and Updates", machine(state, host)),
+                new ActionGroup(ActionGroup.MORE, DriveActions.maintenance(state, host)),
+                new ActionGroup("Replication", ReplicaServerActions.of(state, host)),
+                new ActionGroup("Authentication", LogonActions.of(state, host)),
+                new ActionGroup(ActionGroup.FAULTS, Stream.concat(HostFaults.main(state, host).stream(), HostFaults.more(state, host).stream())
+                        .toList()));
     }
 
     private static List<Action> node(FabricState state, Host host) {

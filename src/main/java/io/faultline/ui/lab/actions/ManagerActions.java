@@ -18,13 +18,13 @@ import java.util.function.Function;
 public final class ManagerActions {
     private ManagerActions() {}
 
-    public static List<List<Action>> of(FabricState state, Thing thing) {
+    public static List<ActionGroup> of(FabricState state, Thing thing) {
         return Actions.of(state, thing).stream()
-                .map(group -> group.stream()
+                .map(group -> new ActionGroup(group.submenu(), group.actions().stream()
                         .filter(action -> isOffered(action, thing))
                         .flatMap(action -> withoutForecast(state, action).stream())
-                        .toList())
-                .filter(group -> !group.isEmpty())
+                        .toList()))
+                .filter(group -> !group.actions().isEmpty())
                 .toList();
     }
 
@@ -32,7 +32,7 @@ public final class ManagerActions {
         String cmdlet = action.line().replace("(", "").split(" ", 2)[0];
         String module = Shell.module(cmdlet).orElse("");
         return module.equals("FailoverClusters")
-                || (module.equals("Hyper-V") && thing.kind().equals("vm"));
+                || (module.equals("Hyper-V") && (thing.kind().equals("vm") || thing.kind().equals("broker")));
     }
 
     private static Optional<Action> withoutForecast(FabricState state, Action action) {
@@ -50,7 +50,7 @@ public final class ManagerActions {
                 Optional.ofNullable(state.volume(move.volume()).coordinator())
                         .flatMap(owner -> selectNode(
                                 state, move, owner, node -> new OperatorCommand.MoveCsv(move.volume(), node)));
-            case Action.Choose choose -> Optional.of(action).filter(_ -> choose.isPossible());
+            case Action.Choose _, Action.Wizard _ -> Optional.of(action).filter(Action::isPossible);
             default -> Optional.empty();
         };
     }

@@ -5,22 +5,24 @@ import io.faultline.fabric.VmId;
 import io.faultline.fabric.command.OperatorCommand.StartVm;
 import io.faultline.fabric.command.OperatorCommand.StopVm;
 import io.faultline.fabric.command.ReplicationCommand.*;
-import io.faultline.fabric.host.Host;
-import io.faultline.fabric.replica.ReplicaServer;
 import io.faultline.fabric.replica.Replication;
-import io.faultline.fabric.replica.ReplicationAuthentication;
 import io.faultline.fabric.replica.ReplicationState;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.StopKind;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.precondition.RecoveryPreconditions;
-import io.faultline.replica.ReplicaReceiver;
 import io.faultline.ui.lab.actions.Action.Plain;
 import io.faultline.ui.lab.actions.Action.Risky;
 import io.faultline.ui.lab.actions.Action.Warning;
+import io.faultline.ui.lab.wizards.CommandWizard;
+import io.faultline.ui.lab.wizards.EnableReplicationWizard;
+import io.faultline.ui.lab.wizards.FailoverWizards;
+import io.faultline.ui.lab.wizards.ReplicaPartners;
+import io.faultline.ui.lab.wizards.VmReplicationWizard;
 import io.faultline.ui.lab.words.ReplicaWords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /// What can be done to the replication of a VM, on the side on which it makes sense.
 public final class ReplicaActions {
@@ -34,17 +36,28 @@ public final class ReplicaActions {
     }
 
     private static List<Action> none(FabricState state, Vm vm) {
-        return isFree(state, vm)
-                ? List.of(new Action.Replicate("Enable Replication…", vm.id(), lost(state, vm.owner())))
-                : List.of();
+        boolean hasServer = hasServer(state, vm);
+        if (!isUnreplicated(state, vm) || (!hasServer && ReplicaPartners.of(state, vm.owner()).isEmpty())) {
+            return List.of();
+        }
+        return List.of(new Action.Wizard(
+                "Enable Replication…",
+                "Enable-VMReplication -VMName " + vm.id().title() + " -ReplicaServerName …",
+                current -> EnableReplicationWizard.create(current, List.of(vm.id())),
+                hasServer ? lost(state, vm.owner()) : "no other host is enabled as a Replica server"));
     }
 
     /// Whether it is not replicated, and a host elsewhere takes replicas.
     public static boolean isFree(FabricState state, Vm vm) {
-        return !state.isAzure(vm.owner())
-                && state.replicas().of(vm.id()).isEmpty()
-                && state.replicas().all().stream().noneMatch(r -> vm.id().equals(r.test()))
-                && !servers(state, vm).isEmpty();
+        return isUnreplicated(state, vm) && hasServer(state, vm);
+    }
+
+    private static boolean isUnreplicated(FabricState state, Vm vm) {
+        return !state.isAzure(vm.owner()) && state.replicas().of(vm.id()).isEmpty() && !state.replicas().isTestVm(vm.id());
+    }
+
+    private static boolean hasServer(FabricState state, Vm vm) {
+        return !ReplicaPartners.replicaServers(state, vm.owner()).isEmpty();
     }
 
     /// A replica waits for a failover before it may start.
@@ -55,23 +68,6 @@ public final class ReplicaActions {
                         && r.failover() == null
                         && r.ends().replica() != ReplicationState.DISABLED)
                 .isPresent();
-    }
-
-    /// Hosts to which a VM can be replicated: not those of its own cluster.
-    public static List<HostId> servers(FabricState state, Vm vm) {
-        return state.replicas().ground().servers().stream()
-                .filter(ReplicaServer::enabled)
-                .map(ReplicaServer::host)
-                .filter(host -> areApart(state, vm.owner(), host))
-                .toList();
-    }
-
-    /// A cluster replicates nothing to itself.
-    private static boolean areApart(FabricState state, HostId one, HostId other) {
-        boolean together = state.isNode(one)
-                && state.isNode(other)
-                && state.node(one).cluster().equals(state.node(other).cluster());
-        return !one.equals(other) && !together;
     }
 
     private static List<Action> primary(FabricState state, Replication r) {
@@ -85,6 +81,12 @@ public final class ReplicaActions {
                 found.add(new Plain("Cancel Initial Replication", new StopInitialReplication(vm), unless));
             case REPLICATING -> {
                 found.add(new Plain("Pause Replication", new SuspendReplication(vm), unless));
+                found.add(wizard(
+                        "Planned Failover…",
+                        "Start-VMFailover -Prepare …",
+                        r,
+                        FailoverWizards::planned,
+                        r.preparing() ? "the failover is already being prepared" : unless));
                 found.add(prepare(state, r));
             }
             case SUSPENDED, ERROR, RESYNCHRONIZE_SUSPENDED ->
@@ -97,6 +99,7 @@ public final class ReplicaActions {
             default -> {}
         }
         if (r.ends().primary() != ReplicationState.DISABLED) {
+            found.add(wizard("Replication Settings…", "Set-VMReplication …", r, VmReplicationWizard::create, unless));
             found.add(remove(state, vm));
         }
         return found;
@@ -110,6 +113,11 @@ public final class ReplicaActions {
             case REPLICATING -> found.add(new Plain("Pause Replication", new SuspendReplication(vm), unless));
             case SUSPENDED ->
                 found.add(new Plain("Resume Replication", new ResumeReplication(vm, false, null), unless));
+            case WAITING_FOR_INITIAL_REPLICATION -> {
+                if (r.ends().primary() == ReplicationState.WAITING_FOR_INITIAL_REPLICATION) {
+                    found.add(new Plain("Import Initial Replica", new ImportInitialReplication(vm), unless));
+                }
+            }
             case FAILED_OVER_WAITING_COMPLETION -> {
                 found.add(reverse(state, r));
                 found.add(complete(state, r));
@@ -120,8 +128,10 @@ public final class ReplicaActions {
         }
         if (r.failover() == null && r.ends().replica() != ReplicationState.DISABLED) {
             if (ReplicaWords.isCovered(r)) {
-                found.add(failover(state, r));
-                found.add(r.test() == null ? test(state, r) : endTest(state, r));
+                found.add(wizard("Failover…", "Start-VMFailover …", r, FailoverWizards::onReplica, failover(state, r).unless()));
+                found.add(r.test() == null
+                        ? wizard("Test Failover…", "Start-VMFailover -AsTest …", r, FailoverWizards::test, test(state, r).unless())
+                        : endTest(state, r));
             }
             found.add(remove(state, vm));
         }
@@ -192,7 +202,7 @@ public final class ReplicaActions {
                                 "Changes that have not been replicated are lost, even if " + primary.owner()
                                         + " recovers.",
                                 "Fail over",
-                                "Cancel " + primary.owner()));
+                                "Cancel"));
     }
 
     public static Action start(FabricState state, VmId vm) {
@@ -273,7 +283,7 @@ public final class ReplicaActions {
         return new Plain(
                 "Test Failover",
                 new TestFailover(r.replica(), null),
-                lost(state, state.vm(r.replica()).owner()));
+                r.isComparing() ? "resynchronization has not finished" : lost(state, state.vm(r.replica()).owner()));
     }
 
     public static Action endTest(FabricState state, Replication r) {
@@ -283,35 +293,17 @@ public final class ReplicaActions {
                 lost(state, state.vm(r.replica()).owner()));
     }
 
-    /// Lets a host take replicas from everybody, by Kerberos; its listener has to be open too.
-    static List<Action> server(FabricState state, Host host) {
-        ReplicaServer server = state.replicas().ground().server(host.id());
-        String unless = host.isRunning() ? "" : host.id() + " is not responding";
-        boolean elsewhere = state.hosts().stream()
-                .map(Host::id)
-                .anyMatch(other -> !state.isAzure(other) && areApart(state, other, host.id()));
-        if (!elsewhere) {
-            return List.of();
-        }
-        if (!server.enabled()) {
-            return List.of(new Plain(
-                    "Enable as Replica Server",
-                    new SetReplicaServer(
-                            host.id(),
-                            true,
-                            ReplicationAuthentication.KERBEROS,
-                            server.httpPort(),
-                            server.httpsPort(),
-                            true,
-                            ReplicaReceiver.volume(state, host.id()).orElse(null),
-                            server.monitoring()),
-                    unless));
-        }
-        boolean https = server.authentication() == ReplicationAuthentication.CERTIFICATE;
-        return (https ? server.httpsOpen() : server.httpOpen())
-                ? List.of()
-                : List.of(new Plain(
-                        "Enable Replica Firewall Rule", new OpenReplicaListener(host.id(), https, true), unless));
+    private static Action wizard(
+            String label,
+            String line,
+            Replication replication,
+            BiFunction<FabricState, Replication, CommandWizard> create,
+            String unavailable) {
+        return new Action.Wizard(
+                label,
+                line.replace("…", "-VMName " + replication.primary().title() + " …"),
+                state -> create.apply(state, state.replicas().get(replication.id())),
+                unavailable);
     }
 
     private static String lost(FabricState state, HostId host) {

@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.actions;
 
+import io.faultline.fabric.HostId;
 import io.faultline.fabric.VirtualDiskId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.command.Incident;
@@ -19,10 +20,13 @@ import java.util.List;
 public final class StorageActions {
     private StorageActions() {}
 
-    static List<List<Action>> of(FabricState state, Volume volume) {
+    static List<ActionGroup> of(FabricState state, Volume volume) {
+        if (volume.coordinator() instanceof HostId owner && state.isAzure(owner)) {
+            return List.of();
+        }
         List<Action> joining = joining(state, volume);
         if (!joining.isEmpty()) {
-            return List.of(joining, incidents(volume));
+            return List.of(ActionGroup.inline(joining), new ActionGroup(ActionGroup.FAULTS, incidents(volume)));
         }
         List<Action> found = new ArrayList<>();
         String unless = volume.cluster() == null
@@ -38,7 +42,7 @@ public final class StorageActions {
                     new OperatorCommand.RedirectCsv(volume.id(), !on),
                     unless));
         }
-        return List.of(found, onPool(state, volume), incidents(volume));
+        return List.of(ActionGroup.inline(found), ActionGroup.inline(onPool(state, volume)), new ActionGroup(ActionGroup.FAULTS, incidents(volume)));
     }
 
     private static List<Action> onPool(FabricState state, Volume volume) {
@@ -47,20 +51,21 @@ public final class StorageActions {
             return List.of();
         }
         VirtualDisk disk = state.storage().disk(id);
+        String readOnly = state.storage().pool(disk.pool()).quorate() ? "" : "the storage pool is read-only";
         return List.of(
                 new Action.Plain(
                         "Repair Virtual Disk",
                         new PoolCommand.RepairVirtualDisk(id),
-                        !disk.health().degraded()
+                        !disk.isAttached() ? "the virtual disk is detached" : !disk.health().degraded()
                                 ? "the virtual disk is not degraded"
                                 : state.storage().jobOn(id).isPresent() ? "a storage job is already running" : ""),
-                new Action.Plain("Optimize Storage Pool", new PoolCommand.OptimizePool(disk.pool()), ""),
+                new Action.Plain("Optimize Storage Pool", new PoolCommand.OptimizePool(disk.pool()), readOnly),
                 new Action.Risky(
                         "Delete Volume…",
                         new PoolCommand.RemoveVirtualDisk(id),
                         DiskPreconditions.isUsed(state, volume)
                                 ? "VMs are stored on the volume"
-                                : state.storage().pool(disk.pool()).quorate() ? "" : "the storage pool is read-only",
+                                : readOnly,
                         new Action.Warning(
                                 "Delete " + id + "?",
                                 "All data on the volume is erased, and its capacity is returned to the pool.",

@@ -27,8 +27,9 @@ import io.faultline.ui.lab.actions.Action.Move;
 import io.faultline.ui.lab.actions.Action.Plain;
 import io.faultline.ui.lab.actions.Action.Risky;
 import io.faultline.ui.lab.actions.Action.Warning;
+import io.faultline.ui.lab.wizards.MoveStorageWizard;
+import io.faultline.ui.lab.wizards.StartRoleWizard;
 import io.faultline.ui.lab.words.Facts;
-import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,14 +38,15 @@ import java.util.Optional;
 final class VmActions {
     private VmActions() {}
 
-    static List<List<Action>> of(FabricState state, Vm vm) {
+    static List<ActionGroup> of(FabricState state, Vm vm) {
         return List.of(
-                moving(state, vm),
-                power(state, vm),
-                ReplicaActions.of(state, vm),
-                role(vm),
-                processor(state, vm),
-                incidents(state, vm));
+                ActionGroup.inline(moving(state, vm)),
+                new ActionGroup("Power", power(state, vm)),
+                new ActionGroup("Replication", ReplicaActions.of(state, vm)),
+                ActionGroup.inline(ProvisioningActions.of(state, vm)),
+                new ActionGroup(ActionGroup.MORE, role(vm)),
+                new ActionGroup(ActionGroup.MORE, processor(state, vm)),
+                new ActionGroup(ActionGroup.FAULTS, incidents(state, vm)));
     }
 
     private static List<Action> incidents(FabricState state, Vm vm) {
@@ -188,7 +190,7 @@ final class VmActions {
 
     /// To another volume, if there is one; what stands against it is told beside it.
     private static Optional<Action> disks(FabricState state, Vm vm) {
-        List<Action.Value> places = new ArrayList<>();
+        boolean possible = false;
         String why = "";
         for (Volume volume : state.volumes()) {
             if (vm.spec().volumes().equals(List.of(volume.id()))) {
@@ -196,24 +198,16 @@ final class VmActions {
             }
             List<Refusal> refusals = StorageMovePreconditions.refusals(state, vm.id(), volume.id());
             why = refusals.isEmpty() ? why : refusals.getFirst().text();
-            if (refusals.isEmpty()) {
-                places.add(new Action.Value(
-                        volume.id().name(),
-                        Units.size(StorageMovePreconditions.free(state, volume)) + " free; the VM requires "
-                                + Units.size(vm.spec().disks().bytes()) + ".",
-                        new OperatorCommand.MoveVmStorage(vm.id(), volume.id()),
-                        false));
-            }
+            possible |= refusals.isEmpty();
         }
         if (state.volumes().size() < 2) {
             return Optional.empty();
         }
-        return Optional.of(new Action.Choose(
+        return Optional.of(new Action.Wizard(
                 "Move > Virtual Machine Storage…",
                 "Move-VMStorage -VMName " + vm.id() + " -DestinationStoragePath …",
-                "Move the storage of " + vm.id(),
-                places,
-                places.isEmpty() ? "no other volume can store the VM" + (why.isEmpty() ? "" : ": " + bare(why)) : ""));
+                current -> MoveStorageWizard.of(current, vm.id()),
+                possible ? "" : "no other volume can store the VM" + (why.isEmpty() ? "" : ": " + bare(why))));
     }
 
     /// Without its full stop, as the end of a sentence that sets one itself.
@@ -237,7 +231,10 @@ final class VmActions {
         }
         if (!vm.isRunning()) {
             String words = vm.state() == VmState.SAVED ? "Start from Saved State" : "Start";
-            Plain begin = new Plain(words, new StartVm(vm.id()), start(state, vm));
+            String obstacle = start(state, vm);
+            Action begin = obstacle.isEmpty() && !unless.isEmpty()
+                    ? new Action.Wizard("Start Role…", StartRoleWizard.command(vm), now -> StartRoleWizard.of(now, vm.id()), "")
+                    : new Plain(words, new StartVm(vm.id()), obstacle);
             return vm.state() == VmState.SAVED
                     ? List.of(
                             begin,

@@ -2,6 +2,7 @@ package io.faultline.ui.lab.inspector;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
+import io.faultline.lab.Step;
 import io.faultline.ui.lab.migration.CopyCard;
 import io.faultline.ui.lab.migration.MigrationCard;
 import io.faultline.ui.lab.pane.Bench;
@@ -21,6 +22,8 @@ public final class Inspector extends Div implements Pane {
     private final QuorumCards quorum;
     private final List<Component> details;
     private final List<Pane> panes;
+    private boolean stepIsAboutQuorum;
+    private boolean quorumIsLost;
 
     /// @param explains whether causes may be shown; they would answer the open questions of an exam
     public Inspector(Bench bench, Attempt attempt, Predicate<Glance> explains) {
@@ -59,7 +62,19 @@ public final class Inspector extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         panes.forEach(pane -> pane.show(glance));
-        quorum.collapseByDefault(details.stream().anyMatch(CardToggle::isExpanded));
+        quorumIsLost = glance.view().state().clusters().stream().anyMatch(cluster -> !cluster.up());
+        collapseUnneededCards();
+    }
+
+    /// Expands the cards that the step needs, and collapses the others.
+    public void adaptTo(Step step) {
+        stepIsAboutQuorum = QuorumTopic.isIn(step);
+        collapseUnneededCards();
+    }
+
+    private void collapseUnneededCards() {
+        boolean needed = stepIsAboutQuorum || quorumIsLost;
+        quorum.collapseByDefault(!needed || details.stream().anyMatch(CardToggle::isExpanded));
     }
 
     @Override

@@ -14,19 +14,19 @@ import io.faultline.quorum.Formation;
 import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
-import io.faultline.ui.lab.forms.FormDialog;
-import io.faultline.ui.lab.forms.SettingsForm;
-import io.faultline.ui.lab.forms.WitnessForm;
+import io.faultline.ui.lab.forms.WizardDialog;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.CardToggle;
 import io.faultline.ui.lab.pane.Foresight;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.NoteBlock;
+import io.faultline.ui.lab.wizards.ClusterPropertiesWizard;
+import io.faultline.ui.lab.wizards.QuorumWizard;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.Attempt;
 import java.time.LocalTime;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Whether the cluster stands, who votes, how many votes are enough, who lost one and when, and what may still fail.
@@ -117,7 +117,10 @@ final class QuorumCard extends Section {
     }
 
     private NativeButton more(Shown now) {
-        NativeButton more = new NativeButton("Show " + now.cluster(), click -> ask.run());
+        NativeButton more = new NativeButton("Show " + now.cluster(), click -> {
+            toggle.expand();
+            ask.run();
+        });
         more.addClassNames("btn", "small", "quorum-more");
         return more;
     }
@@ -141,21 +144,23 @@ final class QuorumCard extends Section {
 
     private Div foot(Shown now) {
         Div foot = new Div(
-                button("Witness…", (glance, of) -> new WitnessForm(bench, glance, of)),
-                button("Properties…", (glance, of) -> new SettingsForm(bench, glance, of, "")),
-                NoteBlock.chip(now.coins().setsOneAside() ? "quorum.voteless-node" : "quorum.dynamic"));
+                button("Witness…", (glance, of) -> new WizardDialog(bench, glance, QuorumWizard.of(glance.view().state(), of.id())).open()),
+                button("Properties…", (glance, of) -> new WizardDialog(bench, glance, ClusterPropertiesWizard.of(glance.view().state(), of)).open()));
+        if (now.coins().setsOneAside()) {
+            foot.add(NoteBlock.chip("quorum.voteless-node"));
+        }
         foot.addClassName("quorum-foot");
         return foot;
     }
 
-    private NativeButton button(String text, BiFunction<Glance, Cluster, FormDialog> form) {
+    private NativeButton button(String text, BiConsumer<Glance, Cluster> form) {
         NativeButton button = new NativeButton(text);
         button.addClassNames("btn", "small");
         button.addClickListener(click -> {
             Glance glance = last;
             Cluster of = cluster;
             if (glance != null && of != null) {
-                form.apply(glance, of).open();
+                form.accept(glance, of);
             }
         });
         return button;

@@ -17,6 +17,7 @@ import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.FactList;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.ui.lab.words.BrokerFacts;
 import io.faultline.ui.lab.words.DriveFacts;
 import io.faultline.ui.lab.words.EnvironmentSize;
 import io.faultline.ui.lab.words.Facts;
@@ -103,6 +104,7 @@ final class ThingCard extends Section implements Pane {
             case "vm" -> Things.vm(state, thing.name()).map(vm -> facts(glance, vm));
             case "volume" -> Things.volume(state, thing.name()).map(volume -> Facts.of(state, volume));
             case "drive" -> Things.drive(state, thing.name()).map(drive -> DriveFacts.of(state, drive));
+            case "broker" -> Things.broker(state, thing.name()).map(broker -> BrokerFacts.of(state, broker));
             default -> Optional.of(new LinkedHashMap<>());
         };
         return facts.map(rows -> new Shown(

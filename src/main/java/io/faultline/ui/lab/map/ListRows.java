@@ -25,6 +25,7 @@ import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.lab.migration.MigrationViews;
 import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.words.BrokerFacts;
 import io.faultline.ui.lab.words.Facts;
 import io.faultline.ui.lab.words.ReplicaWords;
 import io.faultline.ui.lab.words.Sites;
@@ -35,7 +36,9 @@ import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the pages of the list twin say, in the columns of Failover Cluster Manager.
@@ -66,7 +69,7 @@ public final class ListRows {
 
     static List<ListRow> largeRoles(Glance glance, VmFilter filter, Map<VmId, String> returns) {
         FabricState state = glance.view().state();
-        return filter.select(state).stream()
+        Stream<ListRow> vms = filter.select(state).stream()
                 .map(vm -> ListRow.of(
                         Things.vm(vm.id().name()),
                         text(vm.id().title()),
@@ -77,8 +80,28 @@ public final class ListRows {
                                         ? "Expected at " + returns.get(vm.id())
                                         : information(glance, vm)),
                         figure(Units.size(vm.spec().memory().bytes())),
-                        text(priority(vm))))
-                .toList();
+                        text(priority(vm))));
+        return Stream.concat(vms, brokers(state, filter, true)).toList();
+    }
+
+    /// Returns the rows of the Hyper-V Replica Brokers, unless the user is searching for VMs.
+    private static Stream<ListRow> brokers(FabricState state, VmFilter filter, boolean large) {
+        if (!filter.equals(VmFilter.NONE)) {
+            return Stream.empty();
+        }
+        ListCell type = text(BrokerFacts.ROLE_TYPE);
+        ListCell priority = text("Medium"); // the default, which the simulator cannot change for this role
+        return state.replicas().ground().brokers().stream()
+                .map(broker -> new ListRow(
+                        "broker " + broker.cluster(),
+                        Optional.of(Things.broker(broker.name())),
+                        List.of(
+                                text(broker.name()),
+                                state(BrokerFacts.status(state, broker)),
+                                text(BrokerFacts.owner(state, broker)),
+                                large ? type : priority,
+                                figure(""),
+                                large ? priority : type)));
     }
 
     private static String priority(Vm vm) {
@@ -102,6 +125,7 @@ public final class ListRows {
                     figure(Units.size(vm.spec().memory().bytes())),
                     text(information(glance, vm))));
         }
+        brokers(state, filter, false).forEach(rows::add);
         return rows;
     }
 

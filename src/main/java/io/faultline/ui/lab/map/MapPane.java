@@ -71,7 +71,8 @@ public final class MapPane extends Div implements Pane {
         seenBy.addClassNames("xs", "dim", "opt");
         Span gap = new Span();
         gap.addClassName("grow");
-        tools.add(ways, kbd("Shift"), kbd("W"), gap, seenBy, eyes);
+        ways.setTitle("Press Shift+W for the next view");
+        tools.add(ways, gap, seenBy, eyes);
         tools.add(buttons);
         ways.offer(Way.STORAGE, false);
         ways.offer(Way.REPLICA, false);
@@ -175,12 +176,6 @@ public final class MapPane extends Div implements Pane {
         }
     }
 
-    private static Component kbd(String key) {
-        NativeKey kbd = new NativeKey(key);
-        kbd.getElement().getClassList().add("opt");
-        return kbd;
-    }
-
     /// Explained while it is on the map.
     private Span rarely(Mark mark, String word) {
         Span entry = entry(mark, word);
@@ -221,14 +216,5 @@ public final class MapPane extends Div implements Pane {
 
     private static Span entry(Mark mark, String word) {
         return new Span(new Glyph(mark), new Span(word));
-    }
-
-    /// A key as it is printed on keyboards.
-    @com.vaadin.flow.component.Tag("kbd")
-    private static final class NativeKey extends Component {
-        NativeKey(String key) {
-            getElement().setText(key);
-            getElement().setAttribute("aria-hidden", "true");
-        }
     }
 }

@@ -42,11 +42,20 @@ import org.jspecify.annotations.Nullable;
 
 /// The fabric as the map draws it. Both pairs of eyes are in one view: the browser switches between them.
 public final class MapViews {
-    private static final EmptyView NO_HOSTS = new EmptyView("This lab environment has no hosts.");
+    private static final EmptyView NO_HOSTS = new EmptyView("This environment has no hosts.");
 
     private MapViews() {}
 
     static MapView of(Glance glance, LocalTime startsAt) {
+        return of(glance, startsAt, new Grounds(glance.view().state(), false));
+    }
+
+    /// Also draws the sites without hosts, which would only take up space in a running lab.
+    static MapView withEmptySites(Glance glance, LocalTime startsAt) {
+        return of(glance, startsAt, new Grounds(glance.view().state(), true));
+    }
+
+    private static MapView of(Glance glance, LocalTime startsAt, Grounds grounds) {
         FabricState state = glance.view().state();
         Optional<Cluster> cluster = state.clusters().stream().findFirst();
         boolean alone = state.clusters().size() == 1;
@@ -63,18 +72,18 @@ public final class MapViews {
                 cluster.filter(c -> alone).map(States::of).orElse(null),
                 state.hosts().isEmpty() ? NO_HOSTS : null,
                 networks(state, cluster),
-                hosts(glance),
+                hosts(glance, grounds),
                 vms(state),
                 volumes(glance.view()),
                 migrations(glance),
                 cluster.filter(c -> alone).map(MapViews::witness).orElse(null),
-                parts(glance, cluster.filter(c -> alone)));
+                parts(glance, cluster.filter(c -> alone), grounds));
     }
 
     /// The parts of a cluster that is cut, else the places.
-    private static @Nullable SortedMap<String, PartView> parts(Glance glance, Optional<Cluster> cluster) {
+    private static @Nullable SortedMap<String, PartView> parts(Glance glance, Optional<Cluster> cluster, Grounds grounds) {
         SortedMap<String, PartView> cut = cluster.map(c -> Parts.of(glance, c)).orElse(null);
-        return cut == null && Grounds.areSeveral(glance.view().state()) ? Grounds.of(glance.view()) : cut;
+        return cut == null && grounds.areSeveral() ? grounds.of(glance.view()) : cut;
     }
 
     /// Only time has passed since then, and what flows has flowed.
@@ -102,14 +111,17 @@ public final class MapViews {
     }
 
     private static String note(FabricState state, Optional<Cluster> cluster) {
-        int hosts = state.hosts().size();
-        int vms = state.vms().size();
-        int nodes = cluster.isEmpty()
-                ? hosts
-                : state.clusters().stream().mapToInt(c -> c.nodes().size()).sum();
-        String what = (nodes < hosts ? "%,d of ".formatted(nodes) : "")
-                + "%,d %s, %,d %s".formatted(hosts, hosts == 1 ? "host" : "hosts", vms, vms == 1 ? "VM" : "VMs");
+        long hosts = state.hosts().stream().filter(host -> !state.isAzure(host.id())).count();
+        int nodes = state.clusters().stream().mapToInt(c -> c.nodes().size()).sum();
+        String servers = nodes == 0 || nodes == hosts
+                ? count(hosts, "host")
+                : count(nodes, "node") + ", " + count(hosts - nodes, "standalone host");
+        String what = servers + ", " + count(state.vms().size(), "VM");
         return cluster.map(c -> what + ", Windows Server " + c.version()).orElse(what);
+    }
+
+    private static String count(long number, String noun) {
+        return "%,d %s%s".formatted(number, noun, number == 1 ? "" : "s");
     }
 
     private static SortedMap<String, NetworkView> networks(FabricState state, Optional<Cluster> cluster) {
@@ -160,12 +172,12 @@ public final class MapViews {
                 .orElse("not connected");
     }
 
-    private static SortedMap<String, HostView> hosts(Glance glance) {
+    private static SortedMap<String, HostView> hosts(Glance glance, Grounds grounds) {
         FabricState state = glance.view().state();
         boolean crowd = Crowd.isIn(state);
         SortedMap<String, String> cut = Parts.names(state);
         boolean torn = !cut.isEmpty() && state.clusters().size() == 1;
-        SortedMap<String, String> parts = !torn && Grounds.areSeveral(state) ? Grounds.names(state) : cut;
+        SortedMap<String, String> parts = !torn && grounds.areSeveral() ? grounds.names() : cut;
         SortedMap<String, HostView> views = new TreeMap<>();
         for (Host host : state.hosts()) {
             Node node = host.node();
@@ -179,6 +191,7 @@ public final class MapViews {
                     new HostView(
                             host.id().index(),
                             node != null,
+                            node == null ? null : node.cluster().name(),
                             parts.get(host.id().name()),
                             Sites.name(state, host),
                             crowd ? Crowd.on(state, host) : null,

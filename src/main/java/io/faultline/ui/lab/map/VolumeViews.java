@@ -47,6 +47,7 @@ final class VolumeViews {
                 Amounts.used(used, volume.sizeBytes()),
                 say(state, volume, owners, cluster),
                 coordinator == null || volume.hasOneOwner() && owners.isEmpty() ? null : coordinator.name(),
+                cluster.id().name(),
                 paths(state, volume, cluster),
                 volume.sizeBytes() / Amounts.GIB,
                 disks(view, volume, owners));
@@ -76,6 +77,7 @@ final class VolumeViews {
                 "Shared disk on " + volume.storage() + ", " + volume.fileSystem(),
                 Amounts.used(used, volume.sizeBytes()),
                 blind.isEmpty() ? "Visible to all hosts." : "Not visible from " + Amounts.names(blind) + ".",
+                null,
                 null,
                 paths,
                 volume.sizeBytes() / Amounts.GIB,

@@ -1,22 +1,18 @@
 package io.faultline.ui.lab.menus;
 
-import com.vaadin.flow.component.html.Span;
-import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.command.Incident;
-import io.faultline.fabric.host.Host;
-import io.faultline.fabric.network.Network;
-import io.faultline.fabric.network.SiteLine;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Drive;
-import io.faultline.fabric.storage.Volume;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.actions.DriveActions;
 import io.faultline.ui.lab.actions.HostFaults;
 import io.faultline.ui.lab.actions.LineFaults;
+import io.faultline.ui.lab.actions.SiteFaults;
 import io.faultline.ui.lab.actions.StorageActions;
 import io.faultline.ui.lab.actions.WireFaults;
+import io.faultline.ui.lab.menus.MenuEntry.Submenu;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.words.PoolStates;
@@ -24,12 +20,14 @@ import io.faultline.ui.lab.words.States;
 import io.faultline.ui.lab.words.Things;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The "Inject fault" button: what the weather may do to hosts, lines, networks and volumes. An entry takes one line,
-/// so that a cluster of four fits a small screen.
+/// The "Inject fault" button: what the weather may do to hosts, lines, networks and volumes. Each has a submenu.
 public final class BreakMenu extends MenuButton {
+    private static final int MAX_HOST_ROWS = 8;
+    private static final int MAX_OTHER_ROWS = 2;
+
     private final Bench bench;
     private final Doer doer;
 
@@ -46,38 +44,64 @@ public final class BreakMenu extends MenuButton {
 
     @Override
     MenuPopup menu(Glance glance) {
-        FabricState state = glance.view().state();
         MenuPopup menu = new MenuPopup("Inject fault", glance);
-        menu.addClassName("close");
-        Sections sections = new Sections(menu, chosen -> doer.begin(chosen, glance));
-        for (Host host : state.hosts()) {
-            if (!state.isAzure(host.id())) {
-                sections.add(host.id().name(), States.belief(host), HostFaults.main(state, host));
-            }
-        }
-        drive(state)
-                .ifPresent(drive -> sections.add(
-                        drive.id().name(), PoolStates.of(state, drive), DriveActions.incidents(state, drive)));
-        for (Cluster cluster : state.clusters()) {
-            sections.add(cluster.id().name(), States.of(cluster), WireFaults.of(state, cluster));
-            sections.add("Witness", null, witness(cluster));
-        }
-        for (SiteLine line : state.places().lines()) {
-            sections.add("WAN link " + line, States.of(line), LineFaults.of(line));
-        }
-        for (Network network : state.networks()) {
-            sections.add(network.clusterName(), null, WireFaults.of(state, network));
-        }
-        for (Volume volume : state.volumes()) {
-            HostId owner = volume.coordinator();
-            if (owner == null || !state.isAzure(owner)) {
-                sections.add(volume.id().name(), States.of(state, volume), StorageActions.incidents(volume));
-            }
-        }
-        if (sections.isEmpty()) {
+        List<MenuEntry> entries = entries(glance.view().state());
+        if (entries.isEmpty()) {
             menu.nothing("No faults are available.");
         }
+        menu.entries(entries, chosen -> doer.begin(chosen, glance));
         return menu;
+    }
+
+    List<MenuEntry> entries(FabricState state) {
+        Stream<Submenu> hosts = state.hosts().stream()
+                .filter(host -> !state.isAzure(host.id()))
+                .map(host -> submenu(host.id().name(), States.belief(host), HostFaults.main(state, host)));
+        Stream<Submenu> clusters = state.clusters().stream()
+                .map(cluster -> submenu(
+                        cluster.id().name(),
+                        States.of(cluster),
+                        Stream.concat(WireFaults.of(state, cluster).stream(), witness(cluster).stream())
+                                .toList()));
+        Stream<Submenu> sites = state.sites().stream()
+                .map(site -> submenu("Site " + site.id().name(), null, SiteFaults.of(state, site.id())));
+        return Stream.of(
+                        fold("Hosts", MAX_HOST_ROWS, hosts),
+                        fold("Clusters", MAX_OTHER_ROWS, clusters),
+                        fold("Sites", MAX_OTHER_ROWS, sites),
+                        fold("Networks", MAX_OTHER_ROWS, networks(state)),
+                        fold("Storage", MAX_OTHER_ROWS, storage(state)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static Stream<Submenu> networks(FabricState state) {
+        return Stream.concat(
+                state.places().lines().stream()
+                        .map(line -> submenu("WAN link " + line, States.of(line), LineFaults.of(line))),
+                state.networks().stream()
+                        .map(network -> submenu(network.clusterName(), null, WireFaults.of(state, network))));
+    }
+
+    private Stream<Submenu> storage(FabricState state) {
+        Stream<Submenu> drives = drive(state).stream()
+                .map(drive -> submenu(
+                        "Drive " + drive.id().name(), PoolStates.of(state, drive), DriveActions.incidents(state, drive)));
+        Stream<Submenu> volumes = state.volumes().stream()
+                .filter(volume -> Stream.ofNullable(volume.coordinator()).noneMatch(state::isAzure))
+                .map(volume -> submenu(volume.id().name(), States.of(state, volume), StorageActions.incidents(volume)));
+        return Stream.concat(drives, volumes);
+    }
+
+    private static Submenu submenu(String name, @Nullable StateView state, List<Action> actions) {
+        return new Submenu(name, state, MenuEntry.items(actions));
+    }
+
+    /// Returns the objects that have faults, or one submenu of them all if they need more than `maxRows`.
+    private static List<MenuEntry> fold(String label, int maxRows, Stream<Submenu> objects) {
+        List<MenuEntry> rows =
+                List.copyOf(objects.filter(object -> !object.entries().isEmpty()).toList());
+        return rows.size() <= maxRows ? rows : List.of(new Submenu(label, null, rows));
     }
 
     /// The one that is chosen; else the first that holds data, so that one sees that drives can break.
@@ -98,35 +122,5 @@ public final class BreakMenu extends MenuButton {
                 cluster.quorum().hasWitness()
                         ? new Action.Plain("Witness failure", new Incident.FailWitness(cluster.id()), "")
                         : new Action.Plain("Restore witness", new Incident.RepairWitness(cluster.id()), ""));
-    }
-
-    /// Entries under the name of what they break, with lines between.
-    private static final class Sections {
-        private final MenuPopup menu;
-        private final Consumer<Action> begin;
-        private boolean empty = true;
-
-        Sections(MenuPopup menu, Consumer<Action> begin) {
-            this.menu = menu;
-            this.begin = begin;
-        }
-
-        void add(String name, @Nullable StateView state, List<Action> actions) {
-            if (actions.isEmpty()) {
-                return;
-            }
-            if (!empty) {
-                menu.line();
-            }
-            empty = false;
-            Span title = new Span(name);
-            title.addClassName("menu-name");
-            menu.heading(title, state == null ? new Span() : Things.word(state));
-            actions.forEach(action -> menu.entry(action, begin));
-        }
-
-        boolean isEmpty() {
-            return empty;
-        }
     }
 }

@@ -7,8 +7,10 @@ import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.actions.ClusterActions;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.wizards.ClusterPropertiesWizard;
 import io.faultline.ui.lab.words.States;
 import io.faultline.ui.lab.words.Things;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,11 +39,15 @@ public final class ClusterMenu extends MenuButton {
             menu.nothing(locked.get());
         } else {
             for (Cluster cluster : state.clusters()) {
-                Span name = new Span(cluster.id().name());
-                name.addClassName("menu-name");
-                menu.heading(name, Things.word(States.of(cluster)));
-                entries(menu, List.of(ClusterActions.validate(cluster)), glance);
-                entries(menu, ClusterActions.of(state, cluster), glance);
+                List<MenuEntry> entries = MenuEntry.items(actions(state, cluster));
+                if (state.clusters().size() > 1) {
+                    entries = List.of(new MenuEntry.Submenu(cluster.id().name(), States.of(cluster), entries));
+                } else {
+                    Span name = new Span(cluster.id().name());
+                    name.addClassName("menu-name");
+                    menu.heading(name, Things.word(States.of(cluster)));
+                }
+                menu.entries(entries, chosen -> doer.begin(chosen, glance));
             }
             List<Action> without = ClusterActions.without(state);
             if (!without.isEmpty() && !state.clusters().isEmpty()) {
@@ -55,7 +61,18 @@ public final class ClusterMenu extends MenuButton {
         return menu;
     }
 
+    private static List<Action> actions(FabricState state, Cluster cluster) {
+        List<Action> actions = new ArrayList<>(List.of(ClusterActions.validate(cluster)));
+        actions.addAll(ClusterActions.of(state, cluster));
+        actions.add(new Action.Wizard(
+                "Properties…",
+                "(Get-Cluster).<property> = …",
+                current -> ClusterPropertiesWizard.of(current, current.cluster(cluster.id())),
+                ""));
+        return actions;
+    }
+
     private void entries(MenuPopup menu, List<Action> actions, Glance glance) {
-        actions.forEach(action -> menu.entry(action, chosen -> doer.begin(chosen, glance)));
+        menu.entries(MenuEntry.items(actions), chosen -> doer.begin(chosen, glance));
     }
 }

@@ -2,13 +2,11 @@ package io.faultline.ui.lab.menus;
 
 import io.faultline.console.Shell;
 import io.faultline.ui.lab.actions.Action;
-import io.faultline.ui.lab.forms.ChoiceForm;
+import io.faultline.ui.lab.forms.ActionWizards;
 import io.faultline.ui.lab.forms.CpuTable;
 import io.faultline.ui.lab.forms.LogonTable;
-import io.faultline.ui.lab.forms.MoveDialog;
-import io.faultline.ui.lab.forms.ReplicationForm;
 import io.faultline.ui.lab.forms.SafeDialog;
-import io.faultline.ui.lab.forms.ScriptForm;
+import io.faultline.ui.lab.forms.WizardDialog;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.workbench.model.BenchView;
@@ -25,13 +23,10 @@ public final class Doer {
     public void begin(Action action, Glance glance) {
         switch (action) {
             case Action.Plain plain -> bench.type(line(plain, glance));
-            case Action.Query query -> bench.type(query.line());
             case Action.Risky risky -> confirm(risky.warning().title(), risky.warning(), List.of(line(risky, glance)));
-            case Action.Move move -> MoveDialog.ofVm(bench, glance, move).open();
-            case Action.MoveVolume move ->
-                MoveDialog.ofVolume(bench, glance, move).open();
-            case Action.MoveHost move -> MoveDialog.ofHost(bench, glance, move).open();
-            case Action.Replicate it -> new ReplicationForm(bench, glance, List.of(it.vm())).open();
+            case Action.Wizard _, Action.Choose _, Action.Move _, Action.MoveVolume _, Action.MoveHost _, Action.SaveScript _ ->
+                ActionWizards.of(action, glance.view().state(), glance.view().now())
+                        .ifPresent(wizard -> new WizardDialog(bench, glance, wizard).open());
             case Action.Logons all ->
                 LogonTable.of(glance.view().state())
                         .dialog("Migration authentication matrix", LogonTable.INTRO, "migration.kerberos")
@@ -43,8 +38,6 @@ public final class Doer {
                         .dialog("Processor compatibility matrix for " + of.vm(), table.intro(), "cpu.features")
                         .open();
             }
-            case Action.SaveScript it -> new ScriptForm(bench, glance).open();
-            case Action.Choose choose -> new ChoiceForm(bench, glance, choose).open();
         }
     }
 

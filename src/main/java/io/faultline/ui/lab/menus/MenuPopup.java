@@ -5,60 +5,32 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.words.Things;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// A menu at a point of the window: a native popover, so that Esc and a click elsewhere close it and the focus goes
 /// back to where it was. Arrow keys, Home, End and first letters move in it, as in any menu (ARIA menu pattern).
 final class MenuPopup extends Div {
-    private static final String OPEN = """
-            const menu = this;
-            const items = () => [...menu.querySelectorAll('[role=menuitem]')];
-            const to = item => { if (item) item.focus(); };
-            menu.addEventListener('keydown', event => {
-                const all = items(), at = all.indexOf(document.activeElement), last = all.length - 1;
-                const key = event.key;
-                let next = null;
-                if (key === 'ArrowDown') next = all[at < last ? at + 1 : 0];
-                else if (key === 'ArrowUp') next = all[at > 0 ? at - 1 : last];
-                else if (key === 'Home') next = all[0];
-                else if (key === 'End') next = all[last];
-                else if (key === 'Tab') { event.preventDefault(); menu.hidePopover(); return; }
-                else if (/^[a-z]$/i.test(key) && !event.ctrlKey && !event.altKey && !event.metaKey) {
-                    const begins = item => item.textContent.trim().toLowerCase().startsWith(key.toLowerCase());
-                    next = [...all.slice(at + 1), ...all.slice(0, at + 1)].find(begins);
-                } else return;
-                event.preventDefault();
-                event.stopPropagation();
-                to(next);
-            });
-            menu.addEventListener('click', event => {
-                const item = event.target.closest('[role=menuitem]');
-                if (item && item.getAttribute('aria-disabled') !== 'true') menu.hidePopover();
-            }, true);
-            menu.addEventListener('toggle', event => {
-                if (event.newState === 'closed') menu.dispatchEvent(new CustomEvent('fl-closed'));
-            });
-            menu.addEventListener('contextmenu', event => event.preventDefault());
-            menu.showPopover();
-            const size = menu.getBoundingClientRect();
-            menu.style.left = Math.max(4, Math.min($0, innerWidth - size.width - 4)) + 'px';
-            menu.style.top = Math.max(4, $1 + size.height > innerHeight - 4 ? Math.max(4, innerHeight - size.height - 4) : $1) + 'px';
-            to(items()[0]);
-            """;
-
     private final Glance glance;
 
     /// @param glance for the lines that its entries stand for
     MenuPopup(String label, Glance glance) {
         this.glance = glance;
-        addClassName("menu");
-        getElement().setAttribute("popover", "auto");
-        getElement().setAttribute("role", "menu");
-        getElement().setAttribute("aria-label", label);
+        makeMenu(this, label, "auto");
         getElement().addEventListener("fl-closed", closed -> removeFromParent());
+    }
+
+    private static void makeMenu(Div menu, String label, String popover) {
+        menu.addClassName("menu");
+        menu.getElement().setAttribute("popover", popover);
+        menu.getElement().setAttribute("role", "menu");
+        menu.getElement().setAttribute("aria-label", label);
+        menu.getElement().setAttribute("tabindex", "-1");
     }
 
     void heading(Component... parts) {
@@ -75,24 +47,49 @@ final class MenuPopup extends Div {
         add(line);
     }
 
-    void entry(Action action, Consumer<Action> chosen) {
-        Span words = new Span(action.words());
-        words.addClassName("menu-words");
+    void entries(List<MenuEntry> entries, Consumer<Action> chosen) {
+        fill(this, entries, chosen);
+    }
+
+    private void fill(Div menu, List<MenuEntry> entries, Consumer<Action> chosen) {
+        for (MenuEntry entry : entries) {
+            Span words = new Span(entry.label());
+            words.addClassName("menu-words");
+            NativeButton item = new NativeButton();
+            item.add(words);
+            item.getElement().setAttribute("role", "menuitem").setAttribute("tabindex", "-1");
+            menu.add(item);
+            switch (entry) {
+                case MenuEntry.Item one -> bind(item, one.action(), chosen);
+                case MenuEntry.Submenu submenu -> menu.add(submenu(item, submenu, chosen));
+            }
+        }
+    }
+
+    private Div submenu(NativeButton item, MenuEntry.Submenu submenu, Consumer<Action> chosen) {
+        item.getElement().setAttribute("aria-haspopup", "menu").setAttribute("aria-expanded", "false");
+        StateView state = submenu.state();
+        if (state != null) {
+            item.add(Things.word(state));
+        }
+        Div popup = new Div();
+        makeMenu(popup, submenu.label(), "manual");
+        fill(popup, submenu.entries(), chosen);
+        return popup;
+    }
+
+    private void bind(NativeButton item, Action action, Consumer<Action> chosen) {
         Span below = action.isPossible()
                 ? new Span(new CommandCode(Doer.line(action, glance)))
                 : new Span("Unavailable: " + action.unless() + ".");
         below.addClassName(action.isPossible() ? "menu-cmd" : "menu-not");
-        NativeButton item = new NativeButton();
-        item.add(words, below);
-        item.getElement().setAttribute("role", "menuitem");
-        item.getElement().setAttribute("tabindex", "-1");
+        item.add(below);
         item.setClassName("hot", action instanceof Action.Risky risky && risky.isIncident());
         if (action.isPossible()) {
             item.addClickListener(click -> chosen.accept(action));
         } else {
             item.getElement().setAttribute("aria-disabled", "true");
         }
-        add(item);
     }
 
     void nothing(String text) {
@@ -106,6 +103,6 @@ final class MenuPopup extends Div {
 
     void open(UI ui, int x, int y) {
         ui.add(this);
-        getElement().executeJs(OPEN, x, y);
+        getElement().executeJs(MenuScript.OPEN, x, y);
     }
 }

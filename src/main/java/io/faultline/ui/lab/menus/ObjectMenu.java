@@ -6,7 +6,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.fabric.view.Thing;
-import io.faultline.ui.lab.actions.Action;
+import io.faultline.ui.lab.actions.ActionGroup;
 import io.faultline.ui.lab.actions.Actions;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
@@ -19,14 +19,14 @@ import java.util.function.BiFunction;
 public final class ObjectMenu {
     private final Doer doer;
     private final Bench bench;
-    private final BiFunction<FabricState, Thing, List<List<Action>>> actions;
+    private final BiFunction<FabricState, Thing, List<ActionGroup>> actions;
 
     public ObjectMenu(Bench bench) {
         this(bench, Actions::of);
     }
 
     /// @param actions returns the entries for an object, in groups
-    public ObjectMenu(Bench bench, BiFunction<FabricState, Thing, List<List<Action>>> actions) {
+    public ObjectMenu(Bench bench, BiFunction<FabricState, Thing, List<ActionGroup>> actions) {
         this.actions = actions;
         this.doer = new Doer(bench);
         this.bench = bench;
@@ -37,19 +37,14 @@ public final class ObjectMenu {
         FabricState state = glance.view().state();
         MenuPopup menu = new MenuPopup("Actions for " + thing.name(), glance);
         head(menu, state, thing);
-        List<List<Action>> groups = actions.apply(state, thing);
+        List<ActionGroup> groups = actions.apply(state, thing);
         Optional<String> locked = bench.locked();
         if (locked.isPresent()) {
             menu.nothing(locked.get());
         } else if (groups.isEmpty()) {
             menu.nothing("No actions are available.");
         } else {
-            for (int i = 0; i < groups.size(); i++) {
-                if (i > 0) {
-                    menu.line();
-                }
-                groups.get(i).forEach(action -> menu.entry(action, chosen -> doer.begin(chosen, glance)));
-            }
+            menu.entries(MenuEntry.arrange(groups), chosen -> doer.begin(chosen, glance));
         }
         menu.open(ui, x, y);
     }

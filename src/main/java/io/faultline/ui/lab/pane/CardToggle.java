@@ -39,6 +39,10 @@ public final class CardToggle extends NativeButton {
         }
     }
 
+    public void expand() {
+        collapse(false);
+    }
+
     private void collapse(boolean collapsed) {
         card.setClassName("collapsed", collapsed);
         getElement().setAttribute("aria-expanded", Boolean.toString(!collapsed));

@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 /// A PowerShell command that wraps at spaces. Browsers would also wrap after the hyphen of a cmdlet or parameter.
 /// A simulator-only command is marked.
 public final class CommandCode extends Code {
-    private static final Pattern WORD = Pattern.compile("\\S+");
+    /// A long `(Get-Cluster).Property` wraps before its dot.
+    private static final Pattern WORD = Pattern.compile("\\S+?(?:\\)(?=\\.)|(?!\\S))");
+
     private static final Pattern CODE = Pattern.compile("<code>([^<]*)</code>");
     private static final String UNBROKEN = "<span class=\"unbroken\">$0</span>";
 

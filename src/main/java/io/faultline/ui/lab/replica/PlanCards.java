@@ -13,10 +13,11 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.lab.actions.Action;
-import io.faultline.ui.lab.forms.RecoveryPlanForm;
+import io.faultline.ui.lab.forms.WizardDialog;
 import io.faultline.ui.lab.menus.Doer;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.wizards.RecoveryPlanWizard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ final class PlanCards extends Div {
         FabricState state = glance.view().state();
         List<PlanView> now = PlanView.all(state);
         make.setVisible(
-                !bench.isReadOnly() && !RecoveryPlanForm.candidates(state).isEmpty());
+                !bench.isReadOnly() && !RecoveryPlanWizard.candidates(state).isEmpty());
         if (now.equals(shown)) {
             return;
         }
@@ -53,7 +54,7 @@ final class PlanCards extends Div {
     private void make() {
         Glance glance = last;
         if (glance != null) {
-            new RecoveryPlanForm(bench, glance).open();
+            new WizardDialog(bench, glance, RecoveryPlanWizard.create(glance.view().state())).open();
         }
     }
 

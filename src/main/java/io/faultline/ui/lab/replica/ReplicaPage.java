@@ -8,11 +8,12 @@ import io.faultline.fabric.vm.Vm;
 import io.faultline.ui.fabric.ReplicaGrounds;
 import io.faultline.ui.fabric.view.ReplicasView;
 import io.faultline.ui.lab.actions.ReplicaActions;
-import io.faultline.ui.lab.forms.ReplicationForm;
+import io.faultline.ui.lab.forms.WizardDialog;
 import io.faultline.ui.lab.menus.ObjectMenu;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.ui.lab.wizards.EnableReplicationWizard;
 import io.faultline.ui.lab.words.Things;
 import java.time.LocalTime;
 import java.util.List;
@@ -56,7 +57,10 @@ final class ReplicaPage extends Div implements Pane {
     }
 
     private void replicate() {
-        last().ifPresent(now -> new ReplicationForm(bench, now, free(now.view().state())).open());
+        last().ifPresent(now -> {
+            FabricState state = now.view().state();
+            new WizardDialog(bench, now, EnableReplicationWizard.create(state, free(state))).open();
+        });
     }
 
     private void failover() {

@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.server.streams.DownloadHandler;
 import com.vaadin.flow.server.streams.DownloadResponse;
+import io.faultline.blueprint.edit.InvalidEditException;
 import io.faultline.console.Shell;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -18,9 +19,11 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.ui.shell.Later;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.SavedEnvironments;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.ImportedSandbox;
+import io.faultline.workbench.model.Task;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -40,7 +43,7 @@ public final class SandboxTools extends Div implements Pane {
     private final Div messages = new Div();
     private @Nullable BenchView view;
 
-    public SandboxTools(Workbench workbench, Attempt attempt, Bench bench, Optional<RetryDialogs> retries) {
+    public SandboxTools(Workbench workbench, SavedEnvironments environments, Attempt attempt, Bench bench, Optional<RetryDialogs> retries) {
         this.workbench = workbench;
         this.bench = bench;
         addClassName("sandbox-tools");
@@ -51,12 +54,28 @@ public final class SandboxTools extends Div implements Pane {
             reset.addClassNames("btn", "small");
             add(reset);
         });
+        if (!attempt.isReadOnly() && !attempt.task().equals(Task.FreeBench.CONFIDENTIAL)) {
+            var edit = new NativeButton("Edit environment", _ -> edit(environments, attempt));
+            edit.addClassNames("btn", "small");
+            edit.setTitle("Change the hosts, networks and storage that this sandbox started with");
+            add(edit);
+        }
         messages.addClassName("file-messages");
         messages.getElement().setAttribute("role", "status");
         add(
-                new FileButton("Open blueprint", 1, this::open, reason -> tell("error", List.of(reason))),
+                new FileButton("Open blueprint file…", 1, this::open, reason -> tell("error", List.of(reason))),
                 saveLink(workbench.sandboxFile(attempt.id())),
                 messages);
+    }
+
+    private void edit(SavedEnvironments environments, Attempt attempt) {
+        try {
+            UI.getCurrent().navigate("environments/" + environments.findOrCreateFrom(attempt.id()));
+        } catch (InvalidEditException refused) {
+            tell("error", List.of(refused.reason()));
+        } catch (ProblemException tooLarge) {
+            tell("error", tooLarge.problems().stream().map(Problem::message).toList());
+        }
     }
 
     private static Anchor saveLink(Supplier<String> content) {
@@ -69,7 +88,7 @@ public final class SandboxTools extends Div implements Pane {
                             "application/yaml;charset=utf-8",
                             file.length);
                 }),
-                "Save with script");
+                "Download with commands");
         link.addClassNames("btn", "small");
         return link;
     }

@@ -12,7 +12,6 @@ import io.faultline.ui.fabric.pool.OutlookView;
 import io.faultline.ui.fabric.pool.PoolPicture;
 import io.faultline.ui.fabric.pool.PoolView;
 import io.faultline.ui.fabric.view.Thing;
-import io.faultline.ui.lab.forms.VolumeForm;
 import io.faultline.ui.lab.menus.ObjectMenu;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Foresight;
@@ -60,7 +59,7 @@ public final class PoolPane extends SeenPane {
 
     private void plan() {
         last().filter(PoolPane::isOffered)
-                .ifPresent(now -> new VolumeForm(bench, now, this::preview, foresight.mayTell(now)).open());
+                .ifPresent(now -> NewVolumeDialog.of(bench, now, this::preview, foresight.mayTell(now)).open());
     }
 
     /// Draws a volume as it would be; with none, only what is.

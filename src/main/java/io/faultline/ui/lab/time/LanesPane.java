@@ -4,11 +4,12 @@ import com.vaadin.flow.component.html.Div;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.fabric.Lanes;
 import io.faultline.ui.fabric.view.LanesView;
-import io.faultline.ui.lab.forms.SettingsForm;
+import io.faultline.ui.lab.forms.WizardDialog;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Decision;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.ui.lab.wizards.ClusterPropertiesWizard;
 import io.faultline.ui.lab.words.Chosen;
 import java.time.LocalTime;
 import java.util.List;
@@ -43,7 +44,10 @@ public final class LanesPane extends Div implements Pane {
             if (glance != null) {
                 FabricState state = glance.view().state();
                 Chosen.cluster(state, bench.selected())
-                        .ifPresent(cluster -> new SettingsForm(bench, glance, cluster, name).open());
+                        .ifPresent(cluster -> new WizardDialog(
+                                        bench, glance, ClusterPropertiesWizard.of(glance.view().state(), cluster))
+                                .startAt(name)
+                                .open());
             }
         });
         addClassName("lanes-pane");

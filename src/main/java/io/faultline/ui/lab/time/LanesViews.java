@@ -33,11 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The timeline, from the events so far and the timers to come. Events are read once each.
 public final class LanesViews {
-    private static final long MINUTE = 60_000_000L;
-    private static final long BEFORE = 4 * MINUTE;
-    private static final long AFTER = 3 * MINUTE;
-    private static final long MOST = 15 * MINUTE;
-    private static final long STEP = 15_000_000L;
     private static final int HOSTS = 8;
     private static final int HOSTS_IF_LARGE = 2;
     private static final int VOLUMES = 6;
@@ -73,7 +68,7 @@ public final class LanesViews {
 
     /// Whether time alone has moved what is seen: the window goes on by steps.
     static boolean moves(LanesView before, Glance later) {
-        return before.clock().at() / STEP != later.view().now().micros() / STEP;
+        return before.clock().at() / TimelineWindow.STEP != later.view().now().micros() / TimelineWindow.STEP;
     }
 
     private LanesView of(Glance glance, LaneBook book, List<Decision> decisions, Optional<Thing> selected) {
@@ -81,9 +76,8 @@ public final class LanesViews {
         FabricState state = view.state();
         Forecast forecast = Forecast.of(state, view.pending());
         long now = view.now().micros();
-        long from = from(now, book);
-        long to = Math.max(
-                Math.max(from + BEFORE + AFTER, now + AFTER / 2), Math.min(forecast.last() + MINUTE / 2, now + MOST));
+        TimelineWindow window = TimelineWindow.fit(book, forecast, decisions, now);
+        long from = window.from();
         SortedMap<String, LaneView> lanes = new TreeMap<>();
         boolean large = EnvironmentSize.isLarge(state);
         Optional<Thing> pinned = selected.filter(_ -> large);
@@ -106,7 +100,7 @@ public final class LanesViews {
                         lane((large ? 100_000 : 1_000) + volume.id().index(), mark, lane, Map.of(), 0, from));
             }
         }
-        for (VmId vm : vms(state, book, now, pinned)) {
+        for (VmId vm : vms(state, book, from, pinned)) {
             VmLane lane = book.vms.get(vm.index());
             if (lane != null) {
                 Mark mark = States.belief(state, state.vm(vm)).mark();
@@ -127,7 +121,7 @@ public final class LanesViews {
         return new LanesView(
                 Moments.clock(view, startsAt),
                 from,
-                ceil(to),
+                window.to(),
                 new TreeMap<>(Map.of("now", new RunView(0, null, lanes, marks, forecast.pending))),
                 Failovers.of(glance, book.absences, forecast, startsAt),
                 commands(glance));
@@ -153,21 +147,6 @@ public final class LanesViews {
                 line.at().micros(),
                 line.byLab() ? "Scripted event of the lab" : line.bare(),
                 !line.byLab() && SimulatorOnly.isUsedIn(line.bare()));
-    }
-
-    /// Some minutes back, and as far as the loss of a VM that is still away.
-    private static long from(long now, LaneBook book) {
-        long from = now - BEFORE;
-        for (Absence absence : book.absences) {
-            if (!absence.isOver()) {
-                from = Math.min(from, absence.lost - MINUTE / 2);
-            }
-        }
-        return Math.max(0, Math.max(from, now - MOST) / STEP * STEP);
-    }
-
-    private static long ceil(long micros) {
-        return (micros + STEP - 1) / STEP * STEP;
     }
 
     private static Lane lane(LaneBook book, Host host) {
@@ -214,9 +193,9 @@ public final class LanesViews {
     }
 
     /// Those to which something has happened lately, or that are not back yet.
-    private static List<VmId> vms(FabricState state, LaneBook book, long now, Optional<Thing> pinned) {
+    private static List<VmId> vms(FabricState state, LaneBook book, long from, Optional<Thing> pinned) {
         return book.vms.entrySet().stream()
-                .filter(entry -> isWorthALane(entry.getValue().lane, now))
+                .filter(entry -> isWorthALane(entry.getValue().lane, from))
                 .sorted(Comparator.comparingLong((Map.Entry<Integer, VmLane> entry) ->
                         -entry.getValue().lane.lively()))
                 .map(entry -> state.vm(entry.getKey()).id())
@@ -225,8 +204,8 @@ public final class LanesViews {
                 .toList();
     }
 
-    private static boolean isWorthALane(Lane lane, long now) {
+    private static boolean isWorthALane(Lane lane, long from) {
         boolean away = lane.look() != SegmentView.Look.RUN && lane.look() != SegmentView.Look.OFF;
-        return lane.lively() >= 0 && (away || now / STEP * STEP - lane.lively() < BEFORE);
+        return lane.lively() >= 0 && (away || lane.lively() >= from);
     }
 }

@@ -3,6 +3,7 @@ package io.faultline.ui.lab.words;
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.host.Host;
+import io.faultline.fabric.replica.ReplicaBroker;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Drive;
 import io.faultline.fabric.storage.StoragePool;
@@ -34,6 +35,7 @@ public final class Chosen {
             case "vm" -> Things.vm(state, thing.name()).flatMap(vm -> of(state.host(vm.owner())));
             case "volume" -> Things.volume(state, thing.name()).map(Volume::cluster);
             case "drive" -> Things.drive(state, thing.name()).map(Drive::host).flatMap(host -> of(state.host(host)));
+            case "broker" -> Things.broker(state, thing.name()).map(ReplicaBroker::cluster);
             default -> Optional.empty();
         };
     }

@@ -3,6 +3,7 @@ package io.faultline.ui.lab.words;
 import io.faultline.fabric.SiteId;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.state.FabricState;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ public final class Sites {
     private Sites() {}
 
     public static List<SiteId> of(FabricState state) {
-        return state.hosts().stream().map(Host::site).distinct().toList();
+        return state.hosts().stream().map(Host::site).distinct().sorted(Comparator.comparingInt(SiteId::index)).toList();
     }
 
     public static boolean areSeveral(FabricState state) {

@@ -2,6 +2,7 @@ package io.faultline.ui.lab.words;
 
 import com.vaadin.flow.component.html.Span;
 import io.faultline.fabric.host.Host;
+import io.faultline.fabric.replica.ReplicaBroker;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Drive;
 import io.faultline.fabric.storage.Volume;
@@ -32,6 +33,16 @@ public final class Things {
         return new Thing("drive", name);
     }
 
+    public static Thing broker(String name) {
+        return new Thing("broker", name);
+    }
+
+    public static Optional<ReplicaBroker> broker(FabricState state, String name) {
+        return state.replicas().ground().brokers().stream()
+                .filter(broker -> broker.name().equals(name))
+                .findFirst();
+    }
+
     /// What people call it: a replica has the name of its primary.
     public static String title(FabricState state, Thing thing) {
         return thing.kind().equals("vm")
@@ -46,6 +57,7 @@ public final class Things {
             case "vm" -> vm(state, thing.name()).map(vm -> States.belief(state, vm));
             case "volume" -> volume(state, thing.name()).map(volume -> States.of(state, volume));
             case "drive" -> drive(state, thing.name()).map(drive -> PoolStates.of(state, drive));
+            case "broker" -> broker(state, thing.name()).map(broker -> BrokerFacts.status(state, broker));
             default -> Optional.empty();
         };
     }

@@ -63,7 +63,7 @@ public class AccountView extends Div implements BeforeEnterObserver {
     private void showGuest(String expiry) {
         var parts = new Div(
                 part(
-                        "Keep your work",
+                        "Keep your work in a class",
                         "Join a class, and your attempts move to the new account as practice.",
                         link("Join a class", JoinView.ROUTE)),
                 part(
@@ -78,6 +78,18 @@ public class AccountView extends Div implements BeforeEnterObserver {
                         "End the guest session",
                         "Do this before you leave a shared computer. You cannot return to your work afterward.",
                         button("End session", visitor::signOut)));
+        if (guests.offersProfile()) {
+            parts.addComponentAsFirst(part(
+                    "Keep your work on this computer",
+                    "A local profile needs no class and does not expire.",
+                    link("Create a local profile", ProfileView.CREATE)));
+        }
+        if (guests.profileSignIn().isPresent()) {
+            parts.addComponentAtIndex(1, part(
+                    "Already have a local profile?",
+                    "Sign in with its recovery phrase, and your work moves to it.",
+                    link("Open profile", ProfileView.SIGN_IN)));
+        }
         parts.addClassName("sign-ins");
         removeAll();
         add(new Doorway("You are a guest")
@@ -102,7 +114,12 @@ public class AccountView extends Div implements BeforeEnterObserver {
             parts.add(remembered ? known() : unknown());
         }
         parts.add(elsewhere(remembered), hasSecret ? secret() : noSecret());
-        organization.ifPresent(linking -> organizationParts(linking).forEach(parts::add));
+        if (visitor.isLocalProfile()) {
+            parts.add(part("Your data", "Download everything that is stored about you.", link("Export data", ProfileView.EXPORT)));
+            parts.add(part("Local profile", "Your work is kept until you delete it.", link("Delete profile…", ProfileView.DELETE)));
+        } else {
+            organization.ifPresent(linking -> organizationParts(linking).forEach(parts::add));
+        }
         parts.addClassName("sign-ins");
         removeAll();
         add(new Doorway("Account")
@@ -152,6 +169,9 @@ public class AccountView extends Div implements BeforeEnterObserver {
     }
 
     private Section secret() {
+        if (visitor.isLocalProfile()) {
+            return part("Recovery phrase", "If you have lost it, replace it before you sign out.", link("Replace phrase", ProfileView.NEW_PHRASE));
+        }
         if (!visitor.teaches()) {
             return part(
                     "Recovery phrase",

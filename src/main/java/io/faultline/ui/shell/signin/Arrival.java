@@ -120,6 +120,11 @@ class Arrival implements SessionEntry {
                         .isPresent());
     }
 
+    /// Returns whether the last sign-in in this browser was to a local profile.
+    boolean lastUsedProfile() {
+        return door.lastRole(VaadinServletRequest.getCurrent()).equals(Optional.of(Role.PROFILE));
+    }
+
     /// Where a guess is counted against.
     static String address() {
         return VaadinServletRequest.getCurrent().getRemoteAddr();

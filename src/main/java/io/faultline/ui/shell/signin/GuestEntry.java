@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.spring.annotation.SpringComponent;
 import io.faultline.course.GuestAccess;
+import io.faultline.course.LocalProfiles;
 import io.faultline.course.classes.GuestResult;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.Visitor;
@@ -17,12 +18,14 @@ import java.util.Optional;
 public final class GuestEntry {
 
     private final GuestAccess guests;
+    private final LocalProfiles profiles;
     private final Arrival arrival;
     private final Visitor visitor;
     private final InstantSource clock;
 
-    GuestEntry(GuestAccess guests, Arrival arrival, Visitor visitor, InstantSource clock) {
+    GuestEntry(GuestAccess guests, LocalProfiles profiles, Arrival arrival, Visitor visitor, InstantSource clock) {
         this.guests = guests;
+        this.profiles = profiles;
         this.arrival = arrival;
         this.visitor = visitor;
         this.clock = clock;
@@ -31,6 +34,16 @@ public final class GuestEntry {
     /// Returns whether the visitor has no account and can become a guest.
     public boolean isOffered() {
         return visitor.person().isEmpty() && guests.isEnabled();
+    }
+
+    /// Returns whether the visitor is a guest who can keep their work in a local profile.
+    public boolean offersProfile() {
+        return profiles.canCreate();
+    }
+
+    /// Returns a link to the sign-in for local profiles, if the server has any.
+    Optional<Paragraph> profileSignIn() {
+        return profiles.anyExist() ? Optional.of(ProfileView.signInHint()) : Optional.empty();
     }
 
     /// Loads the page at the given path, as a new guest unless the visitor has signed in meanwhile.

@@ -123,6 +123,7 @@ public class JoinView extends Div implements BeforeEnterObserver {
             note.addClassName("small-print");
             option.add(note, start);
         }
+        guests.profileSignIn().ifPresent(option::addComponentAsFirst);
         return option;
     }
 
@@ -196,7 +197,7 @@ public class JoinView extends Div implements BeforeEnterObserver {
         out.addClassNames("btn", "big");
         var act = new Div(on, out);
         act.addClassName("act");
-        var hint = new Paragraph(new Span("To join another class, sign out first. Each class has separate accounts."));
+        var hint = new Paragraph(new Span("To join " + (person.isLocalProfile() ? "a" : "another") + " class, sign out first. Each class has separate accounts."));
         hint.addClassName("small-print");
         return new Doorway("You are signed in")
                 .say("Signed in as " + person.name() + ".")

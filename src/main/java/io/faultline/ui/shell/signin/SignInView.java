@@ -64,6 +64,8 @@ class SignInView extends Div implements BeforeEnterObserver {
             event.forwardTo(ChangePasswordView.class);
         } else if (visitor.isIn() && !visitor.isGuest()) {
             event.forwardTo(StartView.class);
+        } else if (!asksForPassword(event) && arrival.lastUsedProfile()) {
+            event.forwardTo(ProfileView.class);
         } else if (!asksForPassword(event) && arrival.isForKeys()) {
             event.forwardTo(JoinView.class, QueryParameters.of("way", "back"));
         }

@@ -5,6 +5,7 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.NativeButton;
 import io.faultline.lab.Lab;
 import io.faultline.workbench.model.Restrictions;
+import io.faultline.workbench.model.Task;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -23,6 +24,11 @@ record CatalogVisitor(
         LabWays.Begin begin,
         Optional<Consumer<String>> startAsGuest,
         Restrictions restrictions) {
+
+    /// Returns whether no exam or assignment withholds the lab from them.
+    boolean mayPractice(Lab lab) {
+        return restrictions.ofPractice(new Task.OfLab(lab.id())).isEmpty();
+    }
 
     /// Returns a link to a page that needs an account, or a button if the click creates a guest.
     ///

@@ -25,6 +25,9 @@ final class LabCard extends Article {
 
     private static final int LEVELS = 5;
 
+    private final Paragraph about;
+    private final Span matches = new Span();
+
     LabCard(LearningPath.Item item, List<LearningPath.Item> prerequisites, CatalogVisitor visitor) {
         Lab lab = item.lab();
         LabProgress progress = visitor.progress().apply(lab);
@@ -42,7 +45,13 @@ final class LabCard extends Article {
             feature.addClassName("feature");
             heading.add(feature);
         }
-        var about = new Paragraph(about(lab));
+        if (progress.passed()) {
+            var pass = st(progress.unaided() ? "up" : "", Mark.DONE, progress.unaided() ? "Passed unaided" : "Passed with guidance");
+            pass.addClassName("pass");
+            heading.add(pass);
+        }
+        about = new Paragraph(about(lab));
+        matches.addClassName("feature");
         var picture = new Svg(Pictures.of(lab));
         picture.addClassName("picture");
         picture.getElement().setAttribute("aria-hidden", "true");
@@ -59,6 +68,15 @@ final class LabCard extends Article {
             add(reason);
         } else if (visitor.signedIn()) {
             add(new LabWays(lab, progress, visitor.begin()));
+        }
+    }
+
+    /// Shows why a search found this lab. Until then the element is not sent.
+    void showMatches(List<String> reasons) {
+        matches.removeFromParent();
+        if (!reasons.isEmpty()) {
+            matches.setText("Matches: " + String.join("; ", reasons));
+            about.add(matches);
         }
     }
 

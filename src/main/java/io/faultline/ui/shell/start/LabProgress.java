@@ -2,6 +2,7 @@ package io.faultline.ui.shell.start;
 
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.CheckStanding;
 import io.faultline.workbench.model.Standing;
@@ -9,6 +10,7 @@ import io.faultline.workbench.model.Task;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /// How far somebody is with a lab.
 ///
@@ -17,6 +19,7 @@ import java.util.OptionalInt;
 /// @param handedIn the attempt handed in last
 /// @param best     percent of the best attempt that was handed in
 /// @param passed   one of those passes
+/// @param unaided  one of those passes in Challenge or Exam mode, without a hint
 /// @param closed   there are attempts, and none of them is of any more use
 record LabProgress(
         Optional<AttemptRow> open,
@@ -24,29 +27,32 @@ record LabProgress(
         Optional<AttemptRow> handedIn,
         OptionalInt best,
         boolean passed,
+        boolean unaided,
         boolean closed) {
+    static final List<Mode> UNAIDED_MODES = List.of(Mode.CHALLENGE, Mode.EXAM);
+
 
     /// @param mine      own attempts, the one last seen first
     /// @param standings of these attempts
     /// @param checks    how their checks stand
-    static LabProgress of(Lab lab, List<AttemptRow> mine, List<Standing> standings, List<CheckStanding> checks) {
+    /// @param withHints those in which a hint was read
+    static LabProgress of(Lab lab, List<AttemptRow> mine, List<Standing> standings, List<CheckStanding> checks, Set<AttemptId> withHints) {
         List<AttemptRow> here = mine.stream()
                 .filter(row -> row.task().equals(new Task.OfLab(lab.id())))
                 .toList();
         Optional<AttemptRow> open = here.stream().filter(LabProgress::isOpen).findFirst();
+        List<Standing> submitted = here.stream()
+                .filter(row -> row.handedIn().isPresent())
+                .flatMap(row -> standing(row, standings).stream())
+                .toList();
+        List<Standing> passing = submitted.stream().filter(one -> passes(lab, one, checks)).toList();
         return new LabProgress(
                 open,
                 open.flatMap(row -> standing(row, standings)),
                 here.stream().filter(row -> row.handedIn().isPresent()).findFirst(),
-                here.stream()
-                        .filter(row -> row.handedIn().isPresent())
-                        .flatMap(row -> standing(row, standings).stream())
-                        .mapToInt(LabProgress::percent)
-                        .max(),
-                here.stream()
-                        .filter(row -> row.handedIn().isPresent())
-                        .flatMap(row -> standing(row, standings).stream())
-                        .anyMatch(one -> passes(lab, one, checks)),
+                submitted.stream().mapToInt(LabProgress::percent).max(),
+                !passing.isEmpty(),
+                passing.stream().anyMatch(one -> UNAIDED_MODES.contains(one.mode()) && !withHints.contains(one.attempt())),
                 !here.isEmpty() && open.isEmpty());
     }
 

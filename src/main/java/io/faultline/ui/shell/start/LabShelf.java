@@ -5,31 +5,36 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Header;
 import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.workbench.library.LearningPath;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.springframework.util.function.SingletonSupplier;
 
 /// The catalog: the learning path by technology, with a search field and the visitor's progress.
 final class LabShelf extends Section {
 
-    /// A card with the lowercase text that a search looks in.
-    private record Entry(ListItem card, String text) {}
+    /// A card with its index, which is built by the first search.
+    private record Entry(LearningPath.Item item, LabCard card, ListItem row, Supplier<LabSearchIndex> index) {}
 
+    private final CatalogVisitor visitor;
     private final Map<Div, List<Entry>> sections = new LinkedHashMap<>();
     private final Span count = new Span();
     private final Div nothing = new Div();
     private final String summary;
 
     LabShelf(LearningPath path, CatalogVisitor visitor, List<PlaceCard> places) {
+        this.visitor = visitor;
         addClassNames("shelf", "catalog");
         var title = new H2("Labs");
         title.setId("labs");
@@ -41,17 +46,15 @@ final class LabShelf extends Section {
         add(new Header(title, count, searchField()));
         if (visitor.signedIn()
                 && path.items().stream().anyMatch(item -> item.lab().modes().size() > 1)) {
-            add(new ModeKey());
+            boolean returning = path.items().stream().anyMatch(item -> visitor.progress().apply(item.lab()).isBegun());
+            add(returning ? new NativeDetails("About the modes", new ModeKey()) : new ModeKey());
         }
         add(nothing);
         path.sections().forEach((name, items) -> {
-            var entries = items.stream()
-                    .map(item -> new Entry(
-                            new ListItem(new LabCard(item, path.prerequisites(item), visitor)), searchText(item)))
-                    .toList();
+            var entries = items.stream().map(item -> entry(item, path)).toList();
             String heading = !name.isEmpty() ? name : path.sections().size() == 1 ? "All labs" : "Other labs";
             var section =
-                    section(heading, progress(items, visitor), entries.stream().map(Entry::card));
+                    section(heading, progress(items, visitor), entries.stream().map(Entry::row));
             sections.put(section, entries);
             add(section);
         });
@@ -62,7 +65,7 @@ final class LabShelf extends Section {
     private TextField searchField() {
         var field = new TextField();
         field.setAriaLabel("Search labs");
-        field.setPlaceholder("Search labs, such as quorum or RPO");
+        field.setPlaceholder("Search topic, cmdlet, event ID or exam");
         field.setMaxLength(100);
         field.setClearButtonVisible(true);
         field.setValueChangeMode(ValueChangeMode.LAZY);
@@ -71,36 +74,35 @@ final class LabShelf extends Section {
         return field;
     }
 
-    /// Shows the labs that contain every word of the query.
+    private Entry entry(LearningPath.Item item, LearningPath path) {
+        var card = new LabCard(item, path.prerequisites(item), visitor);
+        var index = SingletonSupplier.of(() -> new LabSearchIndex(item, visitor.mayPractice(item.lab())));
+        return new Entry(item, card, new ListItem(card), index::obtain);
+    }
+
+    /// Shows the labs that match every word of the query.
     private void search(String query) {
-        List<String> words = List.of(query.strip().toLowerCase(Locale.ROOT).split("\\s+", -1));
-        int found = 0;
+        List<LearningPath.Item> found = new ArrayList<>();
         for (var section : sections.entrySet()) {
-            int before = found;
+            int before = found.size();
             for (Entry entry : section.getValue()) {
-                boolean matches = words.stream().allMatch(entry.text()::contains);
-                entry.card().setVisible(matches);
-                found += matches ? 1 : 0;
+                Optional<List<String>> match = query.isBlank() ? Optional.of(List.of()) : entry.index().get().match(query);
+                entry.row().setVisible(match.isPresent());
+                match.ifPresent(reasons -> {
+                    entry.card().showMatches(reasons);
+                    found.add(entry.item());
+                });
             }
-            section.getKey().setVisible(found > before);
+            section.getKey().setVisible(found.size() > before);
         }
-        count.setText(query.isBlank() ? summary : labs(found) + " found");
-        nothing.setVisible(found == 0);
+        String passes = passes(found, visitor);
+        count.setText(query.isBlank() ? summary : labs(found.size()) + " found" + (passes.isEmpty() ? "" : ". Passed" + passes));
+        nothing.setVisible(found.isEmpty());
         nothing.setText(
                 sections.isEmpty()
                         ? "No labs are available yet. You can still use the sandbox."
-                        : "No lab matches your search. Try fewer words or the name of a feature.");
-    }
-
-    private static String searchText(LearningPath.Item item) {
-        var entry = item.entry();
-        return Stream.of(
-                        Stream.of(item.title(), item.lab().about(), entry.id(), entry.section(), entry.feature()),
-                        entry.objectives().stream(),
-                        item.lab().concepts().stream().map(Concepts::words))
-                .flatMap(texts -> texts)
-                .collect(Collectors.joining(" "))
-                .toLowerCase(Locale.ROOT);
+                        : "No lab matches your search. Try fewer words, a feature (S2D), a cmdlet (Move-VM), an"
+ + " event ID (1135) or an exam (AZ-802).");
     }
 
     private static Div section(String title, String progress, Stream<ListItem> cards) {
@@ -119,7 +121,17 @@ final class LabShelf extends Section {
         long passed = items.stream()
                 .filter(item -> visitor.progress().apply(item.lab()).passed())
                 .count();
-        return visitor.signedIn() ? passed + " of " + labs(items.size()) + " passed in practice" : labs(items.size());
+        return visitor.signedIn() ? passed + " of " + labs(items.size()) + " passed in practice" + passes(items, visitor) : labs(items.size());
+    }
+
+    /// Returns a suffix such as `: 1 unaided, 2 with guidance`; empty if none of the labs is passed.
+    private static String passes(List<LearningPath.Item> items, CatalogVisitor visitor) {
+        List<LabProgress> passed = items.stream()
+                .map(item -> visitor.progress().apply(item.lab()))
+                .filter(LabProgress::passed)
+                .toList();
+        long unaided = passed.stream().filter(LabProgress::unaided).count();
+        return passed.isEmpty() ? "" : ": " + unaided + " unaided, " + (passed.size() - unaided) + " with guidance";
     }
 
     private static String labs(int count) {

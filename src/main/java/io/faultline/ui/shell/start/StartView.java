@@ -23,6 +23,7 @@ import io.faultline.ui.shell.Wish;
 import io.faultline.ui.shell.signin.ChangePasswordView;
 import io.faultline.ui.shell.signin.GuestEntry;
 import io.faultline.ui.shell.signin.JoinView;
+import io.faultline.ui.shell.signin.ProfileView;
 import io.faultline.workbench.Standings;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Labs;
@@ -32,7 +33,9 @@ import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -111,28 +114,37 @@ public class StartView extends Div implements BeforeEnterObserver {
         removeAll();
         var mine = visitor.isIn() ? workbench.mine() : List.<AttemptRow>of();
         Optional<Consumer<String>> startAsGuest = guests.isOffered() ? Optional.of(guests::start) : Optional.empty();
-        var top = new Div(words(mine, startAsGuest), new FaultHero());
-        top.addClassName("top");
-        guests.expiryNotice().map(StartView::guestBanner).ifPresent(this::add);
-        add(top);
-        if (visitor.isIn()) {
-            parts.stream().flatMap(part -> part.forVisitor().stream()).forEach(this::add);
-        }
         var practice = mine.stream().filter(row -> !row.given()).toList();
         var ids = practice.stream().map(AttemptRow::id).toList();
         var stand = standings.of(ids);
-        var checks = standings.checks(practice.stream()
+        var submitted = practice.stream()
                 .filter(row -> row.handedIn().isPresent())
                 .map(AttemptRow::id)
-                .toList());
+                .toList();
+        var checks = standings.checks(submitted);
+        var withHints = standings.withHints(submitted);
+        Map<String, LabProgress> progress = new HashMap<>();
         var viewer = new CatalogVisitor(
                 visitor.isIn(),
-                lab -> LabProgress.of(lab, practice, stand, checks),
+                lab -> progress.computeIfAbsent(lab.id(), _ -> LabProgress.of(lab, practice, stand, checks, withHints)),
                 visitor.isIn() ? assigned.open() : Set.of(),
                 this::startAgain,
                 startAsGuest,
                 visitor.isIn() || startAsGuest.isPresent() ? workbench.restrictions() : Restrictions.NONE);
-        add(new LabShelf(labs.path(), viewer, PlaceCard.all(viewer)));
+        var path = labs.path();
+        guests.expiryNotice().map(this::guestBanner).ifPresent(this::add);
+        if (mine.isEmpty()) {
+            var top = new Div(words(mine, startAsGuest), new FaultHero());
+            top.addClassName("top");
+            add(top);
+        } else {
+            boolean practices = practice.stream().anyMatch(row -> !row.task().equals(INTRODUCTION));
+            add(new ReturningHeader(words(mine, startAsGuest), practices ? PracticeSuggestion.find(path, viewer) : List.of()));
+        }
+        if (visitor.isIn()) {
+            parts.stream().flatMap(part -> part.forVisitor().stream()).forEach(this::add);
+        }
+        add(new LabShelf(path, viewer, PlaceCard.all(viewer)));
         if (!mine.isEmpty()) {
             add(new AttemptList(mine, clock.instant()));
         }
@@ -147,10 +159,12 @@ public class StartView extends Div implements BeforeEnterObserver {
         return banner;
     }
 
-    private static Paragraph guestBanner(String expiry) {
+    private Paragraph guestBanner(String expiry) {
         var banner = new Paragraph(
                 new Span("You are a guest. " + expiry + " "),
-                new Anchor("/" + JoinView.ROUTE, "Join a class to keep it"));
+                guests.offersProfile()
+ ? new Anchor("/" + ProfileView.CREATE, "Keep it in a local profile")
+ : new Anchor("/" + JoinView.ROUTE, "Join a class to keep it"));
         banner.addClassName("guest-banner");
         return banner;
     }

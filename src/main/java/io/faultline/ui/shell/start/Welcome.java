@@ -82,7 +82,9 @@ final class Welcome extends Div {
         second.addClassNames("btn", "big");
         var introduction = new Anchor("/?intro", INTRODUCTION);
         introduction.addClassNames("btn", "big");
-        act.add(free, local, second, introduction);
+        var build = new Anchor("/environments", "Build your own environment");
+        build.addClassNames("btn", "big");
+        act.add(free, local, second, build, introduction);
         words.add(act);
         return words;
     }

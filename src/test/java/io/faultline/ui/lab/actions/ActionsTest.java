@@ -13,10 +13,12 @@ import io.faultline.fabric.migration.MigrationType;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.StopKind;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.kernel.SimTime;
 import io.faultline.testing.Fabrics;
 import io.faultline.testing.Sizes;
 import io.faultline.testing.Story;
 import io.faultline.ui.fabric.view.Thing;
+import io.faultline.ui.lab.wizards.CommandWizard;
 import io.faultline.ui.lab.words.Things;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +45,8 @@ class ActionsTest {
                         "Turn Off",
                         "Save",
                         "Pause",
+                        "Settings…",
+                        "Remove Role…",
                         "Change Startup Priority…",
                         "Processor Compatibility Matrix…",
                         "Processor Compatibility…",
@@ -56,6 +60,8 @@ class ActionsTest {
                         "Stop-VM -Name SQL01 -TurnOff",
                         "Save-VM -Name SQL01",
                         "Suspend-VM -Name SQL01",
+                        "Set-VMMemory -VMName SQL01 …",
+                        "Remove-ClusterGroup -Name SQL01 -RemoveResources -Force",
                         "(Get-ClusterGroup SQL01).Priority = …",
                         "Get-VMProcessorMatrix -VMName SQL01",
                         "Set-VMProcessor -VMName SQL01 -CompatibilityForMigrationEnabled …",
@@ -71,6 +77,8 @@ class ActionsTest {
                 .containsExactly(
                         "Move > Select Node…",
                         "Start",
+                        "Settings…",
+                        "Remove Role…",
                         "Change Startup Priority…",
                         "Processor Compatibility Matrix…",
                         "Processor Compatibility…");
@@ -97,6 +105,8 @@ class ActionsTest {
                         "Stop Cluster Service",
                         "Node Vote…",
                         "Evict…",
+                        "New Virtual Machine…",
+                        "New Virtual Switch…",
                         "Install Updates",
                         "Restart",
                         "Shut Down",
@@ -222,7 +232,7 @@ class ActionsTest {
         List<DynamicTest> tests = new ArrayList<>();
         for (Thing thing : things(state)) {
             for (Action action :
-                    Actions.of(state, thing).stream().flatMap(List::stream).toList()) {
+                    Actions.of(state, thing).stream().flatMap(group -> group.actions().stream()).toList()) {
                 command(state, action)
                         .filter(command -> action.isPossible())
                         .ifPresent(command -> tests.add(DynamicTest.dynamicTest(
@@ -252,11 +262,17 @@ class ActionsTest {
             case Action.MoveVolume move ->
                 Destination.best(Destination.ofVolume(state, move.volume()))
                         .map(to -> new OperatorCommand.MoveCsv(move.volume(), to.node()));
+            case Action.Wizard ask -> {
+                CommandWizard wizard = ask.wizard().apply(state);
+                yield wizard.lines(state, SimTime.ZERO, wizard.defaults()).stream()
+                        .limit(1)
+                        .map(line -> Shell.interpret(state, SimTime.ZERO, line))
+                        .flatMap(reply -> reply instanceof Reply.Commands all ? all.commands().stream() : Stream.empty())
+                        .findFirst();
+            }
             case Action.Processors show -> Optional.empty();
-            case Action.Query query -> Optional.empty();
             case Action.Logons show -> Optional.empty();
             case Action.SaveScript ask -> Optional.empty();
-            case Action.Replicate ask -> Optional.empty();
             case Action.MoveHost move ->
                 Destination.best(HostDestinations.of(state, move.vm()))
                         .map(to -> new OperatorCommand.MoveVm(
@@ -282,7 +298,7 @@ class ActionsTest {
     }
 
     private List<Action> of(Thing thing) {
-        return Actions.of(story.state(), thing).stream().flatMap(List::stream).toList();
+        return Actions.of(story.state(), thing).stream().flatMap(group -> group.actions().stream()).toList();
     }
 
     private List<String> words(Thing thing) {

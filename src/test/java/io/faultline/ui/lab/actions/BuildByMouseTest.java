@@ -3,9 +3,13 @@ package io.faultline.ui.lab.actions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.blueprint.Blueprint;
+import io.faultline.console.Reply;
+import io.faultline.console.Shell;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.kernel.SimTime;
 import io.faultline.testing.Story;
 import io.faultline.ui.fabric.view.Thing;
+import io.faultline.ui.lab.wizards.CommandWizard;
 import io.faultline.ui.lab.words.Things;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,11 +28,10 @@ class BuildByMouseTest {
     void eachThingOffersItsNextStep() {
         choose(Things.host("HV02"), "Enable network adapter on LAN");
         choose(Things.host("HV02"), "Connect to SAN1");
-        assertThat(ClusterActions.validateConfiguration(story.state()))
-                .extracting(Action::line)
+        assertThat(defaultLines(ClusterActions.validateConfiguration(story.state())))
                 .containsExactly("Test-Cluster -Node HV01,HV02");
-        Action.Plain make = (Action.Plain) ClusterActions.without(story.state()).getFirst();
-        story.when(make.command());
+        String create = defaultLines(ClusterActions.without(story.state())).getLast();
+        ((Reply.Commands) Shell.interpret(story.state(), SimTime.ZERO, create)).commands().forEach(story::when);
         assertThat(action(Things.volume("SMALL"), "Add to Cluster Shared Volumes")
                         .unless())
                 .isEqualTo("the disk is the disk witness");
@@ -36,6 +39,11 @@ class BuildByMouseTest {
         choose(Things.vm("APP01"), "Configure Role (High Availability)");
         assertThat(story.state().vms()).allMatch(Vm::isClustered);
         assertThat(story.state().volumes().getFirst().isCsv()).isTrue();
+    }
+
+    private List<String> defaultLines(List<Action> actions) {
+        CommandWizard wizard = ((Action.Wizard) actions.getFirst()).wizard().apply(story.state());
+        return wizard.lines(story.state(), SimTime.ZERO, wizard.defaults());
     }
 
     private void choose(Thing thing, String words) {
@@ -46,7 +54,7 @@ class BuildByMouseTest {
 
     private Action.Plain action(Thing thing, String words) {
         return Actions.of(story.state(), thing).stream()
-                .flatMap(List::stream)
+                .flatMap(group -> group.actions().stream())
                 .filter(action -> action.words().equals(words))
                 .map(Action.Plain.class::cast)
                 .findFirst()

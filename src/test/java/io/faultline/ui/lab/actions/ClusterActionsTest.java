@@ -57,6 +57,7 @@ class ClusterActionsTest {
     private List<String> lines() {
         return ClusterActions.of(story.state(), cluster()).stream()
                 .map(Action::line)
+                .filter(line -> line.contains("-CauRun"))
                 .toList();
     }
 }

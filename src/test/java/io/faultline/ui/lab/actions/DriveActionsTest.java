@@ -65,7 +65,7 @@ class DriveActionsTest {
         story.when(new PoolCommand.SetServerMaintenance(story.host("HV02"), true, true))
                 .advance(LATER);
         assertThat(Actions.of(story.state(), Things.host("HV02")).stream()
-                        .flatMap(List::stream)
+                        .flatMap(group -> group.actions().stream())
                         .map(Action::words))
                 .contains("Stop Storage Maintenance Mode");
         everythingOfferedIsAccepted();
@@ -73,7 +73,7 @@ class DriveActionsTest {
 
     private List<String> words() {
         return Actions.of(story.state(), Things.drive("HV02-4")).stream()
-                .flatMap(List::stream)
+                .flatMap(group -> group.actions().stream())
                 .map(Action::words)
                 .toList();
     }
@@ -82,7 +82,7 @@ class DriveActionsTest {
         for (Thing thing : List.of(
                 Things.drive("HV02-4"), Things.drive("HV02-1"), Things.volume("Volume1"), Things.host("HV02"))) {
             Actions.of(story.state(), thing).stream()
-                    .flatMap(List::stream)
+                    .flatMap(group -> group.actions().stream())
                     .filter(Action::isPossible)
                     .forEach(this::accepts);
         }

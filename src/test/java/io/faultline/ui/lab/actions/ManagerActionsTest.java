@@ -39,9 +39,15 @@ class ManagerActionsTest {
                                 .containsExactly("HV02 Up", "HV03 Up"));
     }
 
+    @Test
+    void aRoleKeepsItsSettingsAfterItsHostHasFailed() {
+        story.failsPower("HV01");
+        assertThat(actions(Things.vm("SQL01"))).allMatch(Action::isPossible).extracting(Action::words).contains("Settings…");
+    }
+
     private List<Action> actions(Thing thing) {
         return ManagerActions.of(story.state(), thing).stream()
-                .flatMap(List::stream)
+                .flatMap(group -> group.actions().stream())
                 .toList();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ReplicaActionsTest {
     private static List<String> possible(Story story, String vm) {
         return Actions.of(story.state(), Things.vm(vm)).stream()
-                .flatMap(List::stream)
+                .flatMap(group -> group.actions().stream())
                 .filter(Action::isPossible)
                 .map(Action::words)
                 .toList();
@@ -35,26 +35,26 @@ class ReplicaActionsTest {
     void eachSideOffersItsPart() {
         Story story = TwoPlaces.replicating(Duration.ofMinutes(5), 0).advance(Duration.ofMinutes(7));
         assertThat(possible(story, "SQL01"))
-                .contains("Pause Replication", "Remove Replication")
-                .doesNotContain("Enable Replication…", "Failover", "Planned Failover");
+                .contains("Planned Failover…", "Replication Settings…", "Pause Replication", "Remove Replication")
+                .doesNotContain("Enable Replication…", "Failover…", "Prepare Planned Failover");
         assertThat(possible(story, "SQL01@HV02"))
-                .contains("Test Failover", "Pause Replication")
-                .doesNotContain("Start", "Failover", "Planned Failover");
+                .contains("Test Failover…", "Pause Replication")
+                .doesNotContain("Start", "Failover…", "Planned Failover…");
 
         story.when(new SuspendReplication(story.vm("SQL01")));
         assertThat(possible(story, "SQL01")).contains("Resume Replication");
         story.failsPower("HV01");
-        assertThat(possible(story, "SQL01@HV02")).contains("Failover");
+        assertThat(possible(story, "SQL01@HV02")).contains("Failover…");
     }
 
     @Test
     void aPrimaryThatNobodySeesAnyMoreHindersNoFailover() {
         Story story = Story.of(Blueprints.shipped("second-site").state()).advance(Duration.ofMinutes(20));
         VmId replica = story.state().replicas().get(1).replica();
-        assertThat(possible(story, replica.name())).doesNotContain("Failover", "Planned Failover");
+        assertThat(possible(story, replica.name())).doesNotContain("Failover…", "Planned Failover…");
         SiteLine line = story.state().places().lines().getFirst();
         story.when(new Incident.FailSiteLine(line.one(), line.other()));
-        assertThat(possible(story, replica.name())).contains("Failover");
+        assertThat(possible(story, replica.name())).contains("Failover…");
         story.when(new StartFailover(replica, null));
         assertThat(story.state().replicas().get(1).failover()).isNotNull();
     }
@@ -66,7 +66,7 @@ class ReplicaActionsTest {
                 .failsPower("HV01");
         assertThat(possible(story, "SQL01@HV02"))
                 .containsOnlyOnce("Remove Replication")
-                .doesNotContain("Failover", "Planned Failover", "Test Failover");
+                .doesNotContain("Failover…", "Planned Failover…", "Test Failover…");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.network.SiteLine;
 import io.faultline.testing.Story;
+import io.faultline.testing.TwoSites;
 import io.faultline.ui.fabric.view.MapView;
 import io.faultline.ui.fabric.view.PartView;
 import io.faultline.ui.lab.actions.Action;
@@ -17,6 +18,7 @@ import io.faultline.ui.lab.words.Chosen;
 import io.faultline.ui.lab.words.Things;
 import java.time.Duration;
 import java.time.LocalTime;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,36 @@ class GroundsTest {
         story.failsPower("TU01").failsPower("TU02").advance(Duration.ofMinutes(1));
         assertThat(ground("Turin").state().word()).isEqualTo("No quorum");
         assertThat(ground("Lyon").state().word()).isEqualTo("Has quorum");
+    }
+
+    @Test
+    void sitesFollowTheBlueprintAndEmptyOnesAreDrawnOnRequest() {
+        var glance = Glances.of(Story.of(Blueprint.read("test.yaml", """
+                        sites: [Primary, Spare, Secondary]
+                        clusters: [{ nodes: [{ name: HV01, site: Secondary }, { name: HV02, site: Secondary }] }]
+                        hosts: [{ name: HV03, site: Primary }]
+                        """).state()));
+        MapView lab = MapViews.of(glance, LocalTime.MIDNIGHT);
+
+        assertThat(frames(lab)).containsExactlyInAnyOrder("0 Primary: Up", "1 Secondary: Has quorum");
+        assertThat(frames(MapViews.withEmptySites(glance, LocalTime.MIDNIGHT)))
+                .containsExactlyInAnyOrder("0 Primary: Up", "1 Spare: No hosts", "2 Secondary: Has quorum");
+        assertThat(lab.note()).startsWith("2 nodes, 1 standalone host, 0 VMs");
+    }
+
+    @Test
+    void aSiteOfAStretchClusterDoesNotClaimTheVotesOfTheWholeCluster() {
+        MapView map = MapViews.of(Glances.of(TwoSites.story()), LocalTime.MIDNIGHT);
+
+        assertThat(frames(map)).containsExactly("0 Lyon: Up", "1 Turin: Up");
+        assertThat(Objects.requireNonNull(map.parts()).values())
+                .allSatisfy(site -> assertThat(site.votes()).matches("\\d nodes? of CLU1"));
+    }
+
+    private static List<String> frames(MapView map) {
+        return Objects.requireNonNull(map.parts()).entrySet().stream()
+                .map(frame -> frame.getValue().order() + " " + frame.getKey() + ": " + frame.getValue().state().word())
+                .toList();
     }
 
     @Test

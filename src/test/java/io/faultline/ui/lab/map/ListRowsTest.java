@@ -3,6 +3,8 @@ package io.faultline.ui.lab.map;
 import static io.faultline.testing.VmPlan.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.fabric.ClusterId;
+import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.testing.Fabrics;
 import io.faultline.testing.Sizes;
 import io.faultline.testing.Story;
@@ -11,6 +13,7 @@ import io.faultline.ui.lab.pane.HostLogs;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ListRowsTest {
@@ -18,6 +21,19 @@ class ListRowsTest {
             3,
             vm("SQL01").memory(Sizes.gib(16)).writing(Sizes.gib(2), 120e6),
             vm("WEB01").on("HV02")));
+
+    @Test
+    void theReplicaBrokerIsARoleUnlessVmsAreFiltered() {
+        ClusterId cluster = story.state().clusters().getFirst().id();
+        story.when(new ReplicationCommand.AddReplicaBroker(cluster, "BROKER1"));
+        assertThat(texts(ListRows.roles(Glances.of(story)).getLast()))
+                .containsExactly("BROKER1", "Running", "HV01", "Medium", "", "Hyper-V Replica Broker");
+
+        story.when(new ReplicationCommand.SetBrokerAccount(cluster, false));
+        assertThat(texts(ListRows.largeRoles(Glances.of(story), VmFilter.NONE, Map.of()).getLast()))
+                .containsExactly("BROKER1", "Failed", "HV01", "Hyper-V Replica Broker", "", "Medium");
+        assertThat(ListRows.roles(Glances.of(story), new VmFilter("no such VM", "", false))).isEmpty();
+    }
 
     @Test
     void theListSaysWhatTheMapSays() {

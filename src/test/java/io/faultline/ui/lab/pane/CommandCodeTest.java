@@ -2,6 +2,7 @@ package io.faultline.ui.lab.pane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.ui.glossary.TermMarker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,19 @@ class CommandCodeTest {
             """)
     void onlyCommandsThatWindowsLacksAreMarked(String line, boolean marked) {
         assertThat(new CommandCode(line).hasClassName("simulator-only")).isEqualTo(marked);
+    }
+
+    @Test
+    void aPropertyCanWrapWithoutSplittingItsCmdlet() {
+        assertThat(CommandCode.format("<code>(Get-Cluster).Name</code>"))
+                .isEqualTo("<code><span class=\"unbroken\">(Get-Cluster)</span>.Name</code>");
+    }
+
+    @Test
+    void theProductNameIsKeptTogetherInTextButNotInAttributes() {
+        var prose = new Prose("<a title=\"a > Hyper-V\">Hyper-V</a>", new TermMarker());
+
+        assertThat(prose.getInnerHtml()).endsWith(" Hyper-V\"><span class=\"product-name\">Hyper-V</span></a>");
     }
 
     @Test

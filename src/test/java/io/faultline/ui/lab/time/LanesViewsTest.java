@@ -110,6 +110,31 @@ class LanesViewsTest {
     }
 
     @Test
+    void theWindowFitsAShortMigrationAndKeepsItUntilSomethingElseHappens() {
+        story.advance(Duration.ofMinutes(10)).moves("SQL01", "HV03", MigrationType.LIVE).settle();
+        long end = story.simulation().now().micros();
+        story.advance(Duration.ofHours(1));
+
+        LanesView idle = lanes();
+        assertThat(idle.from()).isBetween(590 * SECOND, 600 * SECOND);
+        assertThat(idle.to()).isBetween(end, end + 20 * SECOND);
+        assertThat(run(idle).lanes()).containsKey("SQL01");
+
+        story.failsPower("HV02");
+        LanesView failing = lanes();
+        assertThat(failing.clock().at()).isBetween(failing.from(), failing.from() + 45 * SECOND);
+        assertThat(run(failing).lanes()).containsKey("APP01").doesNotContainKey("SQL01");
+    }
+
+    @Test
+    void aFailoverStaysWholeAlthoughNothingHappensDuringItsWait() {
+        story.advance(Duration.ofMinutes(10)).failsPower("HV02").advance(Duration.ofMinutes(30));
+
+        assertThat(lanes().from()).isBetween(570 * SECOND, 600 * SECOND);
+        assertThat(lanes().to()).isBetween(850 * SECOND, 1_000 * SECOND);
+    }
+
+    @Test
     void aLostHostIsSilentThenIsolatedThenDown() {
         story.advance(Duration.ofSeconds(20)).failsPower("HV02").advance(Duration.ofSeconds(260));
         List<SegmentView> past = past(lanes(), "HV02");

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +42,7 @@ class LabCardTest {
     }
 
     private static String card(Lab lab) {
-        LabProgress fresh = LabProgress.of(lab, List.of(), List.of(), List.of());
+        LabProgress fresh = LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of());
         return Screens.text(LabShelfTest.card(lab, fresh, (_, _) -> {}));
     }
 }

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// How far somebody is with a lab, and the ways that its card offers.
@@ -36,7 +37,7 @@ class LabProgressTest {
                 lab,
                 List.of(row(2, false), row(1, true)),
                 List.of(stands(1, 80, true), stands(2, 45, false)),
-                List.of());
+                List.of(), Set.of());
         assertThat(progress.open()).map(AttemptRow::id).contains(new AttemptId(2));
         assertThat(progress.soFar()).isEqualTo("45 of 100 points");
         assertThat(progress.best()).hasValue(80);
@@ -46,7 +47,7 @@ class LabProgressTest {
     @Test
     void withEverythingHandedInTheCardShowsTheResultAndOffersToStartAgain() {
         List<String> begun = new ArrayList<>();
-        LabProgress progress = LabProgress.of(lab, List.of(row(1, true)), List.of(stands(1, 80, true)), List.of());
+        LabProgress progress = LabProgress.of(lab, List.of(row(1, true)), List.of(stands(1, 80, true)), List.of(), Set.of());
         LabCard card = LabShelfTest.card(lab, progress, (which, mode) -> begun.add(which.id() + " " + mode));
         assertThat(progress.open()).isEmpty();
         assertThat(Screens.text(card)).contains("Submitted, 80%", "Result", "Start again");
@@ -57,7 +58,7 @@ class LabProgressTest {
 
     @Test
     void aLabThatNobodyBeganBeginsByItsTitle() {
-        LabProgress progress = LabProgress.of(lab, List.of(), List.of(), List.of());
+        LabProgress progress = LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of());
         assertThat(href(progress, lab.title())).isEqualTo("/?lab=everything");
         assertThat(Screens.text(LabShelfTest.card(lab, progress, (_, _) -> {}))).contains("Not started");
     }

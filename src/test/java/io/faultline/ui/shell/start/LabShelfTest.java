@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LabShelfTest {
 
     private static final LabLibrary LIBRARY = LabLibrary.shipped();
-    private static final LearningPath PATH = new LearningPath(LIBRARY.entries().stream()
+    static final LearningPath PATH = new LearningPath(LIBRARY.entries().stream()
             .map(entry -> new LearningPath.Item(LIBRARY.lab(entry.id()), entry))
             .toList());
 
@@ -35,7 +35,7 @@ class LabShelfTest {
 
     /// Returns the card of a lab from a catalog without the optional keys, for a learner.
     static LabCard card(Lab lab, LabProgress progress, LabWays.Begin begin) {
-        var entry = new CatalogEntry(lab.id(), CatalogEntry.Status.ACTIVE, 1, "", "", List.of(), List.of());
+        var entry = new CatalogEntry(lab.id(), CatalogEntry.Status.ACTIVE, 1, "", "", List.of(), List.of(), CatalogEntry.SearchTags.NONE);
         return new LabCard(
                 new LearningPath.Item(lab, entry),
                 List.of(),
@@ -69,10 +69,13 @@ class LabShelfTest {
         search.setValue(" KERBEROS credssp ");
         assertThat(Screens.text(shelf)).contains("1 lab found");
         assertThat(visibleCards(shelf)).singleElement().asString().contains("0x8009030E");
+        search.setValue("event 1255");
+        assertThat(visibleCards(shelf)).singleElement().asString().contains("Matches: Event 1255");
+
         search.setValue("mainframe");
         assertThat(visibleCards(shelf)).isEmpty();
         search.clear();
-        assertThat(visibleCards(shelf)).hasSameSizeAs(PATH.items());
+        assertThat(visibleCards(shelf)).hasSameSizeAs(PATH.items()).noneMatch(card -> card.contains("Matches"));
     }
 
     private static List<String> visibleCards(LabShelf shelf) {
@@ -113,7 +116,7 @@ class LabShelfTest {
                 PATH,
                 new CatalogVisitor(
                         signedIn,
-                        lab -> LabProgress.of(lab, List.of(), List.of(), List.of()),
+                        lab -> LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of()),
                         assigned,
                         (_, _) -> {},
                         asGuest,

@@ -1,0 +1,83 @@
+package io.faultline.rehearsal.exercise;
+
+import static io.faultline.rehearsal.exercise.ExerciseException.require;
+
+import io.faultline.lab.Expression;
+import io.faultline.lab.LabOrigin;
+import io.faultline.lab.Language;
+import io.faultline.lab.Params;
+import io.faultline.lab.Scene;
+import io.faultline.lab.Vocabulary;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Proposes the differences between the start and the end of a recording that take work to achieve.
+final class CheckProposer {
+
+    private static final int MAX_CHECKS = 40;
+
+    /// Keeps an expression within the length that labs written in the browser may have.
+    static final int MAX_GROUP_CHARACTERS = 1_200;
+
+    private CheckProposer() {}
+
+    /// Returns the checks by ID, the recommended ones first.
+    static SequencedMap<String, StateCheck> propose(ReplayedRecording recording, Runnable checkpoint) {
+        List<StateCheck> changes = new ArrayList<>();
+        ClusterChecks.collect(recording, changes);
+        HostChecks.collect(recording, changes);
+        VmChecks.collect(recording, changes);
+        ReplicaChecks.collect(recording, changes);
+        require(!changes.isEmpty(),
+                "The recording leaves no change that Faultline can check. For a troubleshooting exercise, break the"
+                        + " environment before you start recording, and record only the repair.");
+
+        Vocabulary words = new Language(Params.NONE, Language.Ground.FABRIC, LabOrigin.UPLOADED).ofView();
+        Scene end = Scene.of(recording.end().values());
+        List<Scene> idle = recording.idleScenes();
+        List<StateCheck> earned = new ArrayList<>();
+        for (StateCheck check : changes) {
+            checkpoint.run();
+            Expression condition = words.sound(check.condition());
+            if (condition.isConfirmed(end) && idle.stream().noneMatch(condition::isConfirmed)) {
+                earned.add(check);
+            }
+        }
+        require(!earned.isEmpty(),
+                "The environment reaches the same result by itself, so a learner could earn the points by waiting."
+                        + " Use a fault that needs a repair, such as a power loss.");
+
+        SequencedMap<String, StateCheck> proposed = new LinkedHashMap<>();
+        group(earned).stream()
+                .sorted(Comparator.comparing(check -> !check.test().recommended()))
+                .limit(MAX_CHECKS)
+                // The page shows IDs in its markup, so they must not give away a task that the instructor rewords.
+                .forEach(check -> proposed.put("task-" + (proposed.size() + 1), check));
+        return proposed;
+    }
+
+    /// Merges the checks that require the same of several objects.
+    private static List<StateCheck> group(List<StateCheck> checks) {
+        List<StateCheck> groups = new ArrayList<>();
+        for (StateCheck check : checks) {
+            int index = IntStream.range(0, groups.size())
+                    .filter(i -> groups.get(i).collection().equals(check.collection())
+                            && groups.get(i).test().equals(check.test())
+                            && groups.get(i).condition().length() < MAX_GROUP_CHARACTERS)
+                    .findFirst()
+                    .orElse(-1);
+            if (index < 0) {
+                groups.add(check);
+            } else {
+                List<String> names = Stream.concat(groups.get(index).names().stream(), check.names().stream()).toList();
+                groups.set(index, new StateCheck(check.collection(), names, check.test()));
+            }
+        }
+        return groups;
+    }
+}

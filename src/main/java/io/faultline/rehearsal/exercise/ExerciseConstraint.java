@@ -1,0 +1,74 @@
+package io.faultline.rehearsal.exercise;
+
+import static io.faultline.rehearsal.exercise.ExerciseException.require;
+
+import io.faultline.console.ScriptArguments;
+import io.faultline.lab.view.LabView.ClusterView;
+import io.faultline.lab.view.LabView.VmView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A constraint that the recording satisfies.
+///
+/// @param where     the condition on the forbidden event
+/// @param violation commands that violate it after the solution; empty if none are known
+record ExerciseConstraint(String id, String rule, String event, String where, String failure, List<String> violation) {
+
+    private static final String BY_LEARNER = "byLearner";
+    private static final int MAX_EXCEPTIONS = 8;
+
+    /// Returns the constraints, the strictest first.
+    static List<ExerciseConstraint> propose(ReplayedRecording recording) {
+        List<ExerciseConstraint> constraints = new ArrayList<>();
+        noDowntime(recording).ifPresent(constraints::add);
+        List<ExerciseConstraint> others = new ArrayList<>();
+        if (recording.end().clusters().values().stream().anyMatch(ClusterView::up)) {
+            others.add(forbid("keep-quorum", "Do not cause a loss of quorum.", "QuorumLost", "{{seen.cluster}} lost quorum"));
+        }
+        if (!recording.start().vms().isEmpty()) {
+            others.add(forbid("keep-vms", "Do not delete a VM.", "VmRemoved", "{{seen.vm}} was deleted"));
+        }
+        others.add(forbid("keep-power", "Do not cut the power of a host.", "HostPowerLost", "{{seen.host}} lost power"));
+        others.stream().filter(constraint -> !recording.happened(constraint.event())).forEach(constraints::add);
+        if (constraints.isEmpty() && !recording.happened("HostCrashed")) {
+            constraints.add(forbid("no-crash", "Do not crash a host.", "HostCrashed", "{{seen.host}} crashed"));
+        }
+        require(!constraints.isEmpty(),
+                "The recording violates every constraint that Faultline can propose. Inject faults before you start recording.");
+        return constraints;
+    }
+
+    private static ExerciseConstraint forbid(String id, String rule, String event, String observed) {
+        return new ExerciseConstraint(id, rule, event, BY_LEARNER, "At {{seen.at}}, " + observed + ".", List.of());
+    }
+
+    /// Protects only VMs that are online at the start: a learner may restart the others in order to repair
+    /// them.
+    private static Optional<ExerciseConstraint> noDowntime(ReplayedRecording recording) {
+        List<String> online = recording.start().vms().values().stream().filter(VmView::online).map(VmView::name).toList();
+        List<String> exceptions = online.stream().filter(recording::wasInterrupted).toList();
+        List<String> kept = online.stream().filter(vm -> !exceptions.contains(vm)).toList();
+        if (kept.isEmpty() || exceptions.size() > MAX_EXCEPTIONS) {
+            return Optional.empty();
+        }
+        List<String> unprotected = recording.milestones().stream()
+                .flatMap(view -> view.vms().keySet().stream())
+                .filter(vm -> !kept.contains(vm))
+                .distinct()
+                .toList();
+        List<String> violation = kept.stream()
+                .flatMap(vm -> Stream.ofNullable(recording.end().vms().get(vm)))
+                .limit(1)
+                .map(vm -> "Stop-VM -Name " + ScriptArguments.quote(vm.name()) + " -ComputerName "
+                        + ScriptArguments.quote(vm.owner()) + " -TurnOff")
+                .toList();
+        String rule = "Keep the running VMs online" + (exceptions.isEmpty() ? "" : ", except " + Escapes.enumerate(exceptions)) + ".";
+        return Stream.of("vm in " + Escapes.cel(kept), "!(vm in " + Escapes.cel(unprotected) + ")")
+                .filter(filter -> filter.length() < CheckProposer.MAX_GROUP_CHARACTERS)
+                .findFirst()
+                .map(filter -> new ExerciseConstraint("no-downtime", rule, "GuestInterrupted", BY_LEARNER + " && " + filter,
+                        "At {{seen.at}}, {{seen.vm}} went offline on {{seen.host}}: {{seen.reason}}.", violation));
+    }
+}

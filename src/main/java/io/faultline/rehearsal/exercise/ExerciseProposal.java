@@ -1,0 +1,21 @@
+package io.faultline.rehearsal.exercise;
+
+import java.util.List;
+
+/// What an instructor can select for an exercise. The same recording always gives the same proposal.
+///
+/// @param checks      at least one, and at least one of them is recommended
+/// @param constraints at least one; the first is recommended, and the recording violates none
+public record ExerciseProposal(List<Item> checks, List<Item> constraints) {
+
+    public ExerciseProposal {
+        checks = List.copyOf(checks);
+        constraints = List.copyOf(constraints);
+    }
+
+    /// A check or constraint.
+    ///
+    /// @param text        one sentence of plain text
+    /// @param recommended false for a side effect, or a detail in which valid solutions can differ
+    public record Item(String id, String text, boolean recommended) {}
+}

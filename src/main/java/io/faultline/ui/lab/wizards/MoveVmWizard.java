@@ -1,0 +1,88 @@
+package io.faultline.ui.lab.wizards;
+
+import io.faultline.console.WindowsPaths;
+import io.faultline.fabric.HostId;
+import io.faultline.fabric.Refusal;
+import io.faultline.fabric.VmId;
+import io.faultline.fabric.VolumeId;
+import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.precondition.HostMovePreconditions;
+import io.faultline.precondition.StorageMovePreconditions;
+import io.faultline.ui.form.FieldOption;
+import io.faultline.ui.form.FieldSpec;
+import io.faultline.ui.form.FormFields;
+import io.faultline.ui.form.FormSpec;
+import io.faultline.ui.form.FormValues;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Hyper-V Manager's Move wizard: moves a VM that is not clustered to another host, with or without its storage.
+public final class MoveVmWizard {
+    private final FabricState state;
+    private final Vm vm;
+    private final FieldSpec<HostId> host;
+    private final FieldSpec<Scope> scope;
+    private final FieldSpec<VolumeId> volume;
+
+    private enum Scope {
+        SINGLE_LOCATION,
+        PER_ITEM,
+        VM_ONLY
+    }
+
+    private MoveVmWizard(
+            FabricState state, Vm vm, FieldSpec<HostId> host, Function<HostId, Optional<VolumeId>> suggested) {
+        this.state = state;
+        this.vm = vm;
+        this.host = host;
+        Function<FormValues, List<FieldOption<VolumeId>>> volumes =
+                values -> MoveLocations.accessibleFrom(state, values.get(host));
+        scope = FormFields.choice("scope", "What to move", values -> scopes(state, vm, values.get(host)))
+                .withDefault(Scope.VM_ONLY);
+        volume = FormFields.choice("volume", "Destination volume", volumes)
+                .defaultFrom(values -> suggested.apply(values.get(host)).orElse(vm.spec().volume()))
+                .visibleWhen(values -> values.get(scope) == Scope.SINGLE_LOCATION)
+                .help(MoveLocations.describeSize(vm));
+    }
+
+    /// Creates the wizard.
+    ///
+    /// @param host      the field that selects the destination
+    /// @param suggested the default volume on a host that cannot access the VM's storage
+    public static CommandWizard of(
+            FabricState state, VmId vm, FieldSpec<HostId> host, Function<HostId, Optional<VolumeId>> suggested) {
+        return new MoveVmWizard(state, state.vm(vm), host, suggested).build();
+    }
+
+    private static List<FieldOption<Scope>> scopes(FabricState state, Vm vm, HostId host) {
+        return List.of(
+                FieldOption.of(Scope.SINGLE_LOCATION, "Move the VM's data to a single location"),
+                FieldOption.of(Scope.PER_ITEM, "Move the VM's data by selecting where to move the items")
+                        .disabledBecause("Not supported in this simulator. Move the VM first, and then its storage."),
+                FieldOption.of(Scope.VM_ONLY, "Move only the VM", "Its virtual hard disks must be on shared storage.")
+                        .disabledBecause(StorageMovePreconditions.findUnreachable(state, host, vm)
+                                .map(unreachable -> host + " cannot access " + unreachable.id() + ".")
+                                .orElse("")));
+    }
+
+    private CommandWizard build() {
+        FormSpec form = FormSpec.paged()
+                .page("Specify Destination Computer", host)
+                .page("Choose Move Options", scope, volume)
+                .check(values -> HostMovePreconditions.refusals(state, command(values)).stream()
+                        .findFirst()
+                        .map(Refusal::text));
+        return new CommandWizard(
+                "Move " + vm.id() + " to another host",
+                "Move " + vm.id(),
+                form,
+                (values, print) -> List.of(WindowsPaths.expand(state, print.apply(command(values)))));
+    }
+
+    private OperatorCommand.MoveVm command(FormValues values) {
+        return new OperatorCommand.MoveVm(vm.id(), values.get(host), values.isVisible(volume) ? values.get(volume) : null);
+    }
+}

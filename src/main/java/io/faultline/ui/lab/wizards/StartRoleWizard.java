@@ -1,0 +1,40 @@
+package io.faultline.ui.lab.wizards;
+
+import io.faultline.console.CommandText;
+import io.faultline.fabric.Refusal;
+import io.faultline.fabric.VmId;
+import io.faultline.fabric.cluster.Placement;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.precondition.PlacementRules;
+import io.faultline.ui.form.FormFields;
+import io.faultline.ui.form.FormSpec;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Starts a clustered role whose owner node is down, and which `Start-VM` therefore cannot reach.
+public final class StartRoleWizard {
+    private StartRoleWizard() {}
+
+    public static CommandWizard of(FabricState state, VmId id) {
+        Vm vm = state.vm(id);
+        List<Placement> nodes = PlacementRules.table(state, vm, Optional.empty());
+        String reasons = nodes.stream()
+                .flatMap(node -> node.refusals().stream())
+                .map(Refusal::text)
+                .limit(3)
+                .collect(Collectors.joining(" "));
+        FormSpec form = FormSpec.of(FormFields.note(
+                        "effect", vm.owner() + " is not responding, so the cluster starts the role on another node."))
+                .check(_ -> WizardChecks.errorIf(
+                        nodes.stream().noneMatch(Placement::isPossible), "No node can host the role. " + reasons));
+        return new CommandWizard("Start " + id.title(), "Start", form, (_, _) -> List.of(command(vm)));
+    }
+
+    public static String command(Vm vm) {
+        return "Start-ClusterGroup -Name " + CommandText.quote(vm.id().title()) + " -Cluster "
+                + CommandText.quote(Objects.requireNonNull(vm.spec().cluster()).name());
+    }
+}

@@ -1,0 +1,204 @@
+package io.faultline.journeys;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.MouseButton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+
+/// From an empty environment to a replicated VM on S2D and its failover, without the console.
+class BuildClusterIT extends Journey {
+    private final List<String> accessibilityFindings = new ArrayList<>();
+    private boolean byKeyboard;
+
+    @Test
+    void byMouse() {
+        buildAndFailOver("Mona Builder");
+    }
+
+    @Test
+    void byKeyboard() {
+        byKeyboard = true;
+        buildAndFailOver("Kim Builder");
+    }
+
+    private void buildAndFailOver(String learner) {
+        page.setViewportSize(1366, 768);
+        JoinIT.join(page, learner);
+        new EnvironmentEditorPage(page, byKeyboard)
+                .createEmpty()
+                .addHost("HV01", "Site1")
+                .addHost("HV02", "Site1")
+                .addSite("Site2")
+                .addHost("HV03", "Site2")
+                .addWanLink()
+                .start();
+        buildCluster();
+        createVm();
+        replicate();
+        failOver();
+        Assertions.assertThat(accessibilityFindings).isEmpty();
+    }
+
+    private void buildCluster() {
+        openFromButton("Cluster…", "Create Cluster");
+        inspect("wizard-create-cluster");
+        next("name");
+        enter("name", "My cluster");
+        assertThat(field("name")).containsText("not a valid computer name");
+        enter("name", "PROD");
+        finish("Finish", "New-Cluster -Name PROD -Node HV01,HV02");
+
+        openFromButton("Cluster…", "Configure Quorum");
+        inspect("wizard-quorum");
+        finish("Finish", "Set-ClusterQuorum -FileShareWitness");
+        assertThat(mapItem("^Witness .*vote 1")).isVisible();
+
+        openFromButton("Cluster…", "Enable Storage Spaces Direct");
+        finish("Enable", "Enable-ClusterStorageSpacesDirect");
+        openFromButton("Cluster…", "New Volume");
+        enter("size", "2 TB");
+        finish("Create", "-Size 2TB");
+        assertThat(mapItem("^Volume Volume1, Online")).isVisible();
+    }
+
+    private void createVm() {
+        openFromButton("Cluster…", "New Virtual Machine");
+        enter("name", "APP01");
+        inspect("wizard-new-vm");
+        next("memory");
+        enter("memory", "4 GB");
+        next("switch");
+        next("disk");
+        enter("diskSize", "1 GB");
+        next("start");
+        check(field("start").locator("input"));
+        finish("Finish", "Start-VM -Name APP01");
+        assertThat(mapItem("^VM APP01, .*4 GB, on HV01")).isVisible();
+
+        openFromMap(0, true, "Settings");
+        next("addDisk");
+        next("switch");
+        next("preferred");
+        check(field("preferred").getByLabel("HV01"));
+        inspect("wizard-vm-settings");
+        finish("Apply", "Set-ClusterOwnerNode -Group APP01 -Owners HV01");
+    }
+
+    private void replicate() {
+        openFromButton("Cluster…", "Configure Replica Broker");
+        finish("Finish", "VMReplicaBroker");
+        openFromMap(2, false, "Replication Settings");
+        finish("Finish", "Enable-NetFirewallRule");
+        openFromMap(0, true, "Enable Replication");
+        finish("Finish", "Start-VMInitialReplication");
+        press("60 times real time");
+        press("Replica");
+        assertThat(page.locator("replica-grounds")).containsText("APP01: last synchronized");
+        press("Logical");
+    }
+
+    private void failOver() {
+        openFromButton("Inject fault", "Site failure");
+        finish("Cut power to Site1", "Invoke-Fault -Site Site1");
+        openFromMap(2, true, "Failover…");
+        finish("Fail Over", "Start-VMFailover");
+        assertThat(mapItem("^VM APP01, .*Running.*on HV03")).isVisible();
+        picture("built-and-failed-over");
+    }
+
+    private void openFromButton(String button, String item) {
+        press(button);
+        select(item);
+    }
+
+    /// Opens a wizard from the menu of the host at a position on the map, or from that of its first VM.
+    private void openFromMap(int position, boolean ofVm, String item) {
+        Locator host = mapItem("^Host ").nth(position);
+        Locator target = ofVm ? host.getByRole(AriaRole.TREEITEM).first() : host;
+        if (byKeyboard) {
+            page.keyboard().press("Shift+M");
+            assertThat(page.locator("fabric-map:focus-within")).isVisible();
+            page.keyboard().press("Home");
+            for (int i = 0; i < position; i++) {
+                page.keyboard().press("ArrowRight");
+            }
+            if (ofVm) {
+                page.keyboard().press("ArrowDown");
+            }
+            assertThat(target).isFocused();
+            page.keyboard().press("Shift+F10");
+        } else {
+            target.click(new Locator.ClickOptions().setButton(MouseButton.RIGHT).setPosition(24, 10));
+        }
+        select(item);
+    }
+
+    private void select(String item) {
+        if (byKeyboard) {
+            Menus.press(page, item);
+        } else {
+            Menus.click(page, item);
+        }
+        assertThat(page.locator(".form-panel:is(:focus-within, :not(:has(input)))")).isVisible();
+    }
+
+    private void next(String fieldOfNextPage) {
+        press("Next");
+        assertThat(field(fieldOfNextPage)).isVisible();
+    }
+
+    private void enter(String key, String text) {
+        Locator input = field(key).locator("input");
+        if (byKeyboard) {
+            hands().tabTo(input);
+            page.keyboard().press("ControlOrMeta+A");
+        }
+        hands().fill(input, text);
+    }
+
+    private void check(Locator box) {
+        if (byKeyboard) {
+            hands().tabTo(box);
+            page.keyboard().press("Space");
+        } else {
+            box.check();
+        }
+    }
+
+    /// Finishes the wizard, and verifies that the console receives the command that it previewed.
+    private void finish(String button, String command) {
+        assertThat(page.getByLabel("PowerShell preview")).containsText(command);
+        press(button);
+        assertThat(page.locator(".form-panel")).hasCount(0);
+        assertThat(page.locator("command-line")).containsText(command);
+    }
+
+    private void inspect(String name) {
+        if (!byKeyboard) {
+            picture(name);
+            accessibilityFindings.addAll(Axe.serious(page, name));
+        }
+    }
+
+    private void press(String button) {
+        hands().act(JoinIT.button(page, button));
+    }
+
+    private Hands hands() {
+        return byKeyboard ? Hands.byKeys(page) : Hands.withMouse(page);
+    }
+
+    private Locator field(String key) {
+        return page.locator("[data-field=" + key + "]");
+    }
+
+    private Locator mapItem(String label) {
+        return page.locator("fabric-map").getByLabel(Pattern.compile(label));
+    }
+}

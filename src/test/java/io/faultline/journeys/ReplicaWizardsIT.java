@@ -1,0 +1,114 @@
+package io.faultline.journeys;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Replicates to a cluster, answers confirmations and fails over in both directions with the mouse.
+class ReplicaWizardsIT extends Journey {
+    private static final String BLUEPRINT = """
+            sites: [Lyon, Turin]
+            cluster:
+              nodes: [{ name: HV11, site: Turin }, { name: HV12, site: Turin }]
+              witness: { kind: cloud, name: witness1 }
+            hosts: [{ name: HV01, site: Lyon, replicaServer: yes }]
+            storage:
+              - { name: SAN1, volumes: [CSV1] }
+            vms:
+              - { name: ERP01, on: HV01, disk: 1GB, changeRate: 10KB/s }
+            """;
+
+    @Test
+    void aVmIsReplicatedToABrokerAndFailsOverAndBack(@TempDir Path folder) throws IOException {
+        JoinIT.join(page, "Wanda Wizard");
+        press("Sandbox with two sites");
+        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        answerConfirmations();
+        String first = page.url();
+        page.waitForFileChooser(() -> press("Open blueprint file…")).setFiles(Files.writeString(folder.resolve("replica.yaml"), BLUEPRINT));
+        page.waitForURL(url -> !url.equals(first));
+
+        press("Cluster…");
+        Menus.click(page, "Configure Replica Broker");
+        finish("Finish");
+        press("List");
+        select("BROKER1", "Replication Settings");
+        checkPage("replica-server", "Use Kerberos (HTTP)");
+        press("Next");
+        checkPage("replica-authorization", "Primary servers");
+        finish("Finish");
+        assertThat(console()).containsText("-CimSession HV12");
+        select("ERP01", "Enable Replication");
+        checkPage("replica-enable", "Replica Broker of");
+        finish("Finish");
+
+        press("Play");
+        press("60 times real time");
+        runAndWait("Start-Sleep 120; 'State: ' + (Get-VMReplication ERP01 -ComputerName HV01).State", "State: Replicating");
+        select("ERP01", "Planned Failover");
+        checkPage("replica-planned-failover", "No data is lost");
+        finish("Fail Over");
+        runAndWait("'Mode: ' + (Get-VMReplication ERP01 -ComputerName HV01).Mode", "Mode: Replica");
+
+        press("Inject fault");
+        Menus.click(page, "Site Turin", "Site failure");
+        checkPage("site-failure", "HV11 and HV12");
+        finish("Cut power to Turin");
+        assertThat(console()).containsText("Invoke-Fault -Site Turin");
+        select("ERP01", "Failover");
+        finish("Fail Over");
+        runAndWait("Start-Sleep 30; 'In Lyon: ' + (Get-VM ERP01 -ComputerName HV01).State", "In Lyon: Running");
+        picture("replica-broker-role");
+    }
+
+    private void answerConfirmations() {
+        Locator question = page.getByRole(AriaRole.GROUP, new Page.GetByRoleOptions().setName("Confirm the command"));
+        runAndWait("Stop-VM DC01 -TurnOff -Confirm; Stop-VM DC02 -TurnOff -Confirm", "[Y] Yes");
+        assertThat(question).containsText("DC01");
+        picture("confirmation");
+        JoinIT.button(page, "No").dblclick();
+        assertThat(question).containsText("DC02");
+        press("Yes");
+        assertThat(question).hasCount(0);
+        runAndWait("\"$((Get-VM DC01).State)/$((Get-VM DC02).State)\"", "Running/Off");
+    }
+
+    private void checkPage(String name, String text) {
+        assertThat(page.locator(".form-panel")).containsText(text);
+        picture(name);
+        Assertions.assertThat(Axe.serious(page, name)).isEmpty();
+    }
+
+    private void select(String role, String item) {
+        page.locator(".list-page").getByLabel("Actions for " + role, new Locator.GetByLabelOptions().setExact(true)).click();
+        Menus.click(page, item);
+    }
+
+    private void finish(String button) {
+        press(button);
+        assertThat(page.locator(".form-panel")).hasCount(0);
+    }
+
+    private void press(String button) {
+        JoinIT.button(page, button).click();
+    }
+
+    private void runAndWait(String line, String output) {
+        page.getByLabel("Command line").fill(line);
+        page.getByLabel("Command line").press("Enter");
+        assertThat(console()).containsText(output);
+    }
+
+    private Locator console() {
+        return page.locator("command-line");
+    }
+}

@@ -1,0 +1,70 @@
+package io.faultline.journeys;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page.GetByRoleOptions;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.MouseButton;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/// The behavior that all wizards share: focus, Enter, pages, errors at the field and the PowerShell preview.
+class WizardDialogIT extends Journey {
+    @Test
+    void aWrongValueIsExplainedAtItsFieldAndACorrectOneRuns() {
+        JoinIT.join(page, "Paula Properties");
+        JoinIT.button(page, "Open the sandbox").click();
+        JoinIT.button(page, "Cluster…").click();
+        Menus.click(page, "Properties");
+        Locator delay = page.getByLabel("SameSubnetDelay");
+        assertThat(delay).isFocused();
+        delay.fill("2001");
+        delay.press("Enter");
+        assertThat(page.locator("[data-field=SameSubnetDelay]")).containsText("is not between 250 and 2000");
+        assertThat(JoinIT.button(page, "Apply")).isDisabled();
+        checkAppearance("wizard-error");
+
+        delay.clear();
+        delay.pressSequentially("500 ms");
+        delay.press("Enter");
+        assertThat(page.locator("command-line")).containsText("(Get-Cluster).SameSubnetDelay = 500");
+        assertThat(page.locator(".form-panel")).hasCount(0);
+    }
+
+    @Test
+    void pagesKeepTheirInputAndFitAPhone() {
+        JoinIT.join(page, "Walter Wizard");
+        JoinIT.button(page, "Sandbox with two sites").click();
+        page.getByLabel("Command line").fill(
+                "Set-VMHost -ComputerName HV01 -VirtualMachineMigrationAuthenticationType Kerberos; mstsc /v:HV01; 6 * 707");
+        page.keyboard().press("Enter");
+        assertThat(page.locator("command-line")).containsText("4242");
+        page.getByLabel(Pattern.compile("^VM DC01, Running")).first().click(new Locator.ClickOptions().setButton(MouseButton.RIGHT));
+        Menus.click(page, "Move to Another Host");
+        assertThat(radio("HV02")).isFocused();
+        assertThat(JoinIT.button(page, "Move DC01")).isEnabled();
+        page.keyboard().press("Enter");
+        assertThat(radio("single location")).isFocused();
+        assertThat(radio("Move only the VM")).isDisabled();
+        assertThat(page.getByLabel("PowerShell preview")).containsText("-IncludeStorage");
+        checkAppearance("wizard-move");
+
+        page.setViewportSize(390, 700);
+        picture("wizard-phone");
+        assertThat(JoinIT.button(page, "Move DC01")).isInViewport();
+        JoinIT.button(page, "Back").click();
+        assertThat(radio("HV02")).isChecked();
+        JoinIT.button(page, "Move DC01").click();
+        assertThat(page.locator("command-line")).containsText("Move-VM -Name DC01 -DestinationHost HV02");
+    }
+
+    private Locator radio(String name) {
+        return page.getByRole(AriaRole.RADIO, new GetByRoleOptions().setName(name));
+    }
+
+    private void checkAppearance(String name) {
+        picture(name);
+        org.assertj.core.api.Assertions.assertThat(Axe.serious(page, name)).isEmpty();
+    }
+}

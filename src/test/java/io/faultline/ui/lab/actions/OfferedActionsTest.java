@@ -1,0 +1,139 @@
+package io.faultline.ui.lab.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.Sweep;
+import io.faultline.blueprint.Blueprints;
+import io.faultline.fabric.HostId;
+import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.lab.Mode;
+import io.faultline.lab.reader.LabLibrary;
+import io.faultline.rehearsal.Play;
+import io.faultline.rehearsal.ReferenceSolution;
+import io.faultline.rehearsal.Stage;
+import io.faultline.rehearsal.Witness;
+import io.faultline.simulation.FabricSimulation;
+import io.faultline.testing.Story;
+import io.faultline.ui.fabric.view.Thing;
+import io.faultline.ui.lab.forms.ActionWizards;
+import io.faultline.ui.lab.menus.Doer;
+import io.faultline.ui.lab.menus.FaultMenuActions;
+import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.pane.Glances;
+import io.faultline.ui.lab.wizards.CommandWizard;
+import io.faultline.ui.lab.words.Things;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Runs every action that the menus offer, with its defaults, on every shipped blueprint and lab.
+///
+/// The same is done in states derived from these, for one object per action unless the run is exhaustive.
+class OfferedActionsTest {
+    private static final LabLibrary LABS = LabLibrary.shipped();
+
+    /// Valid commands that the cluster refuses to protect roles, quorum or data. Learners should see this.
+    private static final Pattern SAFEGUARD = Pattern.compile("^(CantEvictNode|WouldLoseQuorum|LastCopy): ");
+
+    /// The only errors with which a wizard may open: it needs input, or the environment lacks what it needs.
+    private static final Pattern NO_VALID_DEFAULT = Pattern.compile("Enter at least one command|No node can host the role"
+            + "|No other (node|host) is available|Not enough available capacity|could not be established");
+
+    private final List<String> failures = new ArrayList<>();
+    private int actionsRun;
+
+    static List<String> blueprints() {
+        return Blueprints.names();
+    }
+
+    static Stream<String> labs() {
+        return LABS.ids().stream().filter(id -> LABS.lab(id).hasFabric());
+    }
+
+    @ParameterizedTest
+    @MethodSource("blueprints")
+    void everyActionOfABlueprintIsAccepted(String name) {
+        checkFrom(Blueprints.shipped(name).state());
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void everyActionOfALabIsAccepted(String id) {
+        Play play = Play.of(LABS.lab(id), 1, Mode.GUIDED);
+        FabricState start = play.lab().fabric(play.variant());
+        var stage = new Stage(FabricSimulation.start(start, play.variant().seed()), Optional.of(play), Witness.NOBODY);
+        new ReferenceSolution(LABS, id).play(play, stage, () -> {});
+        check("solved", Story.of(stage.snapshot()), Sweep.EXHAUSTIVE);
+        checkFrom(start);
+    }
+
+    private void checkFrom(FabricState start) {
+        check("start", Story.of(start), true);
+        HostId first = start.hosts().getFirst().id();
+        check("power loss", Story.of(start).failsPower(first.name()).advance(Duration.ofMinutes(10)), Sweep.EXHAUSTIVE);
+        if (start.isNode(first)) {
+            Story story = Story.of(start).when(new OperatorCommand.SuspendNode(first, true, false, null));
+            check("drained", story.advance(Duration.ofMinutes(10)), Sweep.EXHAUSTIVE);
+            // Some clusters refuse this, such as one that needs the node's drives.
+            if (new ActionRunner(story).run(List.of("Remove-ClusterNode " + first + " -Force"), true).isEmpty()) {
+                check("evicted", story.advance(Duration.ofMinutes(1)), Sweep.EXHAUSTIVE);
+            }
+        }
+        assertThat(failures).isEmpty();
+        assertThat(actionsRun).isGreaterThan(30);
+    }
+
+    private void check(String situation, Story story, boolean everyObject) {
+        Glance glance = Glances.of(story);
+        var snapshot = story.simulation().snapshot();
+        Set<String> seen = new HashSet<>();
+        for (Action action : offered(story.state())) {
+            if (!seen.add(action.words() + action.line().split(" ", 2)[0]) && !everyObject) {
+                continue;
+            }
+            var driver = new ActionRunner(Story.of(snapshot));
+            Optional<CommandWizard> wizard = ActionWizards.of(action, story.state(), glance.view().now());
+            // A wizard gives no lines if its defaults change nothing, or while it shows an error.
+            List<String> lines = wizard.map(form -> driver.lines(form, form.defaults()))
+                    .orElseGet(() -> List.of(Doer.line(action, glance)));
+            driver.run(lines, wizard.filter(CommandWizard::asScript).isPresent())
+                    .stream()
+                    .filter(SAFEGUARD.asPredicate().negate())
+                    .forEach(error -> failures.add(situation + " | " + action.words() + " | " + lines + " | " + error));
+            wizard.flatMap(form -> form.defaults().errorSummary())
+                    .filter(NO_VALID_DEFAULT.asPredicate().negate())
+                    .ifPresent(error -> failures.add(situation + " | " + action.words() + " | defaults | " + error));
+            actionsRun += lines.isEmpty() ? 0 : 1;
+        }
+    }
+
+    private static List<Action> offered(FabricState state) {
+        List<Thing> things = new ArrayList<>();
+        state.hosts().forEach(host -> things.add(Things.host(host.id().name())));
+        state.vms().forEach(vm -> things.add(Things.vm(vm.id().name())));
+        state.volumes().forEach(volume -> things.add(Things.volume(volume.id().name())));
+        state.storage().drives().forEach(drive -> things.add(Things.drive(drive.id().name())));
+        state.replicas().ground().brokers().forEach(broker -> things.add(Things.broker(broker.name())));
+        List<Action> actions = new ArrayList<>();
+        things.forEach(thing -> Actions.of(state, thing).forEach(group -> actions.addAll(group.actions())));
+        for (Cluster cluster : state.clusters()) {
+            actions.add(ClusterActions.validate(cluster));
+            actions.addAll(ClusterActions.of(state, cluster));
+        }
+        actions.addAll(ClusterActions.validateConfiguration(state));
+        actions.addAll(ClusterActions.without(state));
+        actions.add(new Action.SaveScript());
+        actions.addAll(FaultMenuActions.of(state));
+        state.replicas().recovery().plans().forEach(plan -> actions.addAll(RecoveryActions.of(state, plan)));
+        return actions.stream().filter(Action::isPossible).distinct().toList();
+    }
+}

@@ -1,0 +1,251 @@
+package io.faultline.ui.lab.actions;
+
+import static io.faultline.ui.lab.actions.ActionRunner.fill;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.blueprint.Blueprint;
+import io.faultline.blueprint.Blueprints;
+import io.faultline.fabric.replica.AutomaticResync;
+import io.faultline.fabric.replica.ReplicaServer;
+import io.faultline.fabric.replica.Replication;
+import io.faultline.fabric.replica.ReplicationAuthentication;
+import io.faultline.fabric.replica.ReplicationSettings;
+import io.faultline.fabric.replica.ReplicationState;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.testing.Story;
+import io.faultline.testing.TwoPlaces;
+import io.faultline.ui.fabric.view.Thing;
+import io.faultline.ui.form.FormError;
+import io.faultline.ui.form.FormValues;
+import io.faultline.ui.lab.wizards.CommandWizard;
+import io.faultline.ui.lab.words.Things;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Sets up Hyper-V Replica through the menus.
+class ReplicaSetupWizardsTest {
+    private static final String SETTINGS = "Replication Settings…";
+    private static final String ENABLE = "Enable Replication…";
+    private static final Thing SQL = Things.vm("SQL01");
+
+    private Story story = Story.of(Blueprints.shipped("two-sites-two-clusters").state());
+    private ActionRunner menus = new ActionRunner(story);
+
+    private void start(Story next) {
+        story = next;
+        menus = new ActionRunner(next);
+    }
+
+    private void start(String blueprint) {
+        start(Story.of(Blueprint.read("test.yaml", blueprint).state()));
+    }
+
+    private CommandWizard broker(int cluster) {
+        return menus.open(ClusterActions.of(story.state(), story.state().clusters().get(cluster)), "Configure Replica Broker…");
+    }
+
+    private CommandWizard serverSettings(String host) {
+        return menus.open(Things.host(host), SETTINGS);
+    }
+
+    private ReplicaServer server(String host) {
+        return story.state().replicas().ground().server(story.host(host));
+    }
+
+    private Replication replication() {
+        return story.state().replicas().get(1);
+    }
+
+    private static void assertError(FormValues values, String key, String text) {
+        assertThat(values.errors()).isNotEmpty();
+        assertThat(values.errors().getFirst().key()).isEqualTo(key);
+        assertThat(values.errors().getFirst().message()).contains(text);
+    }
+
+    @Test
+    void theDefaultsReplicateBetweenTwoClustersAndFailOverAndBack() {
+        assertThat(ActionRunner.find(menus.menu(SQL), ENABLE).unless()).contains("Replica server");
+        assertThat(ActionRunner.find(menus.menu(Things.host("TU01")), SETTINGS).unless()).contains("Broker");
+        menus.finish(broker(0));
+        menus.finish(broker(1));
+
+        List<String> lines = menus.finish(menus.open(Things.broker("BROKER2"), SETTINGS));
+
+        assertThat(lines).hasSize(4);
+        assertThat(lines.get(1)).contains("BROKER1.contoso.com", "C:\\ClusterStorage\\");
+        assertThat(server("TU02").anyServer()).isFalse();
+        assertThat(server("TU02").httpOpen()).isTrue();
+        assertThat(menus.finish(serverSettings("TU02"))).isEmpty();
+        assertError(menus.open(Things.vm("BACKUP01"), ENABLE).defaults(), "server", "no authorization entry");
+
+        menus.finish(serverSettings("LY01"));
+        menus.finish(menus.open(Things.vm("WEB01"), ENABLE));
+        story.advance(Duration.ofHours(4));
+        for (String site : List.of("TU", "LY")) {
+            menus.finish(menus.open(Things.vm(replication().primary().name()), "Planned Failover…"));
+            story.advance(Duration.ofMinutes(10));
+            Vm primary = story.state().vm(replication().primary());
+            assertThat(primary.owner().name()).startsWith(site);
+            assertThat(primary.isRunning()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "ly01", "TURIN", "SQL01", "123", "a; Stop-VM *", "-a", "SIXTEEN-LETTERS1"})
+    void aBrokerNeedsAnUnusedComputerName(String name) {
+        assertThat(fill(broker(0), "name", name).errors()).extracting(FormError::key).containsExactly("name");
+    }
+
+    @Test
+    void aSourceClusterWithoutABrokerIsToldWhereToAddOne() {
+        menus.finish(serverSettings("TU09"));
+        assertError(menus.open(SQL, ENABLE).defaults(), "server", "Configure Replica Broker");
+
+        menus.finish(broker(0));
+        assertThat(menus.finish(menus.open(SQL, ENABLE))).hasSize(2);
+    }
+
+    @Test
+    void anEvictedNodeStoresReplicasOnItsSystemDrive() {
+        start(Story.of(Blueprints.shipped("four-nodes-san").state()));
+        assertThat(menus.run(List.of("Suspend-ClusterNode HV04 -Drain -Wait", "Remove-ClusterNode HV04 -Force"), true)).isEmpty();
+        menus.finish(broker(0));
+
+        assertThat(menus.finish(serverSettings("HV04"), "anyServer", "Any authenticated server").getFirst())
+                .contains("-DefaultStorageLocation", "C:\\");
+        menus.finish(menus.open(SQL, ENABLE));
+
+        assertThat(story.state().vm(replication().replica()).spec().volume().name()).isEqualTo("HV04-C");
+    }
+
+    @Test
+    void authorizationEntriesAreAddedAndRemovedAndTheServerIsDisabled() {
+        menus.finish(serverSettings("TU09"));
+        String group = "it's $(Stop-VM *)";
+
+        menus.finish(serverSettings("TU09"), "primaries", "LY02.contoso.com", "otherServer", "*.fabrikam.com", "trustGroup", group);
+
+        assertThat(server("TU09").entries())
+                .extracting(entry -> entry.primary() + " " + entry.group())
+                .containsExactly("LY02.contoso.com DEFAULT", "*.fabrikam.com " + group);
+        menus.finish(serverSettings("TU09"), "enabled", "false");
+        assertThat(server("TU09").enabled()).isFalse();
+    }
+
+    @Test
+    void wrongServerSettingsAreExplainedAtTheirField() {
+        CommandWizard wizard = serverSettings("TU09");
+
+        assertError(fill(wizard, "kerberos", "false"), "certificate", "at least one");
+        assertError(fill(wizard, "httpPort", "443"), "httpPort", "both");
+        assertError(fill(wizard, "httpPort", "0"), "httpPort", "between");
+        assertError(fill(wizard, "otherServer", "HV01"), "otherServer", "fully qualified");
+        assertError(fill(wizard, "otherServer", "a.com, b.com"), "otherServer", "one name");
+    }
+
+    @Test
+    void thePortAndAuthenticationAreReadFromTheServerAndAClosedFirewallIsReported() {
+        menus.finish(broker(0));
+        menus.finish(serverSettings("TU09"), "kerberos", "false", "certificate", "true", "httpsPort", "8443", "firewall", "false");
+        assertError(menus.open(SQL, ENABLE).defaults(), "server", "firewall");
+
+        assertThat(menus.finish(serverSettings("TU09"))).singleElement().asString().contains("HTTPS Listener");
+
+        assertThat(menus.finish(menus.open(SQL, ENABLE)).getFirst())
+                .contains("-ReplicaServerPort 8443 -AuthenticationType Certificate", "-CertificateThumbprint");
+    }
+
+    @Test
+    void workgroupHostsDefaultToCertificates() {
+        start("hosts: [{ name: HV01, domain: WORKGROUP }, { name: HV02, domain: WORKGROUP }]\nvms: [{ name: SQL01, on: HV01 }]");
+
+        menus.finish(serverSettings("HV02"));
+        menus.finish(menus.open(SQL, ENABLE));
+
+        assertThat(replication().settings().authentication()).isEqualTo(ReplicationAuthentication.CERTIFICATE);
+    }
+
+    @Test
+    void azureHasOneConnectionAndNoFifteenMinuteFrequency() {
+        start("hosts: [HV01]\nazure: yes\nvms: [{ name: SQL01, on: HV01 }]");
+        assertError(fill(menus.open(SQL, ENABLE), "frequency", "15 minutes"), "frequency", "Azure");
+
+        assertThat(menus.finish(menus.open(SQL, ENABLE)).getFirst())
+                .contains("-ReplicaServerName Azure -ReplicaServerPort 443 -AuthenticationType Certificate");
+
+        assertError(fill(menus.open(SQL, SETTINGS), "frequency", "15 minutes"), "frequency", "Azure");
+    }
+
+    @Test
+    void windowsServer2012HasLowerLimits() {
+        start("windows: 2012\nhosts: [HV01, { name: HV02, replicaServer: yes }]\nvms: [{ name: SQL01, on: HV01 }]");
+
+        assertError(fill(menus.open(SQL, ENABLE), "frequency", "30 seconds"), "frequency", "2012");
+        assertError(fill(menus.open(SQL, ENABLE), "recoveryPoints", "24"), "recoveryPoints", "0 to 16");
+    }
+
+    @Test
+    void aDataDiskIsExcludedAndTheInitialCopyTravelsOnMedia() {
+        start(TwoPlaces.begin());
+        assertThat(menus.run(List.of("New-VHD D:\\Logs\\Temp.vhdx -SizeBytes 10GB -ComputerName HV01", "Add-VMHardDiskDrive SQL01 -Path D:\\Logs\\Temp.vhdx"), false))
+                .isEmpty();
+        CommandWizard wizard = menus.open(SQL, ENABLE);
+        assertThat(menus.lines(wizard, wizard.defaults()).getFirst()).doesNotContain("Excluded");
+
+        List<String> lines = menus.finish(wizard, fill(wizard, "initialCopy", "Using external media").enter("disks"));
+        menus.select(Things.vm("SQL01@HV02"), "Import Initial Replica");
+
+        assertThat(lines.getFirst()).contains("D:\\Logs\\Temp.vhdx");
+        assertThat(replication().disks(story.state()).data()).isEmpty();
+        assertThat(replication().isReplicating()).isTrue();
+    }
+
+    @Test
+    void theBootDiskOfANewVmCannotBeExcluded() {
+        start(TwoPlaces.begin());
+        menus.finish(menus.open(Things.host("HV01"), "New Virtual Machine…"), "Name", "NEW01");
+
+        CommandWizard wizard = menus.open(Things.vm("NEW01"), ENABLE);
+
+        assertThat(wizard.defaults().isVisible(wizard.form().field("disks"))).isFalse();
+        assertThat(menus.finish(wizard)).hasSize(2);
+    }
+
+    @Test
+    void aScheduledInitialCopyWaitsForItsTime() {
+        start(TwoPlaces.begin());
+        menus.finish(menus.open(SQL, ENABLE), "initialCopy", "Over the network, at a later time");
+
+        story.advance(Duration.ofHours(2));
+        assertThat(replication().ends().primary()).isEqualTo(ReplicationState.READY_FOR_INITIAL_REPLICATION);
+        story.advance(Duration.ofHours(12));
+        assertThat(replication().isReplicating()).isTrue();
+    }
+
+    @Test
+    void theSettingsOfAVmChangeOnlyWhatWasEdited() {
+        start(TwoPlaces.begin());
+        menus.finish(menus.open(SQL, ENABLE), "frequency", "30 seconds", "recoveryPoints", "4", "vssHours", "2");
+        assertThat(replication().settings()).isEqualTo(TwoPlaces.settings(Duration.ofSeconds(30), 4).withPoints(4, 2));
+        assertThat(menus.finish(menus.open(SQL, SETTINGS))).isEmpty();
+
+        assertThat(menus.finish(menus.open(SQL, SETTINGS), "frequency", "5 minutes"))
+                .containsExactly("Set-VMReplication -VMName SQL01 -ReplicationFrequencySec 300 -ComputerName HV01");
+        CommandWizard wizard = menus.open(SQL, SETTINGS);
+        menus.finish(wizard, wizard.defaults()
+                .enter("recoveryPoints", "0")
+                .enter("compression", "false")
+                .enter("connection", "Certificate (HTTPS), port 443")
+                .enter("autoResync", "true")
+                .enter("resyncFrom", "20:00"));
+
+        assertThat(replication().settings())
+                .isEqualTo(ReplicationSettings.to("HV02", 443, ReplicationAuthentication.CERTIFICATE)
+                        .withCompressed(false)
+                        .withResync(new AutomaticResync(true, LocalTime.of(20, 0), LocalTime.of(6, 0))));
+    }
+}
