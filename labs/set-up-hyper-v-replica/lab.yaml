@@ -78,9 +78,9 @@ checks:
   - id: authorized
     step: server
     points: 8
-    now: "hosts['HV11'].replicaServer.anyServer || hosts['HV11'].replicaServer.entries.exists(entry, entry.matches('(?i)^((HV01|[*])[.]contoso[.]com|HV01|[*])$'))"
+    now: "!hosts['HV11'].replicaServer.anyServer && hosts['HV11'].replicaServer.entries.exists(entry, entry.matches('(?i)^((HV01|[*])[.]contoso[.]com|HV01)$'))"
     pass: "HV01 is allowed to replicate to {{cluster.name}}."
-    fail: "HV01 is not allowed to replicate to {{cluster.name}}. Authorization entries: {{hosts['HV11'].replicaServer.entries.size()}}."
+    fail: "{{cluster.name}} needs an authorization entry for HV01 and must not accept every server. Authorization entries: {{hosts['HV11'].replicaServer.entries.size()}}."
     why: "An authorization entry names a primary server and the location of its replicas."
     read: https://learn.microsoft.com/powershell/module/hyper-v/new-vmreplicationauthorizationentry
 

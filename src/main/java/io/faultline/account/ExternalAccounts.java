@@ -89,7 +89,9 @@ public final class ExternalAccounts {
     public boolean link(ExternalIdentity identity, PersonId person) {
         Account account = people.find(person).orElseThrow();
         var existing = find(identity, account.scope());
-        if (existing.isEmpty() && !account.person().isGuest() && !account.person().isLocalProfile()) {
+        if (existing.isEmpty()
+                && !account.person().isGuest()
+                && !account.person().isLocalProfile()) {
             insert(identity, account);
             return true;
         }

@@ -29,7 +29,10 @@ public final class GuestAccounts {
 
     /// Ends the guest's sessions, except that of the caller, and forgets the guest's browser.
     public void signOut(PersonId guest) {
-        if (people.find(guest).filter(account -> !account.person().isGuest() && !account.person().isLocalProfile()).isPresent()) {
+        if (people.find(guest)
+                .filter(account ->
+                        !account.person().isGuest() && !account.person().isLocalProfile())
+                .isPresent()) {
             throw new IllegalArgumentException("Person " + guest.value() + " is not a guest.");
         }
         secrets.endAll(guest, current.visit());

@@ -17,7 +17,8 @@ public final class ProfileAccounts {
     private final RandomGenerator random;
     private final InstantSource clock;
 
-    ProfileAccounts(People people, Secrets secrets, CurrentPerson current, RandomGenerator random, InstantSource clock) {
+    ProfileAccounts(
+            People people, Secrets secrets, CurrentPerson current, RandomGenerator random, InstantSource clock) {
         this.people = people;
         this.secrets = secrets;
         this.current = current;
@@ -51,7 +52,8 @@ public final class ProfileAccounts {
     /// Replaces the caller's phrase and ends their other sessions; empty if the caller is not a local profile.
     public Optional<Admission> replacePhrase(ReturnKey phrase) {
         PersonId id = current.require().id();
-        Optional<Account> profile = people.find(id).filter(account -> account.person().isLocalProfile());
+        Optional<Account> profile =
+                people.find(id).filter(account -> account.person().isLocalProfile());
         return profile.isPresent() && secrets.replace(profile.get(), phrase.printed(), false, current.visit())
                 ? people.find(id).map(Admission::of)
                 : Optional.empty();

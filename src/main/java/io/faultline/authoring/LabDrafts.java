@@ -206,9 +206,11 @@ public class LabDrafts {
     /// Adds a question to `lab.yaml`, and its task to the end of a step's text.
     @ForInstructors
     public void addQuestion(String id, ExerciseQuestion question, QuestionPlacement placement) {
-        changeFiles(id, files -> new QuestionInserter(files)
-                .insert(question, placement)
-                .forEach((path, text) -> files.put(path, DraftLimits.clean(text))));
+        changeFiles(
+                id,
+                files -> new QuestionInserter(files)
+                        .insert(question, placement)
+                        .forEach((path, text) -> files.put(path, DraftLimits.clean(text))));
     }
 
     /// Returns the state of a draft's checks.

@@ -50,7 +50,9 @@ final class QuestionInserter {
         this.files = Map.copyOf(files);
         definition = Yaml.normalize(files.getOrDefault(DraftLimits.DEFINITION, ""));
         steps = read(root -> {
-            root.required("checks").list().forEach(check -> check.required("points").number(1, 1_000));
+            root.required("checks")
+                    .list()
+                    .forEach(check -> check.required("points").number(1, 1_000));
             return root.required("steps").list().stream().map(this::readStep).toList();
         });
         // Reading the steps has also verified the size of the file and the structure of its checks.
@@ -81,9 +83,12 @@ final class QuestionInserter {
         return new LabOutline(
                 steps,
                 checks.getValue().stream().mapToInt(QuestionInserter::points).sum(),
-                reducibleChecks().stream().mapToInt(QuestionInserter::sparePoints).sum(),
+                reducibleChecks().stream()
+                        .mapToInt(QuestionInserter::sparePoints)
+                        .sum(),
                 modes().contains(Mode.EXAM),
-                find(document, "params").isPresent() || find(document, "scenarios").isPresent());
+                find(document, "params").isPresent()
+                        || find(document, "scenarios").isPresent());
     }
 
     /// Returns the changed files: `lab.yaml` with the check, and the step's text with its task.
@@ -117,7 +122,8 @@ final class QuestionInserter {
 
     private List<Mode> modes() {
         return read(root -> root.optional("modes")
-                .map(list -> list.list().stream().map(mode -> mode.oneOf(Mode.class)).toList())
+                .map(list ->
+                        list.list().stream().map(mode -> mode.oneOf(Mode.class)).toList())
                 .orElse(List.of(Mode.values())));
     }
 
@@ -128,7 +134,10 @@ final class QuestionInserter {
                 .collect(Collectors.joining(", "));
         String entry = "modes: [" + (others.isEmpty() ? "challenge" : others) + "]";
         Optional<NodeTuple> existing = findEntry(document, "modes");
-        var key = existing.or(() -> findEntry(document, "steps")).orElseThrow().getKeyNode().getStartMark();
+        var key = existing.or(() -> findEntry(document, "steps"))
+                .orElseThrow()
+                .getKeyNode()
+                .getStartMark();
         int from = offset(key.getIndex());
         return existing.isPresent()
                 ? new TextEdit(from, endOf(existing.get().getValueNode()), entry)
@@ -166,7 +175,8 @@ final class QuestionInserter {
         }
         // A block scalar ends after its line break, and any other value before it.
         int lineEnd = (definition + "\n").indexOf('\n', end - 1);
-        int firstLine = definition.lastIndexOf('\n', offset(checks.getStartMark().getIndex()) - 1) + 1;
+        int firstLine =
+                definition.lastIndexOf('\n', offset(checks.getStartMark().getIndex()) - 1) + 1;
         String indent = " ".repeat(definition.indexOf('-', firstLine) - firstLine);
         return new TextEdit(lineEnd, lineEnd, "\n" + indent + "- " + check);
     }
@@ -216,7 +226,8 @@ final class QuestionInserter {
     private List<Node> reducibleChecks() {
         return checks.getValue().stream()
                 .filter(check -> find(check, "rubric").isEmpty() && sparePoints(check) > 0)
-                .filter(check -> check.getAnchor() == null && find(check, "points").orElseThrow().getAnchor() == null)
+                .filter(check -> check.getAnchor() == null
+                        && find(check, "points").orElseThrow().getAnchor() == null)
                 .toList();
     }
 
@@ -245,8 +256,10 @@ final class QuestionInserter {
     }
 
     private static Optional<NodeTuple> findEntry(Node map, String key) {
-        return ((MappingNode) map).getValue().stream()
-                .filter(entry -> entry.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key))
-                .findFirst();
+        return ((MappingNode) map)
+                .getValue().stream()
+                        .filter(entry -> entry.getKeyNode() instanceof ScalarNode name
+                                && name.getValue().equals(key))
+                        .findFirst();
     }
 }

@@ -23,7 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
 public class RecordedExercises {
 
     private static final int MAX_SETTINGS_CHARACTERS = 1_000_000;
-    private static final JsonMapper JSON = JsonMapper.builder().addMixIn(ExerciseQuestion.class, QuestionTypes.class).build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .addMixIn(ExerciseQuestion.class, QuestionTypes.class)
+            .build();
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
     @JsonSubTypes({

@@ -86,7 +86,11 @@ final class SolutionRecordingTable {
     }
 
     void setLab(long id, AuthoredLab lab) {
-        update("update solution_recording set lab_id = ?, lab_version = ? where id = ?", lab.id(), lab.draftVersion(), id);
+        update(
+                "update solution_recording set lab_id = ?, lab_version = ? where id = ?",
+                lab.id(),
+                lab.draftVersion(),
+                id);
     }
 
     private void update(String statement, Object... values) {
@@ -94,7 +98,10 @@ final class SolutionRecordingTable {
     }
 
     private List<SolutionRecording> select(String condition, Object... values) {
-        return sql.sql(SELECT + condition).params(values).query((row, _) -> read(row)).list();
+        return sql.sql(SELECT + condition)
+                .params(values)
+                .query((row, _) -> read(row))
+                .list();
     }
 
     private static SolutionRecording read(ResultSet row) throws SQLException {

@@ -101,7 +101,8 @@ public class SolutionRecordings {
             throw new AccessDeniedException("A solution cannot be recorded in this attempt.");
         }
         Supplier<SandboxHistory> history = workbench.sandboxHistory(sandbox);
-        return attempt.storeClock().thenApplyAsync(_ -> insert(owner, sandbox, history.get().end()), OWN_THREAD);
+        return attempt.storeClock()
+                .thenApplyAsync(_ -> insert(owner, sandbox, history.get().end()), OWN_THREAD);
     }
 
     private SolutionRecording insert(PersonId owner, AttemptId sandbox, SandboxHistory.Position start) {

@@ -143,7 +143,8 @@ public final class BlueprintTree {
         return text.length()
                 + items.stream().mapToLong(BlueprintTree::contentLength).sum()
                 + entries.entrySet().stream()
-                        .mapToLong(entry -> entry.getKey().length() + entry.getValue().contentLength())
+                        .mapToLong(entry ->
+                                entry.getKey().length() + entry.getValue().contentLength())
                         .sum();
     }
 
@@ -225,12 +226,20 @@ public final class BlueprintTree {
     private String block(int width) {
         StringBuilder yaml = new StringBuilder();
         for (BlueprintTree item : items) {
-            yaml.append("- ").append(item.fits(width) ? item.inline() + "\n" : item.block(width).indent(2).substring(2));
+            yaml.append("- ")
+                    .append(
+                            item.fits(width)
+                                    ? item.inline() + "\n"
+                                    : item.block(width).indent(2).substring(2));
         }
         entries.forEach((key, value) -> {
             if (!value.isEmpty()) {
                 boolean oneLine = value.items.isEmpty() && value.fits(width);
-                yaml.append(quote(key)).append(oneLine ? ": " + value.inline() + "\n" : ":\n" + value.block(width).indent(2));
+                yaml.append(quote(key))
+                        .append(
+                                oneLine
+                                        ? ": " + value.inline() + "\n"
+                                        : ":\n" + value.block(width).indent(2));
             }
         });
         return yaml.toString();
@@ -250,7 +259,8 @@ public final class BlueprintTree {
         return items.isEmpty()
                 ? entries.entrySet().stream()
                         .filter(entry -> !entry.getValue().isEmpty())
-                        .map(entry -> quote(entry.getKey()) + ": " + entry.getValue().inline())
+                        .map(entry ->
+                                quote(entry.getKey()) + ": " + entry.getValue().inline())
                         .collect(Collectors.joining(", ", "{ ", " }"))
                 : items.stream().map(BlueprintTree::inline).collect(Collectors.joining(", ", "[", "]"));
     }

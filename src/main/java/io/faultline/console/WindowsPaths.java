@@ -21,7 +21,8 @@ public final class WindowsPaths {
     /// The line is returned unchanged unless the result means the same with and without strict paths.
     public static String expand(FabricState state, String line) {
         String expanded = PATH_ARGUMENT.matcher(line).replaceAll(match -> {
-            String path = match.group(1) == null ? match.group() : match.group(1).replace("''", "'");
+            String path =
+                    match.group(1) == null ? match.group() : match.group(1).replace("''", "'");
             return Matcher.quoteReplacement(find(state, path)
                     .map(folder -> Quotes.quote(FolderPaths.format(state, folder)))
                     .orElse(match.group()));

@@ -27,7 +27,12 @@ public class LocalProfiles {
     private final GuestDefault byDefault;
     private final CurrentPerson current;
 
-    LocalProfiles(ProfileAccounts profiles, Accounts accounts, GuestAccess guests, GuestDefault byDefault, CurrentPerson current) {
+    LocalProfiles(
+            ProfileAccounts profiles,
+            Accounts accounts,
+            GuestAccess guests,
+            GuestDefault byDefault,
+            CurrentPerson current) {
         this.profiles = profiles;
         this.accounts = accounts;
         this.guests = guests;

@@ -151,7 +151,7 @@ public record PoolSpace(long rawBytes, long allocated, long reserveBytes, int al
             int at = drive.id().index();
             boolean ours = pool.id().equals(drive.pool());
             // An empty thin volume uses no bytes, but its pieces still count towards the server of a removed drive.
-            if (ours || used[at] > 0 || holdsPieces(storage, at)) {
+            if (ours || (drive.pool() == null && used[at] > 0) || holdsPieces(storage, pool.id(), at)) {
                 int host = drive.host().index();
                 if (numbers[host] == 0) {
                     hosts.add(state.host(drive.host()));
@@ -198,8 +198,9 @@ public record PoolSpace(long rawBytes, long allocated, long reserveBytes, int al
                 .count();
     }
 
-    private static boolean holdsPieces(LocalStorage storage, int drive) {
-        return storage.disks().stream().anyMatch(disk -> disk.layout().piecesOn(drive) > 0);
+    private static boolean holdsPieces(LocalStorage storage, PoolId pool, int drive) {
+        return storage.disks().stream()
+                .anyMatch(disk -> disk.pool().equals(pool) && disk.layout().piecesOn(drive) > 0);
     }
 
     private static int[] places(List<String> names) {

@@ -76,8 +76,10 @@ final class Erasure {
     }
 
     private void evict(Set<PersonId> owners) {
-        attempts.evict(repository.attemptsOf(owners).stream().map(AttemptId::new).collect(Collectors.toSet()));
-        workshops.evict(repository.workshopsOf(owners).stream().map(WorkshopId::new).toList());
+        attempts.evict(
+                repository.attemptsOf(owners).stream().map(AttemptId::new).collect(Collectors.toSet()));
+        workshops.evict(
+                repository.workshopsOf(owners).stream().map(WorkshopId::new).toList());
     }
 
     private AuditRedaction erase(

@@ -133,12 +133,12 @@ final class LearnerArchive {
     }
 
     private void addWork(ZipOutputStream zip, ExportReader reader, Set<PersonId> accounts) throws IOException {
-            for (long id : repository.attemptsOf(accounts)) {
-                add(zip, "attempts/attempt-" + id, reader.document(ExportedTable.ATTEMPT, id));
-            }
-            for (long id : repository.workshopsOf(accounts)) {
-                add(zip, "workshops/workshop-" + id, reader.document(ExportedTable.WORKSHOP, id));
-            }
+        for (long id : repository.attemptsOf(accounts)) {
+            add(zip, "attempts/attempt-" + id, reader.document(ExportedTable.ATTEMPT, id));
+        }
+        for (long id : repository.workshopsOf(accounts)) {
+            add(zip, "workshops/workshop-" + id, reader.document(ExportedTable.WORKSHOP, id));
+        }
     }
 
     private String readMe(CourseClass courseClass, String name, List<String> unreleased) {

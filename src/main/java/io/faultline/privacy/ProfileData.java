@@ -20,7 +20,13 @@ public class ProfileData {
     private final CurrentPerson current;
     private final TransactionOperations transactions;
 
-    ProfileData(ProfileAccounts profiles, LearnerArchive archive, Workbench workbench, Erasure erasure, CurrentPerson current, TransactionOperations transactions) {
+    ProfileData(
+            ProfileAccounts profiles,
+            LearnerArchive archive,
+            Workbench workbench,
+            Erasure erasure,
+            CurrentPerson current,
+            TransactionOperations transactions) {
         this.profiles = profiles;
         this.archive = archive;
         this.workbench = workbench;

@@ -54,7 +54,9 @@ final class Findings {
         } else if (!shared.first().file().equals(problem.file())) {
             shared.otherFiles().add(problem.file().substring(problem.file().lastIndexOf('/') + 1));
             String others = " This also applies to " + String.join(", ", shared.otherFiles()) + ".";
-            found.set(shared.index(), new Finding(code, shared.first().maybe((shared.first().maybe() + others).strip())));
+            found.set(
+                    shared.index(),
+                    new Finding(code, shared.first().maybe((shared.first().maybe() + others).strip())));
         }
     }
 

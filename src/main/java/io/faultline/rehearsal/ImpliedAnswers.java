@@ -49,10 +49,12 @@ final class ImpliedAnswers {
         Optional<Answered> graded = sheet.answer(check.id()).filter(Answered::isGiven);
         return switch (question.kind()) {
             case TEXT -> graded.map(Answered::given);
-            case NUMBER -> graded.map(Answered::truth).filter(truth -> Numbers.read(truth).isPresent());
+            case NUMBER ->
+                graded.map(Answered::truth).filter(truth -> Numbers.read(truth).isPresent());
             case CHOICE ->
                 graded.map(Answered::truth)
-                        .filter(truth -> question.options().stream().anyMatch(option -> option.id().equals(truth)));
+                        .filter(truth -> question.options().stream()
+                                .anyMatch(option -> option.id().equals(truth)));
         };
     }
 
@@ -79,7 +81,8 @@ final class ImpliedAnswers {
         return grader.openedAt(check.step()).isPresent()
                 && (check.question().orElseThrow().kind() == Question.Kind.TEXT
                         || lab.checks().stream()
-                                .filter(other -> other.step().equals(check.step()) && other.tense().isDeed())
+                                .filter(other -> other.step().equals(check.step())
+                                        && other.tense().isDeed())
                                 .allMatch(action -> isDecided(action, grader)));
     }
 
@@ -100,7 +103,8 @@ final class ImpliedAnswers {
 
     private static String anyAnswer(Question question) {
         return switch (question.kind()) {
-            case TEXT -> SAMPLE_TEXT.repeat(question.least() / SAMPLE_TEXT.length() + 1).strip();
+            case TEXT ->
+                SAMPLE_TEXT.repeat(question.least() / SAMPLE_TEXT.length() + 1).strip();
             case NUMBER -> "0";
             case CHOICE -> question.options().getFirst().id();
         };

@@ -41,8 +41,9 @@ final class LabLintNames {
         if (!lab.hasFabric()) {
             return;
         }
-        List<FabricState> fabrics =
-                seeds.stream().map(seed -> Play.of(lab, seed, Mode.ASSISTED).initialState()).toList();
+        List<FabricState> fabrics = seeds.stream()
+                .map(seed -> Play.of(lab, seed, Mode.ASSISTED).initialState())
+                .toList();
         LabLintNames names = new LabLintNames(folder, fabrics, findings);
         for (Check check : lab.checks()) {
             check.tense().patterns().forEach(pattern -> names.pattern(check.line(), pattern));

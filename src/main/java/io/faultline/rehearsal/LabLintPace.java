@@ -19,7 +19,9 @@ final class LabLintPace {
     private LabLintPace() {}
 
     static void check(Lab lab, LabSolution golden, List<LabRun> runs, Findings findings) {
-        List<SimTime> ends = runs.stream().map(run -> new SimTime(run.now().microsSince(run.stage().start()))).toList();
+        List<SimTime> ends = runs.stream()
+                .map(run -> new SimTime(run.now().microsSince(run.stage().start())))
+                .toList();
         double shortest = minutes(ends.stream().min(SimTime::compareTo).orElse(SimTime.ZERO));
         double longest = minutes(ends.stream().max(SimTime::compareTo).orElse(SimTime.ZERO));
         if (shortest > 0 && longest > shortest * SPREAD) {
@@ -48,7 +50,8 @@ final class LabLintPace {
         }
         double words = lab.steps().stream().mapToDouble(LabLintPace::words).sum();
         words += stories(lab);
-        long moves = golden.moves().stream().filter(Move::does).count() + golden.implied().size();
+        long moves = golden.moves().stream().filter(Move::does).count()
+                + golden.implied().size();
         double whole = words / WORDS_A_MINUTE + moves * MINUTES_A_MOVE + longest / USUAL_SPEED;
         if (lab.minutes() > whole * FAR_OFF + SLACK || lab.minutes() * FAR_OFF + SLACK < whole) {
             findings.add(

@@ -66,7 +66,8 @@ final class LabRun {
     /// Returns the verdicts of all checks except the questions that the run answers by itself.
     List<Verdict> verdicts() {
         return sheet().verdicts().stream()
-                .filter(verdict -> implied.stream().noneMatch(check -> check.id().equals(verdict.checkId())))
+                .filter(verdict ->
+                        implied.stream().noneMatch(check -> check.id().equals(verdict.checkId())))
                 .toList();
     }
 

@@ -64,7 +64,8 @@ record LabSolution(String file, boolean isWrong, List<String> mustFail, List<Mov
         List<Check> implied = lab.checks().stream()
                 .filter(check -> check.question().isPresent() && !mustFail.contains(check.id()))
                 .filter(check -> moves.stream()
-                        .noneMatch(move -> move instanceof Move.Said said && said.answers().containsKey(check.id())))
+                        .noneMatch(move ->
+                                move instanceof Move.Said said && said.answers().containsKey(check.id())))
                 .toList();
         return new LabSolution(file, wrong, mustFail, moves, implied);
     }

@@ -15,7 +15,9 @@ public record Play(Lab lab, Variant variant, Mode mode) {
 
     /// Returns the environment as the learner finds it, after the lab's setup.
     FabricState initialState() {
-        return lab.setup().script().isEmpty() ? lab.fabric(variant) : Rehearsal.of(this).state();
+        return lab.setup().script().isEmpty()
+                ? lab.fabric(variant)
+                : Rehearsal.of(this).state();
     }
 
     /// Returns the options of the learner's prompt, with which solutions are played too.

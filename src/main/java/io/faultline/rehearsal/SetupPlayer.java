@@ -37,7 +37,8 @@ final class SetupPlayer implements Witness {
         }
         var player = new SetupPlayer(observer);
         Rehearsal rehearsal = Rehearsal.on(
-                new Stage(simulation, Optional.empty(), player).announcing(), play.variant().seed());
+                new Stage(simulation, Optional.empty(), player).announcing(),
+                play.variant().seed());
         try {
             script.forEach(line -> player.playLine(rehearsal, line, play.variant()));
             return List.of();
@@ -67,13 +68,15 @@ final class SetupPlayer implements Witness {
                         "Shorten its waits, or describe more of the environment in the blueprint.");
             }
         });
-        rehearsal.play(new ScriptLine(line.file(), line.line(), line.text(), line.when(), variant.text(line.command())));
+        rehearsal.play(
+                new ScriptLine(line.file(), line.line(), line.text(), line.when(), variant.text(line.command())));
         // A rehearsal on an existing stage lists only the errors of the console.
         List<Entry.Refused> errors = rehearsal.run().refusals();
         if (!errors.isEmpty()) {
             throw invalid(
                     line,
-                    "The setup command '" + line.command() + "' fails: " + errors.getFirst().refusals().getFirst().text(),
+                    "The setup command '" + line.command() + "' fails: "
+                            + errors.getFirst().refusals().getFirst().text(),
                     "Correct the command, or add 'settle' if an earlier operation is still in progress.");
         }
     }

@@ -79,8 +79,11 @@ final class SolutionReview {
 
     /// A correct solution may violate a constraint that costs nothing.
     private List<Verdict> lostPoints(LabRun run, Set<String> explained) {
-        boolean penalized = run.sheet().score().penalty() > 0 || run.sheet().score().voided();
-        return lost(run, explained).stream().filter(verdict -> penalized || isCheck(verdict)).toList();
+        boolean penalized =
+                run.sheet().score().penalty() > 0 || run.sheet().score().voided();
+        return lost(run, explained).stream()
+                .filter(verdict -> penalized || isCheck(verdict))
+                .toList();
     }
 
     /// Returns the lost checks and violated constraints, with the likely cause first.
@@ -103,18 +106,25 @@ final class SolutionReview {
     private boolean waitsForItsStep(Verdict verdict) {
         return verdict.state() == Verdict.State.OPEN
                 && lab.check(verdict.checkId())
-                        .filter(check -> check.isPrediction() || (check.question().isEmpty() && !check.tense().isDeed()))
+                        .filter(check -> check.isPrediction()
+                                || (check.question().isEmpty() && !check.tense().isDeed()))
                         .isPresent();
     }
 
     private void checkCorrect(LabSolution solution, LabRun run, List<Verdict> lost) {
         Optional<Entry.Refused> refused = run.refusals().stream().findFirst();
         if (lost.isEmpty()) {
-            refused.ifPresent(error -> findings.addOnce(
-                    "L021",
-                    solution.file() + ":" + error.line().line(),
-                    Problem.at(solution.file(), error.line().line(), error.line().text(), describe(error, on(run)))
-                            .maybe("Correct the command, or add 'settle' if an earlier operation is still in progress.")));
+            refused.ifPresent(
+                    error -> findings.addOnce(
+                            "L021",
+                            solution.file() + ":" + error.line().line(),
+                            Problem.at(
+                                            solution.file(),
+                                            error.line().line(),
+                                            error.line().text(),
+                                            describe(error, on(run)))
+                                    .maybe(
+                                            "Correct the command, or add 'settle' if an earlier operation is still in progress.")));
             return;
         }
         Verdict first = lost.getFirst();
@@ -153,8 +163,10 @@ final class SolutionReview {
                     check.tense() instanceof Tense.Answer asked && asked.judge() instanceof Tense.Judge.ByCondition;
             String reason = byCondition
                     ? ", because a condition grades it."
-                    : on(run) + (truth.isEmpty() ? ": its 'truth' has no value in its step."
-                            : ": its 'truth' is '" + truth + "', which a learner cannot enter.");
+                    : on(run)
+                            + (truth.isEmpty()
+                                    ? ": its 'truth' has no value in its step."
+                                    : ": its 'truth' is '" + truth + "', which a learner cannot enter.");
             findings.add(
                     "L025",
                     "lab.yaml",
@@ -177,11 +189,21 @@ final class SolutionReview {
                 .toList();
         if (!unexpected.isEmpty()) {
             String verb = isCheck(unexpected.getFirst()) ? "fails" : "violates";
-            reportWrong(solution, run, unexpected, verb, "Add " + (unexpected.size() == 1 ? "it" : "them") + " to mustFail.");
+            reportWrong(
+                    solution,
+                    run,
+                    unexpected,
+                    verb,
+                    "Add " + (unexpected.size() == 1 ? "it" : "them") + " to mustFail.");
         }
         if (!kept.isEmpty()) {
             boolean check = isCheck(kept.getFirst());
-            reportWrong(solution, run, kept, check ? "passes" : "satisfies", "Make the " + (check ? "check" : "constraint") + " stricter.");
+            reportWrong(
+                    solution,
+                    run,
+                    kept,
+                    check ? "passes" : "satisfies",
+                    "Make the " + (check ? "check" : "constraint") + " stricter.");
         }
     }
 
@@ -197,7 +219,8 @@ final class SolutionReview {
     }
 
     private static String describe(Entry.Refused error, String variant) {
-        return "'" + error.line().text() + "' fails" + variant + ": " + error.refusals().getFirst().text();
+        return "'" + error.line().text() + "' fails" + variant + ": "
+                + error.refusals().getFirst().text();
     }
 
     private static String observed(Verdict verdict) {
@@ -207,7 +230,10 @@ final class SolutionReview {
     private static String others(String verb, List<Verdict> verdicts) {
         return verdicts.size() == 1
                 ? ""
-                : verdicts.stream().skip(1).map(Verdict::checkId).collect(Collectors.joining("', '", " It also " + verb + " '", "'."));
+                : verdicts.stream()
+                        .skip(1)
+                        .map(Verdict::checkId)
+                        .collect(Collectors.joining("', '", " It also " + verb + " '", "'."));
     }
 
     private static String on(LabRun run) {

@@ -51,7 +51,10 @@ public final class SolutionTrials {
                         run.sheet().guards().stream().filter(guard -> guard.state() != Verdict.State.OPEN))
                 .map(Verdict::checkId)
                 .toList();
-        return new TrialResult(lost, errors, Duration.ofMillis(run.now().microsSince(run.stage().start()) / 1000));
+        return new TrialResult(
+                lost,
+                errors,
+                Duration.ofMillis(run.now().microsSince(run.stage().start()) / 1000));
     }
 
     /// Returns the careless learners that lint derives from a correct solution.
@@ -60,9 +63,12 @@ public final class SolutionTrials {
         List<Variation> variations = new ArrayList<>();
         for (CarelessRuns.Mistake mistake : runs.mistakes()) {
             checkpoint.run();
-            if (variations.stream().noneMatch(known -> known.accepted() && known.choice().equals(mistake.choice()))) {
+            if (variations.stream()
+                    .noneMatch(known -> known.accepted() && known.choice().equals(mistake.choice()))) {
                 variations.add(new Variation(
-                        mistake.choice(), mistake.moves().stream().map(Move::text).toList(), runs.earnsFullPoints(mistake)));
+                        mistake.choice(),
+                        mistake.moves().stream().map(Move::text).toList(),
+                        runs.earnsFullPoints(mistake)));
             }
         }
         return variations;

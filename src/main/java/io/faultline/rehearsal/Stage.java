@@ -60,7 +60,12 @@ public final class Stage {
         this.seen = simulation.history().count();
         simulation.history().retainFromNow();
         this.grader = play.map(of -> new Grader(
-                of.lab(), of.variant(), of.mode(), simulation.state(), start, simulation.snapshot().lines()));
+                of.lab(),
+                of.variant(),
+                of.mode(),
+                simulation.state(),
+                start,
+                simulation.snapshot().lines()));
         this.faults = play.flatMap(of -> grader.map(judge -> new Faults(of, judge, start)));
     }
 

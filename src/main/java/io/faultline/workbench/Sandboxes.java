@@ -156,6 +156,7 @@ final class Sandboxes {
     }
 
     SandboxHistory history(Opening sandbox) {
-        return new SandboxHistory(sandbox.blueprint(), sandbox.seed(), around.lines().written(sandbox.id()));
+        return new SandboxHistory(
+                sandbox.blueprint(), sandbox.seed(), around.lines().written(sandbox.id()));
     }
 }

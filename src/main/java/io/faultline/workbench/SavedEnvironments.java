@@ -49,7 +49,11 @@ public class SavedEnvironments {
     private final InstantSource clock;
 
     SavedEnvironments(
-            JdbcClient sql, TransactionOperations transactions, CurrentPerson current, Workbench workbench, InstantSource clock) {
+            JdbcClient sql,
+            TransactionOperations transactions,
+            CurrentPerson current,
+            Workbench workbench,
+            InstantSource clock) {
         this.sql = sql;
         this.transactions = transactions;
         this.current = current;
@@ -60,9 +64,13 @@ public class SavedEnvironments {
     /// Returns the caller's environments, the one changed last first.
     @ForSignedIn
     public List<Summary> list() {
-        return sql.sql("select id, name, updated_at from saved_environment where owner_id = ? order by updated_at desc, id desc")
+        return sql.sql(
+                        "select id, name, updated_at from saved_environment where owner_id = ? order by updated_at desc, id desc")
                 .param(owner())
-                .query((row, _) -> new Summary(row.getLong(1), row.getString(2), row.getObject(3, OffsetDateTime.class).toInstant()))
+                .query((row, _) -> new Summary(
+                        row.getLong(1),
+                        row.getString(2),
+                        row.getObject(3, OffsetDateTime.class).toInstant()))
                 .list();
     }
 
@@ -83,14 +91,18 @@ public class SavedEnvironments {
         var key = new GeneratedKeyHolder();
         transactions.executeWithoutResult(_ -> {
             // The lock makes the limit hold for concurrent requests.
-            var _ = sql.sql("select id from person where id = ? for update").param(owner()).query(Long.class).list();
+            var _ = sql.sql("select id from person where id = ? for update")
+                    .param(owner())
+                    .query(Long.class)
+                    .list();
             List<String> names = list().stream().map(Summary::name).toList();
             if (names.size() >= MAX_PER_PERSON) {
                 throw new InvalidEditException("You can save up to " + MAX_PER_PERSON
                         + " environments. Delete one on the Environments page first.");
             }
             EnvironmentDocument named = withUnusedName(document, names);
-            sql.sql("insert into saved_environment (owner_id, name, blueprint, revision, updated_at) values (?, ?, ?, 1, ?)")
+            sql.sql(
+                            "insert into saved_environment (owner_id, name, blueprint, revision, updated_at) values (?, ?, ?, 1, ?)")
                     .params(owner(), named.name(), named.yaml(), now())
                     .update(key, "id");
         });
@@ -110,7 +122,8 @@ public class SavedEnvironments {
             throw new AccessDeniedException("The environment of this sandbox cannot be edited.");
         }
         var document = EnvironmentDocument.read("Sandbox", ScriptFile.blueprintOf("Sandbox", file));
-        return sql.sql("""
+        return sql
+                .sql("""
                         select id, revision, blueprint from saved_environment where owner_id = ?
                         order by case when name = ? then 0 else 1 end, updated_at desc""")
                 .params(owner(), document.name())
@@ -143,7 +156,9 @@ public class SavedEnvironments {
     /// Deletes an environment. The sandboxes that were started from it stay.
     @ForSignedIn
     public void delete(long id) {
-        sql.sql("delete from saved_environment where id = ? and owner_id = ?").params(id, owner()).update();
+        sql.sql("delete from saved_environment where id = ? and owner_id = ?")
+                .params(id, owner())
+                .update();
     }
 
     /// Opens a new sandbox with a running clock.
@@ -162,7 +177,8 @@ public class SavedEnvironments {
 
     private static EnvironmentDocument withUnusedName(EnvironmentDocument document, List<String> taken) {
         String name = document.name();
-        String stem = StorableText.clean(name.replaceFirst(" \\(\\d+\\)$", ""), EnvironmentDocument.MAX_NAME_LENGTH - 5);
+        String stem =
+                StorableText.clean(name.replaceFirst(" \\(\\d+\\)$", ""), EnvironmentDocument.MAX_NAME_LENGTH - 5);
         for (int number = 2; taken.contains(name); number++) {
             name = stem + " (" + number + ")";
         }

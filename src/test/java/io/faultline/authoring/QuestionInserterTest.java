@@ -30,13 +30,21 @@ class QuestionInserterTest {
         var labs = new CourseRoom().bench.labs;
         for (Lab original : labs.offered()) {
             var files = new TreeMap<>(LabDefinition.withOwnBlueprint(labs.sourceFiles(original.id())));
-            original.steps().forEach(step -> files.putAll(new QuestionInserter(files).insert(CHOICE, new QuestionPlacement(step.id(), true, false))));
+            original.steps()
+                    .forEach(step -> files.putAll(
+                            new QuestionInserter(files).insert(CHOICE, new QuestionPlacement(step.id(), true, false))));
 
             Lab changed = LabLibrary.authored(ID, 1, files);
             assertThat(changed.points()).as(original.id()).isEqualTo(original.points());
-            assertThat(changed.checks()).hasSize(original.checks().size() + original.steps().size());
+            assertThat(changed.checks())
+                    .hasSize(original.checks().size() + original.steps().size());
             assertThat(changed.steps())
-                    .allSatisfy(step -> assertThat(changed.checksOf(step).getLast().question().orElseThrow().ask()).isEqualTo(CHOICE.ask()));
+                    .allSatisfy(step -> assertThat(changed.checksOf(step)
+                                    .getLast()
+                                    .question()
+                                    .orElseThrow()
+                                    .ask())
+                            .isEqualTo(CHOICE.ask()));
         }
     }
 
@@ -47,27 +55,35 @@ class QuestionInserterTest {
         String id = authoring.drafts.copy("one-host-too-many", "With questions");
 
         authoring.drafts.addQuestion(id, CHOICE, new QuestionPlacement("count", true, false));
-        authoring.drafts.addQuestion(id, new ExerciseQuestion.FreeText("Why?", 5, ""), new QuestionPlacement("count", true, false));
+        authoring.drafts.addQuestion(
+                id, new ExerciseQuestion.FreeText("Why?", 5, ""), new QuestionPlacement("count", true, false));
         authoring.drafts.startFullCheck(id);
 
-        assertThat(authoring.runChecks(id).currentFullReport().orElseThrow().findings()).isEmpty();
+        assertThat(authoring.runChecks(id).currentFullReport().orElseThrow().findings())
+                .isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "checks: [{ id: drained, step: drain, points: 100, now: \"!cluster.up\", fail: Up }] # kept\n",
-        "checks:\n- id: drained\n  step: drain\n  points: 100\n  now: '!cluster.up'\n  fail: Up # kept",
-        "checks:\n    -\n      id: drained\n      step: drain\n      points: '100'\n      now: '!cluster.up'\n      fail: |\n        Up\n\n# kept\n",
-        "# kept 😀\nchecks:\n  - # first - of one\n    { id: drained, step: drain, now: '!cluster.up', fail: Up, points: 100 }\n"
-    })
+    @ValueSource(
+            strings = {
+                "checks: [{ id: drained, step: drain, points: 100, now: \"!cluster.up\", fail: Up }] # kept\n",
+                "checks:\n- id: drained\n  step: drain\n  points: 100\n  now: '!cluster.up'\n  fail: Up # kept",
+                "checks:\n    -\n      id: drained\n      step: drain\n      points: '100'\n      now: '!cluster.up'\n      fail: |\n        Up\n\n# kept\n",
+                "# kept 😀\nchecks:\n  - # first - of one\n    { id: drained, step: drain, now: '!cluster.up', fail: Up, points: 100 }\n"
+            })
     void anyLayoutOfTheChecksIsKept(String checks) {
         var files = AuthoringRoom.smallLab();
         files.compute("lab.yaml", (_, text) -> text.substring(0, text.indexOf("checks:")) + checks);
 
         files.putAll(new QuestionInserter(files).insert(CHOICE, new QuestionPlacement("drain", true, false)));
-        files.putAll(new QuestionInserter(files).insert(new ExerciseQuestion.Numeric("Votes?", 5, 3, 0, ""), new QuestionPlacement("drain", false, false)));
+        files.putAll(new QuestionInserter(files)
+                .insert(
+                        new ExerciseQuestion.Numeric("Votes?", 5, 3, 0, ""),
+                        new QuestionPlacement("drain", false, false)));
 
-        assertThat(LabLibrary.authored(ID, 1, files).checks()).extracting(Check::points).containsExactly(90, 10, 5);
+        assertThat(LabLibrary.authored(ID, 1, files).checks())
+                .extracting(Check::points)
+                .containsExactly(90, 10, 5);
         assertThat(files.get("lab.yaml")).contains("# kept");
         assertThat(files.get("text/drain.md")).contains("2. ::task", "3. ::task", "{checks=question-2}");
     }
@@ -82,17 +98,22 @@ class QuestionInserterTest {
         assertThat(LabLibrary.authored(ID, 1, files).modes()).contains(Mode.EXAM);
 
         files.putAll(new QuestionInserter(files).insert(CHOICE, new QuestionPlacement("drain", true, true)));
-        assertThat(LabLibrary.authored(ID, 1, files).modes()).contains(Mode.CHALLENGE).doesNotContain(Mode.EXAM);
+        assertThat(LabLibrary.authored(ID, 1, files).modes())
+                .contains(Mode.CHALLENGE)
+                .doesNotContain(Mode.EXAM);
     }
 
     @Test
     void aRefusalSaysWhatToDo() {
         var inserter = new QuestionInserter(AuthoringRoom.smallLab());
 
-        assertThatThrownBy(() -> inserter.insert(CHOICE, new QuestionPlacement("gone", false, false))).hasMessageContaining("renamed or deleted");
-        assertThatThrownBy(() -> inserter.insert(new ExerciseQuestion.FreeText("Why?", 99, ""), new QuestionPlacement("drain", true, false)))
+        assertThatThrownBy(() -> inserter.insert(CHOICE, new QuestionPlacement("gone", false, false)))
+                .hasMessageContaining("renamed or deleted");
+        assertThatThrownBy(() -> inserter.insert(
+                        new ExerciseQuestion.FreeText("Why?", 99, ""), new QuestionPlacement("drain", true, false)))
                 .hasMessageContaining("at most 98 points");
-        for (String broken : List.of("", "steps: [", "- a", "steps: []\nchecks: [a]", "steps: []\nchecks: []", "steps: []\nchecks:")) {
+        for (String broken : List.of(
+                "", "steps: [", "- a", "steps: []\nchecks: [a]", "steps: []\nchecks: []", "steps: []\nchecks:")) {
             assertThatThrownBy(() -> new QuestionInserter(Map.of("lab.yaml", broken)))
                     .isInstanceOf(AuthoringException.class)
                     .hasMessageContaining("lab.yaml first");

@@ -48,7 +48,11 @@ class SolutionRecordingsTest {
 
         Demonstration demonstration = exercises.demonstration(id);
         assertThat(demonstration.setup()).extracting(TimedCommand::text).containsExactly(PAUSE);
-        assertThat(demonstration.solution()).extracting(TimedCommand::text).singleElement().asString().startsWith(RESUME);
+        assertThat(demonstration.solution())
+                .extracting(TimedCommand::text)
+                .singleElement()
+                .asString()
+                .startsWith(RESUME);
 
         recordings.resume(id);
         assertThatThrownBy(() -> exercises.propose(id)).hasMessageContaining("is running");
@@ -61,7 +65,8 @@ class SolutionRecordingsTest {
         SolutionRecording recording = committed(recordings.start(sandbox));
         run("Get-VM");
 
-        assertThatThrownBy(() -> committed(recordings.stop(recording.id()))).hasMessageContaining("Nothing has been recorded");
+        assertThatThrownBy(() -> committed(recordings.stop(recording.id())))
+                .hasMessageContaining("Nothing has been recorded");
         run(PAUSE);
         assertThat(committed(recordings.start(sandbox))).isEqualTo(recording);
 
@@ -75,12 +80,17 @@ class SolutionRecordingsTest {
         room.bench.play(sandbox, List.of("Invoke-Fault -PowerLoss HV02"));
         SolutionRecording recording = committed(recordings.start(sandbox));
 
-        AttemptId retry = committed(workbench.retry(sandbox, new RetryPoint.At(recording.start().time())));
+        AttemptId retry = committed(
+                workbench.retry(sandbox, new RetryPoint.At(recording.start().time())));
         assertThat(recordings.enter(retry)).map(SolutionRecording::id).contains(recording.id());
 
-        assertThat(recordings.enter(committed(workbench.retry(retry, new RetryPoint.At(new SimTime(1)))))).isEmpty();
-        assertThat(recordings.enter(committed(workbench.retry(retry, new RetryPoint.Start())))).isEmpty();
-        assertThat(recordings.listUnfinished()).extracting(SolutionRecording::sandbox).containsExactly(retry);
+        assertThat(recordings.enter(committed(workbench.retry(retry, new RetryPoint.At(new SimTime(1))))))
+                .isEmpty();
+        assertThat(recordings.enter(committed(workbench.retry(retry, new RetryPoint.Start()))))
+                .isEmpty();
+        assertThat(recordings.listUnfinished())
+                .extracting(SolutionRecording::sandbox)
+                .containsExactly(retry);
     }
 
     @Test
@@ -114,15 +124,19 @@ class SolutionRecordingsTest {
         exercises.saveInput(id, input);
         assertThat(exercises.findInput(id)).contains(input);
 
-        String lab = exercises.saveLab(id, exercises.generate(id, input.selection()).join());
-        assertThat(authoring.runChecks(lab).currentFullReport().orElseThrow().findings()).isEmpty();
+        String lab =
+                exercises.saveLab(id, exercises.generate(id, input.selection()).join());
+        assertThat(authoring.runChecks(lab).currentFullReport().orElseThrow().findings())
+                .isEmpty();
         assertThat(authoring.drafts.get(lab).title()).isEqualTo("HV02: it's “paused”");
         assertThat(recordings.enter(sandbox)).isEmpty();
 
-        Map<String, String> renamed = exercises.generate(id, select(proposal, "Renamed")).join();
+        Map<String, String> renamed =
+                exercises.generate(id, select(proposal, "Renamed")).join();
         assertThat(exercises.saveLab(id, renamed)).isEqualTo(lab);
         assertThat(authoring.drafts.get(lab).title()).isEqualTo("Renamed");
-        assertThat(recordings.findByLab(lab).orElseThrow().labVersion()).isEqualTo(authoring.drafts.get(lab).draftVersion());
+        assertThat(recordings.findByLab(lab).orElseThrow().labVersion())
+                .isEqualTo(authoring.drafts.get(lab).draftVersion());
 
         authoring.publishing.delete(lab);
         assertThat(exercises.saveLab(id, renamed)).isNotEqualTo(lab);
@@ -137,14 +151,17 @@ class SolutionRecordingsTest {
             return "finished";
         });
 
-        assertThatThrownBy(slow::join).hasCauseInstanceOf(AuthoringException.class).hasMessageContaining("3 minutes");
+        assertThatThrownBy(slow::join)
+                .hasCauseInstanceOf(AuthoringException.class)
+                .hasMessageContaining("3 minutes");
     }
 
     private static ExerciseSelection select(ExerciseProposal proposal, String title) {
         return new ExerciseSelection(
                 title,
                 "No VM can move to HV02.",
-                List.of(new ExerciseSelection.SelectedCheck(proposal.checks().getFirst().id(), 70, "")),
+                List.of(new ExerciseSelection.SelectedCheck(
+                        proposal.checks().getFirst().id(), 70, "")),
                 List.of(proposal.constraints().getFirst().id()),
                 List.of(
                         new ExerciseQuestion.MultipleChoice("Which node?", 10, List.of("HV01", "HV02"), 1),

@@ -73,7 +73,8 @@ class ExamRestrictionsTest {
         room.accounts.actAs(room.accounts.guests.create());
         assertRestricted(() -> workbench.open(ExamClass.LAB), "Guests cannot open it");
         ProfileAccounts profiles = room.get(ProfileAccounts.class);
-        room.accounts.actAs(profiles.create(new PersonName("Ada", "ada"), profiles.drawPhrase()).orElseThrow());
+        room.accounts.actAs(profiles.create(new PersonName("Ada", "ada"), profiles.drawPhrase())
+                .orElseThrow());
         assertRestricted(() -> workbench.open(ExamClass.LAB), "Guests cannot open it");
 
         room.assignmentTables.release(exam.id(), Optional.of(school.opens));

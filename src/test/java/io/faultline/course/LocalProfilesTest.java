@@ -54,7 +54,11 @@ class LocalProfilesTest {
     void aServerThatOthersCanReachCreatesNoProfileEvenWithGuestsOn() {
         guests.setEnabled(true);
         var reachable = new LocalProfiles(
-                room.get(ProfileAccounts.class), room.accounts.accounts, guests, new GuestDefault(false), room.accounts.current);
+                room.get(ProfileAccounts.class),
+                room.accounts.accounts,
+                guests,
+                new GuestDefault(false),
+                room.accounts.current);
         becomeGuest();
 
         assertThat(reachable.validate("Ada").orElseThrow()).contains("localhost");
@@ -128,7 +132,12 @@ class LocalProfilesTest {
 
         assertThat(files).containsExactly("account.json", "attempts/attempt-" + own.value() + ".json");
         assertThat(profiles.anyExist()).isFalse();
-        assertThat(room.accounts.database.sql().sql("select id from attempt").query(Long.class).list())
+        assertThat(room.accounts
+                        .database
+                        .sql()
+                        .sql("select id from attempt")
+                        .query(Long.class)
+                        .list())
                 .containsExactly(kept.value());
     }
 

@@ -145,7 +145,8 @@ class BuildClusterIT extends Journey {
         } else {
             Menus.click(page, item);
         }
-        assertThat(page.locator(".form-panel:is(:focus-within, :not(:has(input)))")).isVisible();
+        assertThat(page.locator(".form-panel:is(:focus-within, :not(:has(input)))"))
+                .isVisible();
     }
 
     private void next(String fieldOfNextPage) {

@@ -26,7 +26,10 @@ class EnvironmentEditorIT extends Journey {
         Assertions.assertThat(Axe.serious(page, "host form")).isEmpty();
         editor.fill("Memory", "128 GB").submit("Add");
         assertThat(editor.button("Add host")).isFocused();
-        editor.addSite("Turin").addHost("HV02", "Site1").addHost("DR01", "Turin").addWanLink();
+        editor.addSite("Turin")
+                .addHost("HV02", "Site1")
+                .addHost("DR01", "Turin")
+                .addWanLink();
         assertThat(page.locator("fabric-map")).containsText("DR01");
         picture("environment-built");
 
@@ -61,9 +64,13 @@ class EnvironmentEditorIT extends Journey {
         page.setViewportSize(390, 800);
         assertThat(page.locator("h1")).hasText(name);
         picture("environment-phone");
-        Assertions.assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
-        Path file = page.waitForDownload(() -> page.getByText("Download blueprint").click()).path();
-        Assertions.assertThat(Blueprint.read(file).state().hosts().getLast().windows()).isEqualTo(WindowsVersion.WS2019);
+        Assertions.assertThat(page.evaluate("document.documentElement.scrollWidth"))
+                .isEqualTo(390);
+        Path file = page.waitForDownload(
+                        () -> page.getByText("Download blueprint").click())
+                .path();
+        Assertions.assertThat(Blueprint.read(file).state().hosts().getLast().windows())
+                .isEqualTo(WindowsVersion.WS2019);
 
         page.setViewportSize(1366, 768);
         editor.openList();

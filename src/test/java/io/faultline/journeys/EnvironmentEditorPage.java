@@ -66,7 +66,8 @@ final class EnvironmentEditorPage {
     }
 
     EnvironmentEditorPage fill(String label, String text) {
-        Locator field = page.getByRole(AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName(label).setExact(true));
+        Locator field = page.getByRole(
+                AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName(label).setExact(true));
         if (byKeys) {
             hands.tabTo(field);
             page.keyboard().press("ControlOrMeta+A");
@@ -85,7 +86,10 @@ final class EnvironmentEditorPage {
                 page.keyboard().type(label.replace(" ", ""));
             } else {
                 value.click();
-                page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName(label).setExact(true)).click();
+                page.getByRole(
+                                AriaRole.OPTION,
+                                new Page.GetByRoleOptions().setName(label).setExact(true))
+                        .click();
             }
             assertThat(value).hasText(label);
         }
@@ -104,6 +108,7 @@ final class EnvironmentEditorPage {
     }
 
     Locator button(String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return page.getByRole(
+                AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 }

@@ -31,7 +31,7 @@ class FirstPageIT extends Journey {
         picture("introduction");
     }
 
-    /// 382 kB for the start page, and 765 kB with all that comes until the first lab is open.
+    /// 382 kB for the start page, and 620 kB with all that comes until the first lab is open.
     @Test
     void aFirstVisitIsLightAndSoIsTheWayIntoALab() {
         var traffic = Traffic.of(page);
@@ -46,6 +46,6 @@ class FirstPageIT extends Journey {
         long lab = traffic.settled();
         System.out.printf(Locale.ROOT, "First visit %d kB, with the first lab %d kB%n", start / 1000, lab / 1000);
         assertThat(start).isBetween(100_000L, 382_000L);
-        assertThat(lab).isBetween(start, 765_000L);
+        assertThat(lab).isBetween(start, 620_000L);
     }
 }

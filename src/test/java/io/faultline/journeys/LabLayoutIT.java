@@ -29,7 +29,8 @@ class LabLayoutIT extends Journey {
         Locator focused = page.locator(".menu :focus > .menu-words");
 
         BoundingBox site = page.locator("fabric-map .ground").last().boundingBox();
-        BoundingBox volume = page.locator("fabric-map [data-key^='volume:']").first().boundingBox();
+        BoundingBox volume =
+                page.locator("fabric-map [data-key^='volume:']").first().boundingBox();
         assertThat(volume.x).isBetween(site.x, site.x + site.width - volume.width);
         assertThat(volume.y).isBetween(site.y, site.y + site.height - volume.height);
 
@@ -53,7 +54,8 @@ class LabLayoutIT extends Journey {
         JoinIT.button(page, "Inject fault").press("Enter");
         Menus.press(page, "HV11", "Power loss");
         JoinIT.button(page, "Cut power to HV11").click();
-        assertThat(page.locator(".why-tab").getByText("HV11 lost power").first()).isInViewport(COMPLETELY);
+        assertThat(page.locator(".why-tab").getByText("HV11 lost power").first())
+                .isInViewport(COMPLETELY);
         assertThat(host).isInViewport(COMPLETELY);
     }
 
@@ -64,6 +66,7 @@ class LabLayoutIT extends Journey {
         Locator table = page.locator(".lab-text table");
 
         assertThat(table).containsText("Get-ClusterSharedVolumeState");
-        assertThat(table.evaluate("table => table.scrollWidth - table.clientWidth")).isEqualTo(0);
+        assertThat(table.evaluate("table => table.scrollWidth - table.clientWidth"))
+                .isEqualTo(0);
     }
 }

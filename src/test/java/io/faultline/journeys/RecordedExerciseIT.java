@@ -39,7 +39,8 @@ class RecordedExerciseIT extends Journey {
         Locator row = page.getByRole(AriaRole.GROUP, new Page.GetByRoleOptions().setName(CLASS));
         row.getByText("Publish", new Locator.GetByTextOptions().setExact(true)).click();
         assertThat(row.getByText("Revision 1 is published.")).isVisible(SLOW);
-        Assertions.assertThat(Integer.parseInt((String) page.evaluate("sessionStorage.clicks"))).isBetween(15, 30);
+        Assertions.assertThat(Integer.parseInt((String) page.evaluate("sessionStorage.clicks")))
+                .isBetween(15, 30);
         check("exercise-published");
 
         addQuestionInEditor();
@@ -129,7 +130,8 @@ class RecordedExerciseIT extends Journey {
     private static Page start(String code, String name) {
         Page learner = anotherVisitor();
         JoinIT.join(learner, name, code);
-        learner.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(Pattern.compile("^Start.*: " + TITLE))).click();
+        learner.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(Pattern.compile("^Start.*: " + TITLE)))
+                .click();
         learner.locator(".task").first().waitFor();
         assertThat(learner.locator(".lab-text")).containsText("Make every node available again.");
         return learner;
@@ -139,7 +141,8 @@ class RecordedExerciseIT extends Journey {
         assertThat(learner.getByLabel(Pattern.compile("^Host HV04, Paused"))).isVisible();
         picture("exercise-learner", learner);
         LabByConsoleIT.type(learner, "Move-ClusterVirtualMachineRole WEB01 -Node HV02 -Wait 0");
-        LabByConsoleIT.type(learner, "Get-ClusterNode | Where-Object State -eq Paused | Resume-ClusterNode -Failback Immediate");
+        LabByConsoleIT.type(
+                learner, "Get-ClusterNode | Where-Object State -eq Paused | Resume-ClusterNode -Failback Immediate");
         assertThat(learner.locator(".task[data-state=passed]")).hasCount(1);
         radio(learner, "It was paused").check();
         button(learner, "Submit answer").click();
@@ -149,7 +152,10 @@ class RecordedExerciseIT extends Journey {
     }
 
     private void choose(String host, String item) {
-        page.locator(".bench-map").getByLabel(Pattern.compile(host)).first().click(new Locator.ClickOptions().setButton(MouseButton.RIGHT).setPosition(24, 14));
+        page.locator(".bench-map")
+                .getByLabel(Pattern.compile(host))
+                .first()
+                .click(new Locator.ClickOptions().setButton(MouseButton.RIGHT).setPosition(24, 14));
         Menus.click(page, item);
     }
 
@@ -157,7 +163,8 @@ class RecordedExerciseIT extends Journey {
         picture(name);
         page.setViewportSize(390, 800);
         picture(name + "-phone");
-        if ((boolean) page.evaluate("new Promise(requestAnimationFrame).then(() => document.documentElement.scrollWidth > innerWidth)")) {
+        if ((boolean) page.evaluate(
+                "new Promise(requestAnimationFrame).then(() => document.documentElement.scrollWidth > innerWidth)")) {
             pageProblems.add(name + " is wider than a phone");
         }
         page.setViewportSize(1366, 768);
@@ -171,7 +178,8 @@ class RecordedExerciseIT extends Journey {
     }
 
     private Locator field(String label) {
-        return page.getByRole(AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName(label).setExact(true));
+        return page.getByRole(
+                AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName(label).setExact(true));
     }
 
     private Locator link(String name) {

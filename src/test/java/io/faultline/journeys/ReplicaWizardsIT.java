@@ -34,7 +34,8 @@ class ReplicaWizardsIT extends Journey {
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
         answerConfirmations();
         String first = page.url();
-        page.waitForFileChooser(() -> press("Open blueprint file…")).setFiles(Files.writeString(folder.resolve("replica.yaml"), BLUEPRINT));
+        page.waitForFileChooser(() -> press("Open blueprint file…"))
+                .setFiles(Files.writeString(folder.resolve("replica.yaml"), BLUEPRINT));
         page.waitForURL(url -> !url.equals(first));
 
         press("Cluster…");
@@ -53,7 +54,9 @@ class ReplicaWizardsIT extends Journey {
 
         press("Play");
         press("60 times real time");
-        runAndWait("Start-Sleep 120; 'State: ' + (Get-VMReplication ERP01 -ComputerName HV01).State", "State: Replicating");
+        runAndWait(
+                "Start-Sleep 120; 'State: ' + (Get-VMReplication ERP01 -ComputerName HV01).State",
+                "State: Replicating");
         select("ERP01", "Planned Failover");
         checkPage("replica-planned-failover", "No data is lost");
         finish("Fail Over");
@@ -89,7 +92,9 @@ class ReplicaWizardsIT extends Journey {
     }
 
     private void select(String role, String item) {
-        page.locator(".list-page").getByLabel("Actions for " + role, new Locator.GetByLabelOptions().setExact(true)).click();
+        page.locator(".list-page")
+                .getByLabel("Actions for " + role, new Locator.GetByLabelOptions().setExact(true))
+                .click();
         Menus.click(page, item);
     }
 

@@ -27,7 +27,8 @@ class RetryIT extends Journey {
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
         String empty = page.url();
         Path file = Files.writeString(folder.resolve("outage.yaml"), OUTAGE, StandardCharsets.UTF_16);
-        page.waitForFileChooser(() -> JoinIT.button(page, "Open blueprint file…").click())
+        page.waitForFileChooser(
+                        () -> JoinIT.button(page, "Open blueprint file…").click())
                 .setFiles(file);
         assertThat(page.locator("command-line")).containsText("Invoke-Fault -PowerLoss HV01");
         page.waitForURL(url -> !url.equals(empty));
@@ -36,8 +37,8 @@ class RetryIT extends Journey {
         JoinIT.button(page, "Repair all").click();
         assertThat(page.locator("command-line")).containsText("Repair-Fault");
         picture("sandbox-tools");
-        Path saved =
-                page.waitForDownload(() -> link("Download with commands").click()).path();
+        Path saved = page.waitForDownload(() -> link("Download with commands").click())
+                .path();
         org.assertj.core.api.Assertions.assertThat(saved).content().contains("at 60s Invoke-Fault -PowerLoss HV01");
 
         page.navigate(first + "?at=30");

@@ -10,7 +10,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +57,8 @@ class SelfStudyIT extends Journey {
 
         page.locator(".identity").click();
         link("Export data").click();
-        var download = page.waitForDownload(() -> page.getByText("Download profile-").click());
+        var download =
+                page.waitForDownload(() -> page.getByText("Download profile-").click());
         assertNull(download.failure());
         link("Back to your account").click();
         assertThat(link("Delete profile…")).isVisible();
@@ -79,6 +79,7 @@ class SelfStudyIT extends Journey {
     }
 
     private Locator link(String name) {
-        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return page.getByRole(
+                AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 }

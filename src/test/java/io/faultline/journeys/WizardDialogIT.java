@@ -36,11 +36,14 @@ class WizardDialogIT extends Journey {
     void pagesKeepTheirInputAndFitAPhone() {
         JoinIT.join(page, "Walter Wizard");
         JoinIT.button(page, "Sandbox with two sites").click();
-        page.getByLabel("Command line").fill(
-                "Set-VMHost -ComputerName HV01 -VirtualMachineMigrationAuthenticationType Kerberos; mstsc /v:HV01; 6 * 707");
+        page.getByLabel("Command line")
+                .fill(
+                        "Set-VMHost -ComputerName HV01 -VirtualMachineMigrationAuthenticationType Kerberos; mstsc /v:HV01; 6 * 707");
         page.keyboard().press("Enter");
         assertThat(page.locator("command-line")).containsText("4242");
-        page.getByLabel(Pattern.compile("^VM DC01, Running")).first().click(new Locator.ClickOptions().setButton(MouseButton.RIGHT));
+        page.getByLabel(Pattern.compile("^VM DC01, Running"))
+                .first()
+                .click(new Locator.ClickOptions().setButton(MouseButton.RIGHT));
         Menus.click(page, "Move to Another Host");
         assertThat(radio("HV02")).isFocused();
         assertThat(JoinIT.button(page, "Move DC01")).isEnabled();

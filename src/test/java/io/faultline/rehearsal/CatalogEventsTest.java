@@ -24,7 +24,9 @@ class CatalogEventsTest {
                 .allSatisfy(entry -> {
                     List<Long> logged = loggedEvents(LABS.lab(entry.id()));
                     var folder = LABS.folder(entry.id());
-                    String text = Stream.concat(Stream.of("lab.yaml"), folder.list("text").stream().map(name -> "text/" + name))
+                    String text = Stream.concat(
+                                    Stream.of("lab.yaml"),
+                                    folder.list("text").stream().map(name -> "text/" + name))
                             .flatMap(file -> folder.read(file).stream())
                             .collect(Collectors.joining());
                     assertThat(entry.tags().events()).allMatch(id -> logged.contains(id) || text.contains(" " + id));
@@ -34,6 +36,8 @@ class CatalogEventsTest {
     private static List<Long> loggedEvents(Lab lab) {
         LabSolution golden = LabSolution.read(LABS.folder(lab.id()), "golden.yaml", lab);
         Stage stage = LabRun.of(Play.of(lab, 1, Mode.ASSISTED), golden, _ -> {}).stage();
-        return EventLogs.of(stage.state(), stage.past()).stream().map(entry -> (long) entry.message().id()).toList();
+        return EventLogs.of(stage.state(), stage.past()).stream()
+                .map(entry -> (long) entry.message().id())
+                .toList();
     }
 }

@@ -32,12 +32,13 @@ class ImpliedAnswersTest {
     private Path folder = Path.of("");
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        CHOICE + ", truth: HV02",
-        CHOICE + ", truth: \"vms['SQL01'].owner\"",
-        PREDICTION,
-        "answer: { kind: text, min: 50, ask: Why }, rubric: [{ id: all, points: 10, text: Explains it }]"
-    })
+    @ValueSource(
+            strings = {
+                CHOICE + ", truth: HV02",
+                CHOICE + ", truth: \"vms['SQL01'].owner\"",
+                PREDICTION,
+                "answer: { kind: text, min: 50, ask: Why }, rubric: [{ id: all, points: 10, text: Explains it }]"
+            })
     void aQuestionWithAKnownAnswerNeedsNoChangeToASolution(String question) {
         LabLibrary library = asking(question).library();
 
@@ -82,7 +83,10 @@ class ImpliedAnswersTest {
         assertThat(errors(draft.library(), DraftLab.ID)).isEmpty();
 
         draft.with("solutions/golden.yaml", "added: HV02", "added: HV01");
-        assertThat(errors(draft.library(), DraftLab.ID)).singleElement().asString().contains("L021 ", "check 'added'");
+        assertThat(errors(draft.library(), DraftLab.ID))
+                .singleElement()
+                .asString()
+                .contains("L021 ", "check 'added'");
     }
 
     @Test
@@ -98,7 +102,9 @@ class ImpliedAnswersTest {
         Lab lab = copyShippedLab().lab(COPIED);
         for (int i = 0; i < lab.steps().size(); i++) {
             String step = lab.steps().get(i).id();
-            replace("lab.yaml", "\nchecks:\n",
+            replace(
+                    "lab.yaml",
+                    "\nchecks:\n",
                     "\nchecks:\n  - { id: q" + i + ", step: " + step + ", points: 2, " + CHOICE + ", truth: HV02 }\n");
             Path text = folder.resolve(COPIED + "/text/" + (i + 1) + "0-" + step + ".md");
             Files.writeString(text, Files.readString(text) + "\n::task[Answer.]{checks=q" + i + "}\n");
@@ -123,7 +129,10 @@ class ImpliedAnswersTest {
         copyShippedLab();
         replace("lab.yaml", "-PowerLoss {{plan.lost}}", "-PowerLoss X{{plan.lost}}");
 
-        assertThat(errors(LabLibrary.in(folder), COPIED)).singleElement().asString().contains("fault 'power-cut'");
+        assertThat(errors(LabLibrary.in(folder), COPIED))
+                .singleElement()
+                .asString()
+                .contains("fault 'power-cut'");
     }
 
     @Test
@@ -159,6 +168,8 @@ class ImpliedAnswersTest {
     }
 
     private static List<Finding> errors(LabLibrary library, String id) {
-        return LabLint.check(library, id).stream().filter(finding -> !finding.isWarning()).toList();
+        return LabLint.check(library, id).stream()
+                .filter(finding -> !finding.isWarning())
+                .toList();
     }
 }

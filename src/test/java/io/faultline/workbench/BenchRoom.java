@@ -81,7 +81,8 @@ public final class BenchRoom {
         eviction = new AttemptEviction(attempts);
         collector = new Collector(attempts);
         workbench = new Workbench(attempts, around, accounts.current, oversight, givens, accounts.accounts);
-        environments = new SavedEnvironments(accounts.database.sql(), transactions, accounts.current, workbench, accounts.clock);
+        environments = new SavedEnvironments(
+                accounts.database.sql(), transactions, accounts.current, workbench, accounts.clock);
         drafts = new Drafts(accounts.database.sql(), accounts.current, attempts, around);
     }
 

@@ -32,8 +32,8 @@ class LabSetupTest {
 
     private static final TestBench BENCH = TestBench.inMemory();
     private static final SimTime START = SimTime.ofSeconds(90);
-    private static final SequencedMap<String, String> FILES = Exercises.generate(Exercises.record(
-            "introduction", "+30s; Invoke-Fault -PowerLoss HV02; +1m", "Repair-Fault HV02"));
+    private static final SequencedMap<String, String> FILES = Exercises.generate(
+            Exercises.record("introduction", "+30s; Invoke-Fault -PowerLoss HV02; +1m", "Repair-Fault HV02"));
 
     @AfterAll
     static void close() {
@@ -52,7 +52,8 @@ class LabSetupTest {
 
         assertThat(solved.score().earned()).isEqualTo(100);
         assertThat(new LabSession(BENCH, session.id).sheet()).isEqualTo(solved);
-        assertThat(new Regrader(BENCH.around).judge(session.id, read(FILES))).isInstanceOf(Regrader.Outcome.Judged.class);
+        assertThat(new Regrader(BENCH.around).judge(session.id, read(FILES)))
+                .isInstanceOf(Regrader.Outcome.Judged.class);
     }
 
     @Test
@@ -61,13 +62,15 @@ class LabSetupTest {
         var run = BENCH.around.replay().fresh(session.attempt().beginning());
 
         assertThat(run.commandsAfter(0)).singleElement().matches(command -> command.byLab());
-        assertThat(PastView.of(session.id, run, SimTime.ofSeconds(10)).state().hosts()).allMatch(Host::isRunning);
+        assertThat(PastView.of(session.id, run, SimTime.ofSeconds(10)).state().hosts())
+                .allMatch(Host::isRunning);
         assertThat(PastView.of(session.id, run, START).state()).isEqualTo(run.state());
     }
 
     @Test
     void aRetryNeverStartsBeforeTheFault() {
-        for (RetryPoint point : List.of(new RetryPoint.Start(), new RetryPoint.StepStart("exercise"), new RetryPoint.At(SimTime.ZERO))) {
+        for (RetryPoint point : List.of(
+                new RetryPoint.Start(), new RetryPoint.StepStart("exercise"), new RetryPoint.At(SimTime.ZERO))) {
             LabSession first = open(FILES).run("Repair-Fault HV02").fastForward(2);
             var started = new Retries(BENCH.attempts, BENCH.around, Givens.NONE, Runnable::run)
                     .start(BENCH.around.attempts().find(first.id).orElseThrow(), point);
@@ -81,18 +84,21 @@ class LabSetupTest {
 
     @Test
     void aDelayedEffectOfTheSetupIsNotTheLearnersFault() {
-        LabSession session = open(edited("at 30s Invoke-Fault -PowerLoss HV02", "at 90s Invoke-Fault -NetworkPort HV01"));
+        LabSession session =
+                open(edited("at 30s Invoke-Fault -PowerLoss HV02", "at 90s Invoke-Fault -NetworkPort HV01"));
         assertThat(session.view().state().vms()).allMatch(Vm::heartbeatOk);
 
         session.fastForward(5);
 
-        assertThat(session.view().state().vms()).allMatch(vm -> vm.owner().name().equals("HV02"));
+        assertThat(session.view().state().vms())
+                .allMatch(vm -> vm.owner().name().equals("HV02"));
         assertThat(session.sheet().score().penalty()).isZero();
     }
 
     @Test
     void faultsCountFromTheEndOfTheSetup() {
-        LabSession session = open(edited("steps:", "faults: [{ id: off, at: 80s after start, run: Stop-VM WEB01 -TurnOff }]\nsteps:"));
+        LabSession session = open(
+                edited("steps:", "faults: [{ id: off, at: 80s after start, run: Stop-VM WEB01 -TurnOff }]\nsteps:"));
 
         assertThat(session.fastForward(1).view().state().vms()).allMatch(Vm::isRunning);
         assertThat(session.fastForward(1).view().state().vms()).noneMatch(Vm::isRunning);
@@ -104,12 +110,15 @@ class LabSetupTest {
         var files = edited("at 90s", line);
 
         assertThat(LabLint.checkWithoutPlaying(LabFolder.held("lab", files), read(files)))
-                .singleElement().asString().contains("L026", "lab.yaml:", message);
+                .singleElement()
+                .asString()
+                .contains("L026", "lab.yaml:", message);
     }
 
     @Test
     void anUnknownNameIsStillAnErrorUnlessTheExpressionTestsForIt() {
-        assertThatThrownBy(() -> read(edited("hosts['HV02']", "hosts['HV09']"))).hasMessageContaining("'HV09' was not found");
+        assertThatThrownBy(() -> read(edited("hosts['HV02']", "hosts['HV09']")))
+                .hasMessageContaining("'HV09' was not found");
     }
 
     private static SequencedMap<String, String> edited(String text, String replacement) {

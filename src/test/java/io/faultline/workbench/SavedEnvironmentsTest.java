@@ -41,7 +41,8 @@ class SavedEnvironmentsTest {
         room.atTheDesk();
         assertThat(environments.list()).isEmpty();
         assertThat(environments.find(stored.id())).isEmpty();
-        assertThatThrownBy(() -> environments.save(stored, twoHosts.withName("Mine"))).isInstanceOf(InvalidEditException.class);
+        assertThatThrownBy(() -> environments.save(stored, twoHosts.withName("Mine")))
+                .isInstanceOf(InvalidEditException.class);
         assertThatThrownBy(() -> environments.findOrCreateFrom(sandbox)).isInstanceOf(AccessDeniedException.class);
         environments.delete(stored.id());
 
@@ -70,7 +71,9 @@ class SavedEnvironmentsTest {
             environments.create(longName);
         }
 
-        assertThat(environments.list()).extracting(SavedEnvironments.Summary::name).doesNotHaveDuplicates();
+        assertThat(environments.list())
+                .extracting(SavedEnvironments.Summary::name)
+                .doesNotHaveDuplicates();
         assertThatThrownBy(() -> environments.create(twoHosts)).hasMessageContaining("up to 50 environments");
     }
 
@@ -81,17 +84,22 @@ class SavedEnvironmentsTest {
         AttemptId sandbox = environments.start(twoHosts);
         assertThat(environments.findOrCreateFrom(sandbox)).isEqualTo(id);
 
-        environments.save(environments.find(id).orElseThrow(), twoHosts.without(twoHosts.items(ItemKind.HOST).getLast()));
+        environments.save(
+                environments.find(id).orElseThrow(),
+                twoHosts.without(twoHosts.items(ItemKind.HOST).getLast()));
         long copy = environments.findOrCreateFrom(sandbox);
 
-        assertThat(environments.find(copy).orElseThrow().document().names(ItemKind.HOST)).hasSize(2);
+        assertThat(environments.find(copy).orElseThrow().document().names(ItemKind.HOST))
+                .hasSize(2);
         assertThat(environments.findOrCreateFrom(sandbox)).isEqualTo(copy);
     }
 
     @Test
     void anImportedInventoryIsNotCopiedOutOfItsWorkshop() {
         room.learner("Ada");
-        AttemptId sandbox = workbench.openLarge(new Prepared("Customer", twoHosts.yaml(), List.of(), SimTime.ZERO)).join();
+        AttemptId sandbox = workbench
+                .openLarge(new Prepared("Customer", twoHosts.yaml(), List.of(), SimTime.ZERO))
+                .join();
 
         assertThatThrownBy(() -> environments.findOrCreateFrom(sandbox)).isInstanceOf(AccessDeniedException.class);
     }

@@ -33,12 +33,21 @@ final class BlueprintNormalizer {
                 .flatMap(kind -> kind.nodes(root).stream())
                 .forEach(node -> node.expand("name"));
         for (BlueprintTree node : root.select("networks")) {
-            node.at("subnet").setScalar(ItemEditor.find(state.networks(), network -> network.id().name(), node).subnet());
+            node.at("subnet")
+                    .setScalar(ItemEditor.find(
+                                    state.networks(), network -> network.id().name(), node)
+                            .subnet());
         }
-        state.clusters().forEach(cluster -> root.cluster(cluster).at("name").setScalar(cluster.id().name()));
-        root.removeNodes(root.select("storage").stream().filter(storage -> storage.select("volumes").isEmpty()).toList());
+        state.clusters()
+                .forEach(cluster ->
+                        root.cluster(cluster).at("name").setScalar(cluster.id().name()));
+        root.removeNodes(root.select("storage").stream()
+                .filter(storage -> storage.select("volumes").isEmpty())
+                .toList());
         state.volumes().forEach(volume -> normalizeVolume(root, volume));
-        Stream.of("lines", "clusters", "hosts", "storage", "vms").filter(key -> root.select(key).isEmpty()).forEach(root::remove);
+        Stream.of("lines", "clusters", "hosts", "storage", "vms")
+                .filter(key -> root.select(key).isEmpty())
+                .forEach(root::remove);
     }
 
     private static void normalizeVolume(BlueprintTree root, Volume volume) {
@@ -49,7 +58,10 @@ final class BlueprintNormalizer {
         String name = volume.id().name();
         if (ItemKind.VOLUME.find(root, name).isEmpty()) {
             BlueprintTree parent = volume.isPooled()
-                    ? root.clusters().get(cluster.index()).at(ClusterEditor.POOL).setScalar("")
+                    ? root.clusters()
+                            .get(cluster.index())
+                            .at(ClusterEditor.POOL)
+                            .setScalar("")
                     : root.at("storage").append().put("name", volume.storage());
             parent.at("volumes").append().put("name", name).put("size", Quantity.print(volume.sizeBytes()));
         }

@@ -20,8 +20,15 @@ final class ClusterEditor implements ItemEditor {
 
     private static final Map<String, String> WITNESS_KINDS =
             Map.of("witnessShare", "fileShare", "witnessAccount", "cloud", "witnessDisk", "disk");
-    private static final Map<String, String> WITNESS_DEFAULTS =
-            Map.of("witness", "", "witnessShare", "\\\\FS1\\Witness", "witnessAccount", "contosowitness", "witnessDisk", "Witness disk");
+    private static final Map<String, String> WITNESS_DEFAULTS = Map.of(
+            "witness",
+            "",
+            "witnessShare",
+            "\\\\FS1\\Witness",
+            "witnessAccount",
+            "contosowitness",
+            "witnessDisk",
+            "Witness disk");
 
     @Override
     public Map<String, String> read(BlueprintTree root, FabricState state, BlueprintTree node) {
@@ -46,7 +53,9 @@ final class ClusterEditor implements ItemEditor {
     /// Suggests the standalone hosts that have the site and Windows version of the first one.
     @Override
     public Map<String, String> suggest(BlueprintTree root, FabricState state) {
-        List<Host> hosts = root.select("hosts").stream().map(host -> HostEditor.hostOf(state, host)).toList();
+        List<Host> hosts = root.select("hosts").stream()
+                .map(host -> HostEditor.hostOf(state, host))
+                .toList();
         if (hosts.isEmpty()) {
             throw EditorRules.refuse("A cluster is formed from standalone hosts. Add a host first.");
         }
@@ -73,7 +82,9 @@ final class ClusterEditor implements ItemEditor {
         if (witness.isEmpty()) {
             node.remove("witness");
         } else if (edit.changed("witness", witness)) {
-            node.at("witness").put("kind", WITNESS_KINDS.getOrDefault(witness, witness)).put("name", edit.get(witness));
+            node.at("witness")
+                    .put("kind", WITNESS_KINDS.getOrDefault(witness, witness))
+                    .put("name", edit.get(witness));
         }
         if (edit.changed("nodes")) {
             writeNodes(edit);
@@ -88,12 +99,21 @@ final class ClusterEditor implements ItemEditor {
 
     private static void writeNodes(ItemEdit edit) {
         List<BlueprintTree> before = edit.node().select("nodes");
-        List<BlueprintTree> after = edit.get("nodes").lines().map(name -> edit.require(ItemKind.HOST, name)).toList();
+        List<BlueprintTree> after = edit.get("nodes")
+                .lines()
+                .map(name -> edit.require(ItemKind.HOST, name))
+                .toList();
         if (after.isEmpty()) {
             throw EditorRules.refuse("Select at least one node.");
         }
-        before.stream().filter(host -> !after.contains(host)).forEach(host -> move(edit.root(), edit.state(), host, edit.root().at("hosts")));
-        after.stream().filter(host -> !before.contains(host)).forEach(host -> move(edit.root(), edit.state(), host, edit.node().at("nodes")));
+        before.stream()
+                .filter(host -> !after.contains(host))
+                .forEach(host ->
+                        move(edit.root(), edit.state(), host, edit.root().at("hosts")));
+        after.stream()
+                .filter(host -> !before.contains(host))
+                .forEach(host ->
+                        move(edit.root(), edit.state(), host, edit.node().at("nodes")));
     }
 
     /// Without Storage Spaces Direct, the volumes of the pool move to a SAN, so that their VMs stay.
@@ -108,13 +128,20 @@ final class ClusterEditor implements ItemEditor {
             volumes = List.of(new BlueprintTree().put("name", ItemKind.VOLUME.freeName(root, "CSV%d")));
         }
         String san = "SAN" + (root.select("clusters").indexOf(edit.node()) + 1);
-        root.at("storage").append().put("name", san).put("cluster", edit.get("name")).putItems("volumes", volumes);
+        root.at("storage")
+                .append()
+                .put("name", san)
+                .put("cluster", edit.get("name"))
+                .putItems("volumes", volumes);
     }
 
     private static List<BlueprintTree> takePoolVolumes(FabricState state, BlueprintTree cluster) {
         List<BlueprintTree> volumes = cluster.select(POOL + ".volumes").stream()
-                .map(node -> ItemEditor.find(state.volumes(), volume -> volume.id().name(), node))
-                .map(volume -> new BlueprintTree().put("name", volume.id().name()).put("size", Quantity.printDecimal(volume.sizeBytes())))
+                .map(node ->
+                        ItemEditor.find(state.volumes(), volume -> volume.id().name(), node))
+                .map(volume -> new BlueprintTree()
+                        .put("name", volume.id().name())
+                        .put("size", Quantity.printDecimal(volume.sizeBytes())))
                 .toList();
         cluster.remove(POOL);
         return volumes;

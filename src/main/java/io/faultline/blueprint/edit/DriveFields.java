@@ -24,7 +24,9 @@ final class DriveFields {
         }
 
         boolean hasOwnBandwidth() {
-            return (long) model.bytesPerSecond() != (long) DriveModel.of(model.media(), model.bus(), model.sizeBytes()).bytesPerSecond();
+            return (long) model.bytesPerSecond()
+                    != (long) DriveModel.of(model.media(), model.bus(), model.sizeBytes())
+                            .bytesPerSecond();
         }
     }
 
@@ -58,8 +60,13 @@ final class DriveFields {
                     .put("bus", type.replaceFirst(" .*", ""))
                     .put("media", type.replaceFirst(".* ", ""))
                     .put("size", edit.get("driveSize" + number));
-            if (number <= before.size() && before.get(number - 1).hasOwnBandwidth() && !edit.changed("driveType" + number)) {
-                group.put("bandwidth", Quantity.printDecimal((long) before.get(number - 1).model().bytesPerSecond()) + "/s");
+            if (number <= before.size()
+                    && before.get(number - 1).hasOwnBandwidth()
+                    && !edit.changed("driveType" + number)) {
+                group.put(
+                        "bandwidth",
+                        Quantity.printDecimal(
+                                        (long) before.get(number - 1).model().bytesPerSecond()) + "/s");
             }
             drives.add(group);
         }
@@ -69,7 +76,8 @@ final class DriveFields {
     private static Map<String, String> fields(List<Group> groups) {
         Map<String, String> values = new TreeMap<>();
         for (int number = 1; number <= Math.max(2, groups.size()); number++) {
-            Group group = number <= groups.size() ? groups.get(number - 1) : new Group(number == 1 ? FLASH : HARD_DISK, 0);
+            Group group =
+                    number <= groups.size() ? groups.get(number - 1) : new Group(number == 1 ? FLASH : HARD_DISK, 0);
             values.put("driveCount" + number, String.valueOf(group.count()));
             values.put("driveType" + number, group.type());
             values.put("driveSize" + number, Quantity.printDecimal(group.model().sizeBytes()));

@@ -33,8 +33,8 @@ final class EditorMessages {
     static String describe(Problem problem) {
         Matcher processors = PROCESSOR_COUNT.matcher(problem.message());
         if (processors.find()) {
-            return "A VM on this host can have 1 to " + processors.group(1) + " virtual processors, not " + problem.value()
-                    + ". Change the VM's processors or the host's cores.";
+            return "A VM on this host can have 1 to " + processors.group(1) + " virtual processors, not "
+                    + problem.value() + ". Change the VM's processors or the host's cores.";
         }
         String message = KEY_PATH.matcher(problem.message())
                 .replaceFirst("")
@@ -50,6 +50,10 @@ final class EditorMessages {
     }
 
     static String describe(List<Problem> problems) {
-        return problems.stream().map(EditorMessages::describe).distinct().limit(MAX_SHOWN).collect(Collectors.joining("\n"));
+        return problems.stream()
+                .map(EditorMessages::describe)
+                .distinct()
+                .limit(MAX_SHOWN)
+                .collect(Collectors.joining("\n"));
     }
 }

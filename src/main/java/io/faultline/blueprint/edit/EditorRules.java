@@ -42,7 +42,8 @@ final class EditorRules {
                 throw tooLarge(kind.limit() + " " + kind.noun() + "s");
             }
         }
-        if (NameReferences.hostSettings(root).anyMatch(host -> host.select("drives").size() > MAX_DRIVE_TYPES)) {
+        if (NameReferences.hostSettings(root)
+                .anyMatch(host -> host.select("drives").size() > MAX_DRIVE_TYPES)) {
             throw tooLarge(MAX_DRIVE_TYPES + " drive types per host");
         }
     }
@@ -62,7 +63,10 @@ final class EditorRules {
                 errors.put(field, "Enter an IPv4 subnet with a prefix length of 8 to 30, such as 10.0.1.0/24.");
             } else if (field.equals("witnessShare") && SharePath.parse(value).isEmpty()) {
                 errors.put(field, "Enter the path of a file share, such as \\\\FS1\\Witness.");
-            } else if (field.equals("server") && (value.isEmpty() || value.length() > 64 || RESERVED.matcher(value).find())) {
+            } else if (field.equals("server")
+                    && (value.isEmpty()
+                            || value.length() > 64
+                            || RESERVED.matcher(value).find())) {
                 errors.put(field, "Enter a name of up to 64 characters, such as SAN1 or FS1, without a path.");
             }
         });
@@ -79,7 +83,8 @@ final class EditorRules {
         }
         // Hosts and clusters are both computer accounts.
         return (computer ? Stream.of(ItemKind.HOST, ItemKind.CLUSTER) : Stream.of(item.kind()))
-                .filter(kind -> !name.equalsIgnoreCase(item.name()) && kind.find(root, name).isPresent())
+                .filter(kind -> !name.equalsIgnoreCase(item.name())
+                        && kind.find(root, name).isPresent())
                 .findFirst()
                 .map(kind -> "A " + kind.noun() + " named " + name + " already exists. Enter another name.");
     }

@@ -119,13 +119,17 @@ public final class EnvironmentDocument {
     /// Returns the names of the VMs that are replicated from the start.
     public List<String> replicatedVms() {
         boolean byDefault = !root.select("defaults.vm.replication").isEmpty();
-        return root.select("vms").stream().filter(vm -> byDefault || vm.has("replication")).map(ItemKind.VM::nameOf).toList();
+        return root.select("vms").stream()
+                .filter(vm -> byDefault || vm.has("replication"))
+                .map(ItemKind.VM::nameOf)
+                .toList();
     }
 
     public List<EnvironmentItem> items(ItemKind kind) {
         List<EnvironmentItem> items = new ArrayList<>();
         for (BlueprintTree node : kind.nodes(root)) {
-            items.add(new EnvironmentItem(kind, items.size(), kind.nameOf(node), kind.editor().read(root, state, node)));
+            items.add(new EnvironmentItem(
+                    kind, items.size(), kind.nameOf(node), kind.editor().read(root, state, node)));
         }
         return items;
     }
@@ -191,7 +195,8 @@ public final class EnvironmentDocument {
 
     private EnvironmentDocument apply(EnvironmentItem item, Map<String, String> changes) {
         BlueprintTree next = copy();
-        BlueprintTree node = item.isNew() ? new BlueprintTree() : item.kind().nodes(next).get(item.index());
+        BlueprintTree node =
+                item.isNew() ? new BlueprintTree() : item.kind().nodes(next).get(item.index());
         var edit = new ItemEdit(next, state, node, item, changes);
         if (!item.isNew() && edit.changed("name")) {
             NameReferences.rename(next, item.kind(), item.name(), edit.get("name"));
@@ -253,7 +258,9 @@ public final class EnvironmentDocument {
                 Table.empty(),
                 padded.networks(),
                 Table.empty(),
-                Table.of(padded.volumes().stream().filter(volume -> volume.coordinator() == null).toList()),
+                Table.of(padded.volumes().stream()
+                        .filter(volume -> volume.coordinator() == null)
+                        .toList()),
                 Table.empty(),
                 List.of(),
                 1,

@@ -22,10 +22,13 @@ final class HostEditor implements ItemEditor {
     @Override
     public Map<String, String> read(BlueprintTree root, FabricState state, BlueprintTree node) {
         Host host = hostOf(state, node);
-        Map<String, String> values = new TreeMap<>(DriveFields.read(state, host.id().name()));
+        Map<String, String> values =
+                new TreeMap<>(DriveFields.read(state, host.id().name()));
         values.put("name", host.id().name());
         values.put("site", host.site().name());
-        values.put("cluster", clusterOf(root, node).map(cluster -> cluster.text("name")).orElse(""));
+        values.put(
+                "cluster",
+                clusterOf(root, node).map(cluster -> cluster.text("name")).orElse(""));
         values.put("windows", host.windows().toString());
         values.put("edition", host.software().edition().toString());
         values.put("cpu", host.cpu().name());
@@ -46,7 +49,8 @@ final class HostEditor implements ItemEditor {
         List<BlueprintTree> hosts = ItemKind.HOST.nodes(root);
         Map<String, String> values = new TreeMap<>();
         if (hosts.isEmpty()) {
-            values.putAll(Map.of("windows", "2025", "edition", "Datacenter", "cpu", "Ice Lake", "cores", "32", "memory", "96GB"));
+            values.putAll(Map.of(
+                    "windows", "2025", "edition", "Datacenter", "cpu", "Ice Lake", "cores", "32", "memory", "96GB"));
             values.putAll(DriveFields.suggest());
             values.put("networks", String.join("\n", ItemKind.NETWORK.names(root)));
         } else {
@@ -54,7 +58,8 @@ final class HostEditor implements ItemEditor {
         }
         values.put("name", ItemKind.HOST.freeName(root, "HV%02d"));
         ItemKind.SITE.names(root).stream()
-                .filter(site -> state.hosts().stream().noneMatch(host -> host.site().name().equals(site)))
+                .filter(site -> state.hosts().stream()
+                        .noneMatch(host -> host.site().name().equals(site)))
                 .findFirst()
                 .ifPresent(site -> values.putAll(Map.of("site", site, "cluster", "")));
         return values;
@@ -74,11 +79,15 @@ final class HostEditor implements ItemEditor {
             writeNetworks(edit);
         }
         if (edit.changed("cluster")) {
-            if (clusterOf(edit.root(), edit.node()).filter(cluster -> cluster.select("nodes").size() == 1).isPresent()) {
+            if (clusterOf(edit.root(), edit.node())
+                    .filter(cluster -> cluster.select("nodes").size() == 1)
+                    .isPresent()) {
                 throw EditorRules.refuse("This host is the only node of its cluster. Remove the cluster instead.");
             }
             String cluster = edit.get("cluster");
-            BlueprintTree list = cluster.isEmpty() ? edit.root().at("hosts") : edit.require(ItemKind.CLUSTER, cluster).at("nodes");
+            BlueprintTree list = cluster.isEmpty()
+                    ? edit.root().at("hosts")
+                    : edit.require(ItemKind.CLUSTER, cluster).at("nodes");
             move(edit.root(), edit.node(), edit.get("windows"), list);
         }
     }
@@ -86,7 +95,9 @@ final class HostEditor implements ItemEditor {
     /// Keeps the speed and RDMA setting of the adapters that stay.
     private static void writeNetworks(ItemEdit edit) {
         List<String> networks = edit.get("networks").lines().toList();
-        BlueprintTree source = edit.node().has("nics") ? edit.node() : edit.root().at("defaults").at("host");
+        BlueprintTree source = edit.node().has("nics")
+                ? edit.node()
+                : edit.root().at("defaults").at("host");
         if (!source.has("nics") && networks.containsAll(ItemKind.NETWORK.names(edit.root()))) {
             return;
         }
@@ -114,15 +125,19 @@ final class HostEditor implements ItemEditor {
         clusterOf(root, node)
                 .filter(cluster -> cluster.select("nodes").size() == 1)
                 .ifPresent(cluster -> new ClusterEditor().remove(root, state, cluster));
-        NameReferences.having(root.select("vms").stream(), "on", name).forEach(vm -> NameReferences.remove(root, ItemKind.VM, vm));
+        NameReferences.having(root.select("vms").stream(), "on", name)
+                .forEach(vm -> NameReferences.remove(root, ItemKind.VM, vm));
         List<BlueprintTree> localStorage = NameReferences.having(root.select("storage").stream(), "host", name);
-        localStorage.forEach(storage -> storage.select("volumes").forEach(volume -> VolumeEditor.discard(root, state, volume)));
+        localStorage.forEach(
+                storage -> storage.select("volumes").forEach(volume -> VolumeEditor.discard(root, state, volume)));
         root.removeNodes(localStorage);
         NameReferences.removeReplicationTo(root, name);
         NameReferences.remove(root, ItemKind.HOST, node);
     }
 
     private static Optional<BlueprintTree> clusterOf(BlueprintTree root, BlueprintTree host) {
-        return root.select("clusters").stream().filter(cluster -> cluster.select("nodes").contains(host)).findFirst();
+        return root.select("clusters").stream()
+                .filter(cluster -> cluster.select("nodes").contains(host))
+                .findFirst();
     }
 }

@@ -55,7 +55,9 @@ public enum ItemKind {
     }
 
     Optional<BlueprintTree> find(BlueprintTree root, String name) {
-        return nodes(root).stream().filter(node -> nameOf(node).equalsIgnoreCase(name)).findFirst();
+        return nodes(root).stream()
+                .filter(node -> nameOf(node).equalsIgnoreCase(name))
+                .findFirst();
     }
 
     /// Returns the first unused name of a format such as `HV%02d`.

@@ -18,13 +18,19 @@ final class NameReferences {
         if (kind == ItemKind.HOST) {
             // As in cifs/HV01 and HV01.contoso.com.
             Stream<BlueprintTree> qualified = Stream.concat(
-                    ofHosts(root, "delegation.services", "replicaServer.entries", "replicaServer.entries.primary", "certificate.subject"),
+                    ofHosts(
+                            root,
+                            "delegation.services",
+                            "replicaServer.entries",
+                            "replicaServer.entries.primary",
+                            "certificate.subject"),
                     ofVms(root, "replication", "replication.to"));
             replace(qualified, "(?<=^|[/=])" + Pattern.quote(from) + "(?=\\.|$)", to);
             if (ItemKind.VOLUME.find(root, from + " disk").isEmpty()) {
                 rename(root, ItemKind.VOLUME, from + " disk", to + " disk");
             }
-            matching(select(root, "storage.name"), "Disks of " + from).forEach(name -> name.setScalar("Disks of " + to));
+            matching(select(root, "storage.name"), "Disks of " + from)
+                    .forEach(name -> name.setScalar("Disks of " + to));
         } else if (kind == ItemKind.VOLUME) {
             replace(
                     Stream.concat(ofHosts(root, "virtualMachinePath", "virtualHardDiskPath"), ofVms(root, "iso")),
@@ -56,7 +62,8 @@ final class NameReferences {
 
     /// Returns the nodes whose key holds a name, alone or in a list.
     static List<BlueprintTree> having(Stream<BlueprintTree> nodes, String key, String name) {
-        return nodes.filter(node -> !matching(select(node, key), name).isEmpty()).toList();
+        return nodes.filter(node -> !matching(select(node, key), name).isEmpty())
+                .toList();
     }
 
     /// Returns the hosts and their defaults.
@@ -76,10 +83,18 @@ final class NameReferences {
         return switch (kind) {
             case SITE ->
                 Stream.concat(
-                        ofHosts(root, "site"), select(root, "lines.between", "clusters.preferredSite", "clusters.witness.site"));
+                        ofHosts(root, "site"),
+                        select(root, "lines.between", "clusters.preferredSite", "clusters.witness.site"));
             case HOST -> Stream.concat(owners(root), select(root, "vms.on", "storage.host", "storage.noPermission"));
             case NETWORK ->
-                ofHosts(root, "nics", "nics.network", "disabledAdapters", "liveMigration.networks", "adapters.network", "switches.uplinks");
+                ofHosts(
+                        root,
+                        "nics",
+                        "nics.network",
+                        "disabledAdapters",
+                        "liveMigration.networks",
+                        "adapters.network",
+                        "switches.uplinks");
             case WAN_LINK -> Stream.empty();
             case VOLUME ->
                 Stream.of(
@@ -94,7 +109,8 @@ final class NameReferences {
 
     private static Stream<BlueprintTree> owners(BlueprintTree root) {
         return Stream.concat(
-                select(root, "storage.volumes.coordinator"), ofVms(root, "possibleOwners", "preferredOwners", "replication.on"));
+                select(root, "storage.volumes.coordinator"),
+                ofVms(root, "possibleOwners", "preferredOwners", "replication.on"));
     }
 
     private static Stream<BlueprintTree> ofVms(BlueprintTree root, String... paths) {
@@ -111,6 +127,7 @@ final class NameReferences {
 
     private static void replace(Stream<BlueprintTree> scalars, String regex, String replacement) {
         Pattern pattern = Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
-        scalars.forEach(node -> node.setScalar(pattern.matcher(node.scalar()).replaceAll(Matcher.quoteReplacement(replacement))));
+        scalars.forEach(node ->
+                node.setScalar(pattern.matcher(node.scalar()).replaceAll(Matcher.quoteReplacement(replacement))));
     }
 }

@@ -26,15 +26,21 @@ final class NetworkEditor implements ItemEditor {
     public Map<String, String> suggest(BlueprintTree root, FabricState state) {
         String subnet = IntStream.rangeClosed(1, state.networks().size() + 1)
                 .mapToObj(number -> "10.0." + number + ".0/24")
-                .filter(free -> state.networks().stream().noneMatch(network -> network.subnet().equals(free)))
+                .filter(free -> state.networks().stream()
+                        .noneMatch(network -> network.subnet().equals(free)))
                 .findFirst()
                 .orElseThrow();
         return Map.of(
-                "name", ItemKind.NETWORK.freeName(root, "Network %d"),
-                "subnet", subnet,
-                "role", "both",
-                "speed", DEFAULT_SPEED,
-                "rdma", "false");
+                "name",
+                ItemKind.NETWORK.freeName(root, "Network %d"),
+                "subnet",
+                subnet,
+                "role",
+                "both",
+                "speed",
+                DEFAULT_SPEED,
+                "rdma",
+                "false");
     }
 
     @Override

@@ -21,11 +21,15 @@ final class VmEditor implements ItemEditor {
     public Map<String, String> read(BlueprintTree root, FabricState state, BlueprintTree node) {
         Vm vm = vmOf(state, node);
         DynamicMemory dynamic = vm.spec().guest().dynamic();
-        long dataDiskBytes = vm.spec().disks().data().stream().mapToLong(disk -> disk.bytes()).sum();
+        long dataDiskBytes = vm.spec().disks().data().stream()
+                .mapToLong(disk -> disk.bytes())
+                .sum();
         return Map.of(
                 "name", vm.id().name(),
                 "on", vm.owner().name(),
-                "memory", Quantity.printDecimal(dynamic == null ? vm.spec().memory().bytes() : dynamic.startup()),
+                "memory",
+                        Quantity.printDecimal(
+                                dynamic == null ? vm.spec().memory().bytes() : dynamic.startup()),
                 "processorCount", String.valueOf(vm.spec().hardware().settings().processors()),
                 "disk", Quantity.printDecimal(vm.spec().disks().bytes() - dataDiskBytes),
                 "volume", node.has("volume") ? vm.spec().volume().name() : "",

@@ -49,9 +49,14 @@ final class VolumeEditor implements ItemEditor {
 
     @Override
     public Map<String, String> suggest(BlueprintTree root, FabricState state) {
-        boolean pooled = state.clusters().stream().limit(1).anyMatch(cluster -> state.storage().poolOf(cluster.id()).isPresent());
+        boolean pooled = state.clusters().stream()
+                .limit(1)
+                .anyMatch(cluster -> state.storage().poolOf(cluster.id()).isPresent());
         Map<String, String> values = new TreeMap<>(defaultLocation(root));
-        values.put("name", ItemKind.VOLUME.freeName(root, pooled ? "Volume%d" : state.clusters().isEmpty() ? "Disk%d" : "CSV%d"));
+        values.put(
+                "name",
+                ItemKind.VOLUME.freeName(
+                        root, pooled ? "Volume%d" : state.clusters().isEmpty() ? "Disk%d" : "CSV%d"));
         values.put("type", pooled ? "pool" : state.clusters().isEmpty() ? "san" : "cluster");
         values.putAll(Map.of("size", "1TB", "fileSystem", pooled ? "ReFS" : "NTFS", "resiliency", ""));
         return values;
@@ -59,7 +64,10 @@ final class VolumeEditor implements ItemEditor {
 
     private static Map<String, String> defaultLocation(BlueprintTree root) {
         String cluster = ItemKind.CLUSTER.names(root).stream().findFirst().orElse("");
-        String server = ClusterEditor.storageOf(root, cluster).stream().map(storage -> storage.text("name")).findFirst().orElse("SAN1");
+        String server = ClusterEditor.storageOf(root, cluster).stream()
+                .map(storage -> storage.text("name"))
+                .findFirst()
+                .orElse("SAN1");
         String host = ItemKind.HOST.names(root).stream().findFirst().orElse("");
         return Map.of("server", server, "cluster", cluster, "host", host, "bandwidth", "2GB/s");
     }
@@ -91,7 +99,8 @@ final class VolumeEditor implements ItemEditor {
     private static BlueprintTree pool(ItemEdit edit) {
         BlueprintTree pool = edit.require(ItemKind.CLUSTER, edit.get("cluster")).at(ClusterEditor.POOL);
         if (!pool.has("volumes")) {
-            throw EditorRules.refuse("Storage Spaces Direct is not enabled on " + edit.get("cluster") + ". Edit the cluster first.");
+            throw EditorRules.refuse(
+                    "Storage Spaces Direct is not enabled on " + edit.get("cluster") + ". Edit the cluster first.");
         }
         return pool;
     }
@@ -99,8 +108,12 @@ final class VolumeEditor implements ItemEditor {
     /// Returns the entry of `storage` for the volume's location, after adding it if there is none.
     private static BlueprintTree storage(ItemEdit edit) {
         Map.Entry<String, String> location = switch (edit.get("type")) {
-            case "local" -> Map.entry("host", edit.require(ItemKind.HOST, edit.get("host")).text("name"));
-            case "cluster" -> Map.entry("cluster", edit.require(ItemKind.CLUSTER, edit.get("cluster")).text("name"));
+            case "local" ->
+                Map.entry("host", edit.require(ItemKind.HOST, edit.get("host")).text("name"));
+            case "cluster" ->
+                Map.entry(
+                        "cluster",
+                        edit.require(ItemKind.CLUSTER, edit.get("cluster")).text("name"));
             case "share" -> Map.entry("share", "true");
             case "san" -> Map.entry("shared", "true");
             default -> throw EditorRules.refuse("Select a type of storage.");
@@ -109,7 +122,11 @@ final class VolumeEditor implements ItemEditor {
         return NameReferences.having(edit.root().select("storage").stream(), "name", name).stream()
                 .filter(storage -> storage.text(location.getKey()).equalsIgnoreCase(location.getValue()))
                 .findFirst()
-                .orElseGet(() -> edit.root().at("storage").append().put("name", name).put(location.getKey(), location.getValue()));
+                .orElseGet(() -> edit.root()
+                        .at("storage")
+                        .append()
+                        .put("name", name)
+                        .put(location.getKey(), location.getValue()));
     }
 
     @Override
@@ -125,7 +142,8 @@ final class VolumeEditor implements ItemEditor {
                     .filter(volume -> cluster.id().equals(volume.cluster()))
                     .map(volume -> volume.id().name())
                     .toList();
-            if (volumes.equals(List.of(name)) && state.storage().poolOf(cluster.id()).isEmpty()) {
+            if (volumes.equals(List.of(name))
+                    && state.storage().poolOf(cluster.id()).isEmpty()) {
                 throw EditorRules.refuse(name + " is the only storage of " + cluster.id()
                         + ". Add another volume or enable Storage Spaces Direct first.");
             }

@@ -28,7 +28,8 @@ final class WanLinkEditor implements ItemEditor {
         for (SiteId to : sites) {
             for (SiteId from : sites.subList(0, to.index())) {
                 if (state.places().lines().stream().noneMatch(line -> line.joins(from, to))) {
-                    return Map.of("from", from.name(), "to", to.name(), "speed", "100Mbit/s", "latency", "20ms", "loss", "0");
+                    return Map.of(
+                            "from", from.name(), "to", to.name(), "speed", "100Mbit/s", "latency", "20ms", "loss", "0");
                 }
             }
         }
@@ -41,7 +42,12 @@ final class WanLinkEditor implements ItemEditor {
     @Override
     public void write(ItemEdit edit) {
         if (edit.changed("from", "to")) {
-            edit.node().putItems("between", Stream.of("from", "to").map(end -> new BlueprintTree().setScalar(edit.get(end))).toList());
+            edit.node()
+                    .putItems(
+                            "between",
+                            Stream.of("from", "to")
+                                    .map(end -> new BlueprintTree().setScalar(edit.get(end)))
+                                    .toList());
         }
         edit.copy("speed", "latency", "loss");
         edit.attachIfNew("lines");

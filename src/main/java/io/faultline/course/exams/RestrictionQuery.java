@@ -73,7 +73,8 @@ final class RestrictionQuery {
                     .distinct()
                     .toList();
             for (var ids : Chunks.of(people.stream().map(PersonId::value).toList())) {
-                var guests = pairs("select id, id from person where role in ('GUEST', 'PROFILE') and id = any(:ids)", ids);
+                var guests =
+                        pairs("select id, id from person where role in ('GUEST', 'PROFILE') and id = any(:ids)", ids);
                 var classes = pairs("select person_id, class_id from enrolment where person_id = any(:ids)", ids);
                 var open = attempts("p.mode = 'EXAM' and p.handed_in_at is null", ids, withheld);
                 Map<Long, List<OwnedAttempt>> finished = withheld.isEmpty()

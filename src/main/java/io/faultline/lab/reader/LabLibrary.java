@@ -119,7 +119,8 @@ public final class LabLibrary {
                         "Write it as: - { id: " + node.text() + ", status: active }");
                 continue;
             }
-            node.onlyKeys("id", "status", "section", "feature", "objectives", "prerequisites", "keywords", "events", "exams");
+            node.onlyKeys(
+                    "id", "status", "section", "feature", "objectives", "prerequisites", "keywords", "events", "exams");
             YamlNode id = node.required("id");
             if (entries.stream().anyMatch(entry -> entry.id().equals(id.text()))) {
                 id.report("The lab '" + id.text() + "' is listed twice.", "Remove the duplicate.");
@@ -145,7 +146,9 @@ public final class LabLibrary {
                     items(node, "prerequisites").stream().map(YamlNode::text).toList(),
                     new CatalogEntry.SearchTags(
                             items(node, "keywords").stream().map(YamlNode::text).toList(),
-                            items(node, "events").stream().map(event -> event.number(0, 65_535)).toList(),
+                            items(node, "events").stream()
+                                    .map(event -> event.number(0, 65_535))
+                                    .toList(),
                             items(node, "exams").stream().map(YamlNode::text).toList())));
         }
         return List.copyOf(entries);

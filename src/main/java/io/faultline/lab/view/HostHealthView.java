@@ -40,14 +40,18 @@ public record HostHealthView(
         var witness = node == null ? null : state.clusterOf(id).quorum().witness();
         var replica = state.replicas().ground();
         return new HostHealthView(
-                node != null && state.clusterOf(id).nodes().stream()
-                        .anyMatch(other -> state.isNode(other) && state.node(other).side() != node.side()),
+                node != null
+                        && state.clusterOf(id).nodes().stream()
+                                .anyMatch(other ->
+                                        state.isNode(other) && state.node(other).side() != node.side()),
                 witness != null && witness.unreachedBy().contains(id),
                 host.software().failsNext(),
                 host.software().hyperV().migrationPort(),
                 state.directory().account(id).logonRight(),
                 replica.certificate(id)
-                        .map(held -> held.flaw() == HostCertificate.Flaw.NONE ? "Valid" : held.flaw().toString())
+                        .map(held -> held.flaw() == HostCertificate.Flaw.NONE
+                                ? "Valid"
+                                : held.flaw().toString())
                         .orElse("Missing"),
                 replica.inspected(),
                 node != null && replica.brokerDenied().contains(node.cluster()),
@@ -64,13 +68,18 @@ public record HostHealthView(
                                 && drive.host().equals(id))
                         .map(drive -> drive.id().name())
                         .toList(),
-                volumes(state, volume -> volume.trouble().lost()
-                        || !volume.trouble().hasPath(id)
-                        || volume.trouble().denied().contains(id)),
+                volumes(
+                        state,
+                        volume -> volume.trouble().lost()
+                                || !volume.trouble().hasPath(id)
+                                || volume.trouble().denied().contains(id)),
                 volumes(state, volume -> volume.trouble().full()));
     }
 
     private static List<String> volumes(FabricState state, Predicate<Volume> filter) {
-        return state.volumes().stream().filter(filter).map(volume -> volume.id().name()).toList();
+        return state.volumes().stream()
+                .filter(filter)
+                .map(volume -> volume.id().name())
+                .toList();
     }
 }

@@ -206,7 +206,9 @@ final class LabViewFactory {
                         .map(PhysicalAdapter::name)
                         .toList(),
                 uplinks,
-                host.software().features().active().stream().map(Object::toString).toList(),
+                host.software().features().active().stream()
+                        .map(Object::toString)
+                        .toList(),
                 HostHealthView.of(state, host));
     }
 

@@ -33,7 +33,8 @@ final class CheckProposer {
         HostChecks.collect(recording, changes);
         VmChecks.collect(recording, changes);
         ReplicaChecks.collect(recording, changes);
-        require(!changes.isEmpty(),
+        require(
+                !changes.isEmpty(),
                 "The recording leaves no change that Faultline can check. For a troubleshooting exercise, break the"
                         + " environment before you start recording, and record only the repair.");
 
@@ -48,7 +49,8 @@ final class CheckProposer {
                 earned.add(check);
             }
         }
-        require(!earned.isEmpty(),
+        require(
+                !earned.isEmpty(),
                 "The environment reaches the same result by itself, so a learner could earn the points by waiting."
                         + " Use a fault that needs a repair, such as a power loss.");
 
@@ -74,7 +76,8 @@ final class CheckProposer {
             if (index < 0) {
                 groups.add(check);
             } else {
-                List<String> names = Stream.concat(groups.get(index).names().stream(), check.names().stream()).toList();
+                List<String> names = Stream.concat(groups.get(index).names().stream(), check.names().stream())
+                        .toList();
                 groups.set(index, new StateCheck(check.collection(), names, check.test()));
             }
         }

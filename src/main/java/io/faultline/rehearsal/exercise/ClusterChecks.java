@@ -26,7 +26,8 @@ final class ClusterChecks {
         checks.addAll(ObjectChange.removed(recording, "clusters", LabView::clusters, "$ no longer exists."));
         ObjectChange.all(recording, "nodes", LabView::nodes, checks).forEach(ClusterChecks::node);
         checks.addAll(ObjectChange.removed(recording, "nodes", LabView::nodes, "$ is not a cluster node."));
-        ObjectChange.all(recording, "virtualDisks", LabView::virtualDisks, checks).forEach(ClusterChecks::virtualDisk);
+        ObjectChange.all(recording, "virtualDisks", LabView::virtualDisks, checks)
+                .forEach(ClusterChecks::virtualDisk);
         ObjectChange.all(recording, "csvs", LabView::csvs, checks).forEach(volume -> volume(volume, recording));
         checks.addAll(ObjectChange.removed(recording, "csvs", LabView::csvs, "$ is removed from cluster storage."));
     }
@@ -48,11 +49,17 @@ final class ClusterChecks {
     private static void witness(ObjectChange<ClusterView> cluster) {
         String kind = cluster.after().witness().kind();
         String observed = "witness {$.witness.kind}; online {$.witness.online}";
-        cluster.reached(view -> view.witness().online(), "$.witness.online", observed, "$ has a witness that is online.");
+        cluster.reached(
+                view -> view.witness().online(), "$.witness.online", observed, "$ has a witness that is online.");
         if (cluster.changed(view -> view.witness().kind())) {
             // Any witness solves a missing or failed one. The type matters if it replaces one that worked.
-            cluster.recommendedIf(kind.equals("None") || cluster.before().filter(view -> view.witness().online()).isPresent())
-                    .add("$.witness.kind == " + Escapes.cel(kind), observed,
+            cluster.recommendedIf(kind.equals("None")
+                            || cluster.before()
+                                    .filter(view -> view.witness().online())
+                                    .isPresent())
+                    .add(
+                            "$.witness.kind == " + Escapes.cel(kind),
+                            observed,
                             "$ has " + WITNESS_NAMES.getOrDefault(kind, "no") + " witness.");
         } else {
             cluster.recommendedIf(cluster.initial().witness().online())
@@ -61,29 +68,60 @@ final class ClusterChecks {
     }
 
     private static void pool(ObjectChange<ClusterView> cluster) {
-        cluster.reached(view -> view.pool().online(), "$.pool.online", "pool online {$.pool.online}",
+        cluster.reached(
+                view -> view.pool().online(),
+                "$.pool.online",
+                "pool online {$.pool.online}",
                 "$ has a Storage Spaces Direct pool that is online.");
         if (cluster.initial().pool().name().isEmpty()) {
             return;
         }
-        cluster.gained("pool.servers", view -> view.pool().servers(), "servers in the pool", "The pool of $ uses the drives of %.");
-        cluster.gained("pool.maintenance", view -> view.pool().maintenance(), "in maintenance", "% is in storage maintenance mode.");
-        cluster.lost("pool.maintenance", view -> view.pool().maintenance(), "in maintenance", "% is not in storage maintenance mode.");
+        cluster.gained(
+                "pool.servers",
+                view -> view.pool().servers(),
+                "servers in the pool",
+                "The pool of $ uses the drives of %.");
+        cluster.gained(
+                "pool.maintenance",
+                view -> view.pool().maintenance(),
+                "in maintenance",
+                "% is in storage maintenance mode.");
+        cluster.lost(
+                "pool.maintenance",
+                view -> view.pool().maintenance(),
+                "in maintenance",
+                "% is not in storage maintenance mode.");
         if (!cluster.changed(view -> view.pool().servers())) {
-            cluster.lost("pool.drives", view -> view.pool().drives(), "drives in the pool", "Drive % is removed from the pool.");
-            cluster.optional().gained("pool.drives", view -> view.pool().drives(), "drives in the pool", "Drive % is in the pool.");
-            cluster.optional().gained("pool.retired", view -> view.pool().retired(), "retired drives", "Drive % is retired.");
+            cluster.lost(
+                    "pool.drives",
+                    view -> view.pool().drives(),
+                    "drives in the pool",
+                    "Drive % is removed from the pool.");
+            cluster.optional()
+                    .gained(
+                            "pool.drives",
+                            view -> view.pool().drives(),
+                            "drives in the pool",
+                            "Drive % is in the pool.");
+            cluster.optional()
+                    .gained("pool.retired", view -> view.pool().retired(), "retired drives", "Drive % is retired.");
         }
     }
 
     private static void node(ObjectChange<NodeView> node) {
         String cluster = node.after().cluster();
         String observed = "node state {$.state}; roles {$.roles}";
-        node.reached(view -> view.state().equals("Up") && view.cluster().equals(cluster),
-                "$.state == 'Up' && $.cluster == " + Escapes.cel(cluster), "node state {$.state}; cluster {$.cluster}",
+        node.reached(
+                view -> view.state().equals("Up") && view.cluster().equals(cluster),
+                "$.state == 'Up' && $.cluster == " + Escapes.cel(cluster),
+                "node state {$.state}; cluster {$.cluster}",
                 "$ is up as a node of " + cluster + ".");
         if (node.after().roles() == 0) {
-            node.reached(view -> view.paused() && view.roles() == 0, "$.paused && $.roles == 0", observed, "$ is paused and has no roles.");
+            node.reached(
+                    view -> view.paused() && view.roles() == 0,
+                    "$.paused && $.roles == 0",
+                    observed,
+                    "$ is paused and has no roles.");
         } else {
             node.reached(NodeView::paused, "$.paused", observed, "$ is paused.");
         }
@@ -94,21 +132,38 @@ final class ClusterChecks {
     private static void virtualDisk(ObjectChange<PoolView.DiskView> disk) {
         long size = disk.after().size();
         String resiliency = disk.after().resiliency();
-        disk.reached(view -> view.status().equals("OK"), "$.status == 'OK'", "status {$.status}", "$ is a healthy virtual disk.");
-        disk.recommendedIf(!disk.isNew()).reached(view -> view.size() >= size, "$.size >= " + size,
-                "size in GB {$.size / 1073741824}", "$ has a size of at least " + VmChecks.exactSize(size) + ".");
-        disk.optional().reached(view -> view.resiliency().equals(resiliency), "$.resiliency == " + Escapes.cel(resiliency),
-                "resiliency {$.resiliency}", "The resiliency of $ is " + resiliency + ".");
+        disk.reached(
+                view -> view.status().equals("OK"),
+                "$.status == 'OK'",
+                "status {$.status}",
+                "$ is a healthy virtual disk.");
+        disk.recommendedIf(!disk.isNew())
+                .reached(
+                        view -> view.size() >= size,
+                        "$.size >= " + size,
+                        "size in GB {$.size / 1073741824}",
+                        "$ has a size of at least " + VmChecks.exactSize(size) + ".");
+        disk.optional()
+                .reached(
+                        view -> view.resiliency().equals(resiliency),
+                        "$.resiliency == " + Escapes.cel(resiliency),
+                        "resiliency {$.resiliency}",
+                        "The resiliency of $ is " + resiliency + ".");
     }
 
     private static void volume(ObjectChange<CsvView> volume, ReplayedRecording recording) {
         boolean shared = volume.after().csv();
         volume.recommendedIf(!recording.end().virtualDisks().containsKey(volume.name()))
-                .reached(view -> view.online() && view.csv() == shared, "$.online && " + (shared ? "$.csv" : "!$.csv"),
-                        "online {$.online}; CSV {$.csv}", "$ is online as a " + (shared ? "Cluster Shared Volume." : "cluster disk."));
+                .reached(
+                        view -> view.online() && view.csv() == shared,
+                        "$.online && " + (shared ? "$.csv" : "!$.csv"),
+                        "online {$.online}; CSV {$.csv}",
+                        "$ is online as a " + (shared ? "Cluster Shared Volume." : "cluster disk."));
         if (!volume.isNew()) {
             volume.recommendedIf(recording.ran(OperatorCommand.RedirectCsv.class, _ -> true))
-                    .reached(view -> view.csv() && view.access().values().stream().allMatch("Direct"::equals),
+                    .reached(
+                            view -> view.csv()
+                                    && view.access().values().stream().allMatch("Direct"::equals),
                             "$.csv && $.access.all(node, $.access[node] == 'Direct')",
                             "nodes without direct access {$.access.filter(node, $.access[node] != 'Direct')}",
                             "All nodes have direct access to $.");

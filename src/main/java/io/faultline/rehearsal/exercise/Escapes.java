@@ -13,7 +13,8 @@ final class Escapes {
 
     /// Returns the text on one line, without control, private-use and unassigned characters.
     static String oneLine(String text) {
-        return text.replaceAll("[\\s\\p{Cc}\\p{Co}\\p{Cs}\\p{Cn}\\p{Zl}\\p{Zp}]+", " ").strip();
+        return text.replaceAll("[\\s\\p{Cc}\\p{Co}\\p{Cs}\\p{Cn}\\p{Zl}\\p{Zp}]+", " ")
+                .strip();
     }
 
     /// Returns a double-quoted YAML scalar.
@@ -34,8 +35,15 @@ final class Escapes {
     /// Returns a CEL literal for a text, a number, a Boolean or a list of them.
     static String cel(Object value) {
         return switch (value) {
-            case String text -> "'" + text.replace("\\", "\\\\").replace("'", "\\x27").replace("}", "\\x7d")
-                    .replace("$", "\\x24").replace("\n", "\\n").replace("\r", "\\r") + "'";
+            case String text ->
+                "'"
+                        + text.replace("\\", "\\\\")
+                                .replace("'", "\\x27")
+                                .replace("}", "\\x7d")
+                                .replace("$", "\\x24")
+                                .replace("\n", "\\n")
+                                .replace("\r", "\\r")
+                        + "'";
             case Collection<?> items -> items.stream().map(Escapes::cel).collect(Collectors.joining(", ", "[", "]"));
             default -> value.toString();
         };

@@ -25,17 +25,22 @@ record ExerciseConstraint(String id, String rule, String event, String where, St
         noDowntime(recording).ifPresent(constraints::add);
         List<ExerciseConstraint> others = new ArrayList<>();
         if (recording.end().clusters().values().stream().anyMatch(ClusterView::up)) {
-            others.add(forbid("keep-quorum", "Do not cause a loss of quorum.", "QuorumLost", "{{seen.cluster}} lost quorum"));
+            others.add(forbid(
+                    "keep-quorum", "Do not cause a loss of quorum.", "QuorumLost", "{{seen.cluster}} lost quorum"));
         }
         if (!recording.start().vms().isEmpty()) {
             others.add(forbid("keep-vms", "Do not delete a VM.", "VmRemoved", "{{seen.vm}} was deleted"));
         }
-        others.add(forbid("keep-power", "Do not cut the power of a host.", "HostPowerLost", "{{seen.host}} lost power"));
-        others.stream().filter(constraint -> !recording.happened(constraint.event())).forEach(constraints::add);
+        others.add(
+                forbid("keep-power", "Do not cut the power of a host.", "HostPowerLost", "{{seen.host}} lost power"));
+        others.stream()
+                .filter(constraint -> !recording.happened(constraint.event()))
+                .forEach(constraints::add);
         if (constraints.isEmpty() && !recording.happened("HostCrashed")) {
             constraints.add(forbid("no-crash", "Do not crash a host.", "HostCrashed", "{{seen.host}} crashed"));
         }
-        require(!constraints.isEmpty(),
+        require(
+                !constraints.isEmpty(),
                 "The recording violates every constraint that Faultline can propose. Inject faults before you start recording.");
         return constraints;
     }
@@ -47,9 +52,14 @@ record ExerciseConstraint(String id, String rule, String event, String where, St
     /// Protects only VMs that are online at the start: a learner may restart the others in order to repair
     /// them.
     private static Optional<ExerciseConstraint> noDowntime(ReplayedRecording recording) {
-        List<String> online = recording.start().vms().values().stream().filter(VmView::online).map(VmView::name).toList();
-        List<String> exceptions = online.stream().filter(recording::wasInterrupted).toList();
-        List<String> kept = online.stream().filter(vm -> !exceptions.contains(vm)).toList();
+        List<String> online = recording.start().vms().values().stream()
+                .filter(VmView::online)
+                .map(VmView::name)
+                .toList();
+        List<String> exceptions =
+                online.stream().filter(recording::wasInterrupted).toList();
+        List<String> kept =
+                online.stream().filter(vm -> !exceptions.contains(vm)).toList();
         if (kept.isEmpty() || exceptions.size() > MAX_EXCEPTIONS) {
             return Optional.empty();
         }
@@ -64,11 +74,17 @@ record ExerciseConstraint(String id, String rule, String event, String where, St
                 .map(vm -> "Stop-VM -Name " + ScriptArguments.quote(vm.name()) + " -ComputerName "
                         + ScriptArguments.quote(vm.owner()) + " -TurnOff")
                 .toList();
-        String rule = "Keep the running VMs online" + (exceptions.isEmpty() ? "" : ", except " + Escapes.enumerate(exceptions)) + ".";
+        String rule = "Keep the running VMs online"
+                + (exceptions.isEmpty() ? "" : ", except " + Escapes.enumerate(exceptions)) + ".";
         return Stream.of("vm in " + Escapes.cel(kept), "!(vm in " + Escapes.cel(unprotected) + ")")
                 .filter(filter -> filter.length() < CheckProposer.MAX_GROUP_CHARACTERS)
                 .findFirst()
-                .map(filter -> new ExerciseConstraint("no-downtime", rule, "GuestInterrupted", BY_LEARNER + " && " + filter,
-                        "At {{seen.at}}, {{seen.vm}} went offline on {{seen.host}}: {{seen.reason}}.", violation));
+                .map(filter -> new ExerciseConstraint(
+                        "no-downtime",
+                        rule,
+                        "GuestInterrupted",
+                        BY_LEARNER + " && " + filter,
+                        "At {{seen.at}}, {{seen.vm}} went offline on {{seen.host}}: {{seen.reason}}.",
+                        violation));
     }
 }

@@ -46,14 +46,19 @@ record ExerciseFiles(
     /// Estimates a learner's minutes, who needs longer than the author to find the commands, and waits at
     /// ×20.
     int estimateMinutes(List<String> reference, Duration simulated) {
-        long actions = reference.stream().filter(line -> ScriptLine.of(line).hasCommand()).count() + questions.size();
+        long actions = reference.stream()
+                        .filter(line -> ScriptLine.of(line).hasCommand())
+                        .count()
+                + questions.size();
         double minutes = text().split("\\s+", -1).length / 150.0 + actions + simulated.toSeconds() / 60.0 / 20;
         return Math.clamp((long) minutes + 2, 1, 600);
     }
 
     /// Returns the lines of a solution as a YAML list.
     static String script(List<String> lines) {
-        return lines.stream().map(line -> "- " + Escapes.yaml(Escapes.template(line)) + "\n").collect(Collectors.joining());
+        return lines.stream()
+                .map(line -> "- " + Escapes.yaml(Escapes.template(line)) + "\n")
+                .collect(Collectors.joining());
     }
 
     private String definition(int minutes, List<String> equallyValid) {
@@ -70,7 +75,9 @@ record ExerciseFiles(
                 "concepts: [exercise]",
                 "blueprint: blueprint.yaml",
                 "windows: " + recording.blueprint().windows(),
-                fitsExam ? "modes: [challenge, exam]" : "modes: [challenge] # no exam: every learner has the same correct answers",
+                fitsExam
+                        ? "modes: [challenge, exam]"
+                        : "modes: [challenge] # no exam: every learner has the same correct answers",
                 "interactiveConsole: true",
                 "scoring: { rules: 4, pass: 60 }",
                 "",
@@ -88,8 +95,8 @@ record ExerciseFiles(
         constraints.forEach(constraint -> lines.addAll(guard(constraint)));
         if (!equallyValid.isEmpty()) {
             lines.addAll(List.of("", "equallyValid:"));
-            equallyValid.forEach(choice -> lines.add(
-                    "  - { choice: " + Escapes.yaml(choice) + ", why: \"The selected checks leave this to the learner.\" }"));
+            equallyValid.forEach(choice -> lines.add("  - { choice: " + Escapes.yaml(choice)
+                    + ", why: \"The selected checks leave this to the learner.\" }"));
         }
         return String.join("\n", lines) + "\n";
     }
@@ -122,10 +129,16 @@ record ExerciseFiles(
 
     private String text() {
         List<String> lines = new ArrayList<>(List.of("# Exercise", ""));
-        description.lines().map(Escapes::markdown).filter(line -> !line.isEmpty()).forEach(line -> lines.addAll(List.of(line, "")));
-        lines.addAll(List.of("Use the menus or the console to reach these results. They must still hold when you submit.", ""));
+        description
+                .lines()
+                .map(Escapes::markdown)
+                .filter(line -> !line.isEmpty())
+                .forEach(line -> lines.addAll(List.of(line, "")));
+        lines.addAll(List.of(
+                "Use the menus or the console to reach these results. They must still hold when you submit.", ""));
         for (int i = 0; i < tasks.size(); i++) {
-            lines.add((i + 1) + ". ::task[" + Escapes.markdown(tasks.get(i).text()) + "]{checks=" + tasks.get(i).id() + "}");
+            lines.add((i + 1) + ". ::task[" + Escapes.markdown(tasks.get(i).text()) + "]{checks="
+                    + tasks.get(i).id() + "}");
         }
         for (int i = 0; i < questions.size(); i++) {
             lines.add((tasks.size() + i + 1) + ". " + QuestionYaml.task(questionId(i)));

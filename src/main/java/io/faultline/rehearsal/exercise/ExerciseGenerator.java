@@ -37,18 +37,21 @@ public final class ExerciseGenerator {
     public static ExerciseProposal propose(Demonstration demonstration, Runnable checkpoint) {
         ReplayedRecording recording = replay(demonstration, checkpoint);
         List<Item> checks = new ArrayList<>();
-        CheckProposer.propose(recording, checkpoint).forEach((id, check) ->
-                checks.add(new Item(id, check.text(), check.test().recommended() || checks.isEmpty())));
+        CheckProposer.propose(recording, checkpoint)
+                .forEach((id, check) ->
+                        checks.add(new Item(id, check.text(), check.test().recommended() || checks.isEmpty())));
         List<Item> constraints = new ArrayList<>();
-        ExerciseConstraint.propose(recording).forEach(constraint ->
-                constraints.add(new Item(constraint.id(), constraint.rule(), constraints.isEmpty())));
+        ExerciseConstraint.propose(recording)
+                .forEach(constraint ->
+                        constraints.add(new Item(constraint.id(), constraint.rule(), constraints.isEmpty())));
         return new ExerciseProposal(checks, constraints);
     }
 
     /// Returns the files of the lab folder by path.
     ///
     /// @throws ExerciseException if the selection is invalid, or would not grade all learners fairly
-    public static SequencedMap<String, String> generate(Demonstration demonstration, ExerciseSelection selection, Runnable checkpoint) {
+    public static SequencedMap<String, String> generate(
+            Demonstration demonstration, ExerciseSelection selection, Runnable checkpoint) {
         ExerciseFiles exercise = select(replay(demonstration, checkpoint), selection, checkpoint);
         try {
             return complete(exercise, checkpoint);
@@ -61,13 +64,16 @@ public final class ExerciseGenerator {
         try {
             return new ReplayedRecording(demonstration, checkpoint);
         } catch (ProblemException invalid) {
-            throw explain("The recording cannot be replayed.", invalid.problems().getFirst());
+            throw explain(
+                    "The recording cannot be replayed.", invalid.problems().getFirst());
         }
     }
 
     private static ExerciseFiles select(ReplayedRecording recording, ExerciseSelection selection, Runnable checkpoint) {
         String title = Escapes.oneLine(selection.title());
-        require(!title.isEmpty() && title.length() <= Lab.LONGEST_TITLE, "Enter a title of at most " + Lab.LONGEST_TITLE + " characters.");
+        require(
+                !title.isEmpty() && title.length() <= Lab.LONGEST_TITLE,
+                "Enter a title of at most " + Lab.LONGEST_TITLE + " characters.");
         require(!selection.checks().isEmpty(), "Select at least one check.");
         require(!selection.constraints().isEmpty(), "Select at least one constraint.");
         require(selection.questions().size() <= MAX_QUESTIONS, "Enter at most " + MAX_QUESTIONS + " questions.");
@@ -81,7 +87,8 @@ public final class ExerciseGenerator {
             }
             String text = Escapes.oneLine(selected.task());
             QuestionYaml.requirePoints(selected.points(), check.text());
-            tasks.add(new ExerciseFiles.GradedTask(selected.id(), selected.points(), text.isEmpty() ? check.text() : text, check));
+            tasks.add(new ExerciseFiles.GradedTask(
+                    selected.id(), selected.points(), text.isEmpty() ? check.text() : text, check));
         }
         List<ExerciseConstraint> constraints = ExerciseConstraint.propose(recording).stream()
                 .filter(constraint -> selection.constraints().contains(constraint.id()))
@@ -100,7 +107,8 @@ public final class ExerciseGenerator {
             if (reference.isPresent()) {
                 SequencedMap<String, String> files = write(exercise, trials, reference.get());
                 // One seed stands for all, because the setup fixes the seed and the lab has no parameters.
-                List<Finding> findings = LabLint.check(LabFolder.held(LAB_ID, files), read(files), 1, _ -> checkpoint.run());
+                List<Finding> findings =
+                        LabLint.check(LabFolder.held(LAB_ID, files), read(files), 1, _ -> checkpoint.run());
                 if (findings.stream().allMatch(Finding::isWarning)) {
                     return files;
                 }
@@ -116,15 +124,20 @@ public final class ExerciseGenerator {
         for (ExerciseConstraint constraint : exercise.constraints()) {
             reason = reason.replace("'" + constraint.id() + "'", "“" + constraint.rule() + "”");
         }
-        throw new ExerciseException("This exercise would not grade reliably. " + reason
-                + " Change the selection, or record again and let each fault and operation take effect before you continue.");
+        throw new ExerciseException(
+                "This exercise would not grade reliably. " + reason
+                        + " Change the selection, or record again and let each fault and operation take effect before you continue.");
     }
 
-    private static SequencedMap<String, String> write(ExerciseFiles exercise, SolutionTrials trials, List<String> reference) {
+    private static SequencedMap<String, String> write(
+            ExerciseFiles exercise, SolutionTrials trials, List<String> reference) {
         List<SolutionTrials.Variation> variations = trials.vary(reference);
         SequencedMap<String, String> files = exercise.write(
                 exercise.estimateMinutes(reference, trials.play(reference).duration()),
-                variations.stream().filter(SolutionTrials.Variation::accepted).map(SolutionTrials.Variation::choice).toList());
+                variations.stream()
+                        .filter(SolutionTrials.Variation::accepted)
+                        .map(SolutionTrials.Variation::choice)
+                        .toList());
         files.put("solutions/golden.yaml", ExerciseFiles.script(reference));
         files.putAll(WrongSolutions.derive(trials, reference, variations, exercise.constraints()));
         return files;

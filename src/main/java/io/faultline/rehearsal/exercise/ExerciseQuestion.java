@@ -19,8 +19,7 @@ public sealed interface ExerciseQuestion {
     }
 
     /// A question whose answer is a number.
-    record Numeric(String ask, int points, double answer, double tolerance, String unit)
-            implements ExerciseQuestion {}
+    record Numeric(String ask, int points, double answer, double tolerance, String unit) implements ExerciseQuestion {}
 
     /// A question that the instructor grades.
     ///

@@ -17,18 +17,28 @@ import java.util.stream.Stream;
 /// @param before  empty if the recording created the object
 /// @param initial the object at the start, or else when it was created
 record ObjectChange<V>(
-        String collection, String name, Optional<V> before, V initial, V after, boolean recommended, List<StateCheck> checks) {
+        String collection,
+        String name,
+        Optional<V> before,
+        V initial,
+        V after,
+        boolean recommended,
+        List<StateCheck> checks) {
 
     /// Returns the changes of all objects in a collection that exist at the end.
     static <V> List<ObjectChange<V>> all(
-            ReplayedRecording recording, String collection, Function<LabView, Map<String, V>> objects, List<StateCheck> checks) {
+            ReplayedRecording recording,
+            String collection,
+            Function<LabView, Map<String, V>> objects,
+            List<StateCheck> checks) {
         List<ObjectChange<V>> changes = new ArrayList<>();
         objects.apply(recording.end()).forEach((name, after) -> {
             V initial = recording.milestones().stream()
                     .flatMap(view -> Stream.ofNullable(objects.apply(view).get(name)))
                     .findFirst()
                     .orElse(after);
-            Optional<V> before = Optional.ofNullable(objects.apply(recording.start()).get(name));
+            Optional<V> before =
+                    Optional.ofNullable(objects.apply(recording.start()).get(name));
             changes.add(new ObjectChange<>(collection, name, before, initial, after, true, checks));
         });
         return changes;
@@ -36,10 +46,14 @@ record ObjectChange<V>(
 
     /// Returns a check for each object of a collection that the recording removed.
     static List<StateCheck> removed(
-            ReplayedRecording recording, String collection, Function<LabView, Map<String, ?>> objects, String sentence) {
+            ReplayedRecording recording,
+            String collection,
+            Function<LabView, Map<String, ?>> objects,
+            String sentence) {
         return objects.apply(recording.start()).keySet().stream()
                 .filter(name -> !objects.apply(recording.end()).containsKey(name))
-                .map(name -> new StateCheck(collection, List.of(name), new StateCheck.Requirement("", "", sentence, true)))
+                .map(name ->
+                        new StateCheck(collection, List.of(name), new StateCheck.Requirement("", "", sentence, true)))
                 .toList();
     }
 
@@ -61,7 +75,8 @@ record ObjectChange<V>(
     }
 
     void add(String condition, String observed, String sentence) {
-        checks.add(new StateCheck(collection, List.of(name), new StateCheck.Requirement(condition, observed, sentence, recommended)));
+        checks.add(new StateCheck(
+                collection, List.of(name), new StateCheck.Requirement(condition, observed, sentence, recommended)));
     }
 
     /// Adds a check if a state holds at the end, but not at the start.
@@ -75,7 +90,9 @@ record ObjectChange<V>(
     void setting(String path, Function<V, ?> property, String label) {
         Object value = property.apply(after);
         if (changed(property)) {
-            add("$." + path + " == " + Escapes.cel(value), label + " {$." + path + "}",
+            add(
+                    "$." + path + " == " + Escapes.cel(value),
+                    label + " {$." + path + "}",
                     "The " + label + " of $ is " + describe(value) + ".");
         }
     }
@@ -90,21 +107,27 @@ record ObjectChange<V>(
     /// Adds a check for each item that was removed from a list. In the sentence, `%` stands for the item.
     void lost(String path, Function<V, List<String>> list, String label, String sentence) {
         for (String item : difference(list.apply(initial), list.apply(after))) {
-            add("!(" + Escapes.cel(item) + " in $." + path + ")", label + " {$." + path + "}", sentence.replace("%", item));
+            add(
+                    "!(" + Escapes.cel(item) + " in $." + path + ")",
+                    label + " {$." + path + "}",
+                    sentence.replace("%", item));
         }
     }
 
     /// Runs the comparisons, and makes their checks require a second condition too. Otherwise, a learner
     /// could take an object out of service to change it, and leave it so.
-    void alsoRequiring(boolean applies, String condition, String observed, String clause, Consumer<ObjectChange<V>> comparisons) {
+    void alsoRequiring(
+            boolean applies, String condition, String observed, String clause, Consumer<ObjectChange<V>> comparisons) {
         List<StateCheck> found = new ArrayList<>();
-        comparisons.accept(new ObjectChange<>(collection, name, before, initial, after, recommended, applies ? found : checks));
+        comparisons.accept(
+                new ObjectChange<>(collection, name, before, initial, after, recommended, applies ? found : checks));
         for (StateCheck check : found) {
             StateCheck.Requirement test = check.test();
-            recommendedIf(test.recommended()).add(
-                    test.condition() + " && " + condition,
-                    test.observed() + "; " + observed,
-                    test.sentence().substring(0, test.sentence().length() - 1) + ", and " + clause + ".");
+            recommendedIf(test.recommended())
+                    .add(
+                            test.condition() + " && " + condition,
+                            test.observed() + "; " + observed,
+                            test.sentence().substring(0, test.sentence().length() - 1) + ", and " + clause + ".");
         }
     }
 

@@ -48,7 +48,9 @@ final class RecordingObserver implements Witness {
 
     private void observe(FabricState state, SimTime now) {
         int count = state.vms().size()
-                + state.clusters().stream().mapToInt(cluster -> 1 + cluster.nodes().size()).sum()
+                + state.clusters().stream()
+                        .mapToInt(cluster -> 1 + cluster.nodes().size())
+                        .sum()
                 + state.replicas().recovery().plans().size();
         if (count > objects) {
             milestones.add(LabView.of(state, now));
@@ -62,7 +64,8 @@ final class RecordingObserver implements Witness {
                 interrupted.add(name);
             }
             if (state.replicas().isTestVm(vm.id())
-                    || (!name.equals(vm.id().title()) && state.replicas().of(vm.id()).isPresent())) {
+                    || (!name.equals(vm.id().title())
+                            && state.replicas().of(vm.id()).isPresent())) {
                 replicas.add(name);
             } else {
                 replicas.remove(name);

@@ -45,10 +45,13 @@ final class ReplayedRecording {
     ReplayedRecording(Demonstration demonstration, Runnable checkpoint) {
         this.demonstration = demonstration;
         this.checkpoint = checkpoint;
-        require(demonstration.solution().size() <= MAX_COMMANDS,
+        require(
+                demonstration.solution().size() <= MAX_COMMANDS,
                 "The recording has more than " + MAX_COMMANDS + " commands. Record a shorter solution.");
-        require(!demonstration.end().isAfter(SimTime.ZERO.plus(LabSetup.MAX_DURATION)),
-                "The sandbox has run for more than " + LabSetup.MAX_DURATION.toDays() + " simulated days. Record in a new sandbox.");
+        require(
+                !demonstration.end().isAfter(SimTime.ZERO.plus(LabSetup.MAX_DURATION)),
+                "The sandbox has run for more than " + LabSetup.MAX_DURATION.toDays()
+                        + " simulated days. Record in a new sandbox.");
         blueprint = Blueprint.read("blueprint.yaml", demonstration.blueprint());
         observer = new RecordingObserver(checkpoint);
         Rehearsal run = Rehearsal.of(blueprint, demonstration.seed(), observer);
@@ -82,7 +85,8 @@ final class ReplayedRecording {
                 commands.addAll(issued);
             }
         }
-        require(!solution.isEmpty(),
+        require(
+                !solution.isEmpty(),
                 "The recording has no command that changed the environment. Solve the problem while you record.");
         advance(run, demonstration.end());
     }
@@ -91,12 +95,20 @@ final class ReplayedRecording {
     /// role again.
     private static TimedCommand withDestination(TimedCommand recorded, List<Command> issued, Rehearsal run) {
         Command named = switch (issued.getFirst()) {
-            case OperatorCommand.MoveVirtualMachineRole move when move.node() == null ->
-                new OperatorCommand.MoveVirtualMachineRole(move.vm(), settled(run).vm(move.vm()).owner(), move.type());
-            case OperatorCommand.MoveCsv move when move.node() == null ->
-                new OperatorCommand.MoveCsv(move.volume(), settled(run).volume(move.volume()).coordinator());
-            case RoleCommand.MoveCoreGroup move when move.node() == null && move.group() == CoreGroup.CLUSTER ->
-                new RoleCommand.MoveCoreGroup(move.cluster(), move.group(), settled(run).cluster(move.cluster()).coreGroupOwner());
+            case OperatorCommand.MoveVirtualMachineRole move
+            when move.node() == null ->
+                new OperatorCommand.MoveVirtualMachineRole(
+                        move.vm(), settled(run).vm(move.vm()).owner(), move.type());
+            case OperatorCommand.MoveCsv move
+            when move.node() == null ->
+                new OperatorCommand.MoveCsv(
+                        move.volume(), settled(run).volume(move.volume()).coordinator());
+            case RoleCommand.MoveCoreGroup move
+            when move.node() == null && move.group() == CoreGroup.CLUSTER ->
+                new RoleCommand.MoveCoreGroup(
+                        move.cluster(),
+                        move.group(),
+                        settled(run).cluster(move.cluster()).coreGroupOwner());
             default -> null;
         };
         return named == null || issued.size() > 1
@@ -123,8 +135,10 @@ final class ReplayedRecording {
         // The prompt is stricter than the journal. Omitting the line is safe only if it had no effect.
         var journal = run.stage().fork(before);
         reply.commands().forEach(journal::submit);
-        require(journal.state().equals(before.state()),
-                "The command “" + command.text() + "” cannot be repeated at the prompt. Record in a new sandbox without it.");
+        require(
+                journal.state().equals(before.state()),
+                "The command “" + command.text()
+                        + "” cannot be repeated at the prompt. Record in a new sandbox without it.");
         return List.of();
     }
 

@@ -47,7 +47,8 @@ final class SolutionTrimmer {
                 entries = shorten(entries, i);
             }
         } while (!entries.equals(previous));
-        return Optional.of(script(entries)).filter(script -> trials.play(script).errors().isEmpty());
+        return Optional.of(script(entries))
+                .filter(script -> trials.play(script).errors().isEmpty());
     }
 
     /// Removes an entry, or else its command, or else shortens its wait, if that costs no points.
@@ -82,7 +83,11 @@ final class SolutionTrimmer {
             previous = next;
         }
         entries.add(new Entry(previous.text(), List.of(SETTLE)));
-        long rest = recording.demonstration().end().plus(ReplayedRecording.AFTERMATH).microsSince(previous.at());
+        long rest = recording
+                .demonstration()
+                .end()
+                .plus(ReplayedRecording.AFTERMATH)
+                .microsSince(previous.at());
         entries.add(new Entry("", waits(Pacing.RECORDED, rest)));
         return entries;
     }
@@ -90,7 +95,8 @@ final class SolutionTrimmer {
     private static List<String> waits(Pacing pacing, long recordedMicros) {
         return switch (pacing) {
             case SETTLED -> List.of(SETTLE);
-            case SETTLED_WITH_PAUSES -> List.of(SETTLE, "+" + Math.max(5, Math.ceilDiv(recordedMicros, 60_000_000)) + "m");
+            case SETTLED_WITH_PAUSES ->
+                List.of(SETTLE, "+" + Math.max(5, Math.ceilDiv(recordedMicros, 60_000_000)) + "m");
             case RECORDED -> recordedMicros > 0 ? List.of("+" + Escapes.seconds(recordedMicros)) : List.of();
         };
     }

@@ -25,7 +25,8 @@ record StateCheck(String collection, List<String> names, Requirement test) {
 
     /// Returns the task in plain words.
     String text() {
-        List<String> shown = new ArrayList<>(names.stream().limit(MAX_NAMES_SHOWN).toList());
+        List<String> shown =
+                new ArrayList<>(names.stream().limit(MAX_NAMES_SHOWN).toList());
         if (names.size() > shown.size()) {
             shown.add((names.size() - shown.size()) + " more");
         }
@@ -35,7 +36,9 @@ record StateCheck(String collection, List<String> names, Requirement test) {
             return sentence;
         }
         String each = at == 0 ? "Each of " : "each of ";
-        return sentence.substring(0, at) + (names.size() > 1 ? each : "") + Escapes.enumerate(shown)
+        return sentence.substring(0, at)
+                + (names.size() > 1 ? each : "")
+                + Escapes.enumerate(shown)
                 + sentence.substring(at + 1);
     }
 
@@ -52,8 +55,10 @@ record StateCheck(String collection, List<String> names, Requirement test) {
         }
         String key = Escapes.cel(names.getFirst());
         return "Observed for " + Escapes.template(names.getFirst()) + " ("
-                + OBSERVED_VALUE.matcher(test.observed().replace(" {", ": {")).replaceAll(value -> Matcher.quoteReplacement(
-                        "{{" + key + " in " + collection + " ? dyn(" + resolve(value.group(1), key) + ") : 'not found'}}"))
+                + OBSERVED_VALUE
+                        .matcher(test.observed().replace(" {", ": {"))
+                        .replaceAll(value -> Matcher.quoteReplacement("{{" + key + " in " + collection + " ? dyn("
+                                + resolve(value.group(1), key) + ") : 'not found'}}"))
                 + ").";
     }
 

@@ -15,7 +15,8 @@ import java.util.function.Function;
 /// where they were created.
 final class VmChecks {
 
-    private static final Map<Long, String> PRIORITIES = Map.of(3000L, "High", 2000L, "Medium", 1000L, "Low", 0L, "No Auto Start");
+    private static final Map<Long, String> PRIORITIES =
+            Map.of(3000L, "High", 2000L, "Medium", 1000L, "Low", 0L, "No Auto Start");
 
     private VmChecks() {}
 
@@ -24,8 +25,12 @@ final class VmChecks {
             if (!recording.isReplica(vm.name())) {
                 state(vm, recording);
                 placement(vm, recording);
-                vm.alsoRequiring(recording.wasInterrupted(vm.name()) && vm.after().online(),
-                        "$.online", "online {$.online}", "the VM is online", VmChecks::hardware);
+                vm.alsoRequiring(
+                        recording.wasInterrupted(vm.name()) && vm.after().online(),
+                        "$.online",
+                        "online {$.online}",
+                        "the VM is online",
+                        VmChecks::hardware);
                 role(vm, recording);
                 workload(vm, "changeRate", VmConfigView::changeRate, "disk");
                 workload(vm, "dirtyRate", VmConfigView::dirtyRate, "memory");
@@ -43,8 +48,13 @@ final class VmChecks {
             vm.add("$.state != ''", "state {$.state}", "$ exists as a VM.");
         } else if (!vm.after().running()) {
             vm.recommendedIf(!recording.end().replications().containsKey(vm.name())
-                            && recording.ran(OperatorCommand.StopVm.class, stop -> stop.vm().name().equals(vm.name())))
-                    .reached(view -> view.state().equals(state), "$.state == " + Escapes.cel(state), "state {$.state}",
+                            && recording.ran(
+                                    OperatorCommand.StopVm.class,
+                                    stop -> stop.vm().name().equals(vm.name())))
+                    .reached(
+                            view -> view.state().equals(state),
+                            "$.state == " + Escapes.cel(state),
+                            "state {$.state}",
                             "$ is in the state " + state + ".");
         }
     }
@@ -55,27 +65,45 @@ final class VmChecks {
         String owner = vm.after().owner();
         NodeView node = recording.end().nodes().get(source);
         boolean drained = node != null && node.paused() && node.roles() == 0;
-        boolean chosen = recording.ran(OperatorCommand.MoveVm.class, move -> move.vm().name().equals(vm.name()))
-                || recording.ran(OperatorCommand.MoveVirtualMachineRole.class,
+        boolean chosen = recording.ran(
+                        OperatorCommand.MoveVm.class, move -> move.vm().name().equals(vm.name()))
+                || recording.ran(
+                        OperatorCommand.MoveVirtualMachineRole.class,
                         move -> move.vm().name().equals(vm.name()) && move.node() != null);
         boolean moved = chosen
-                || recording.ran(OperatorCommand.MoveVirtualMachineRole.class, move -> move.vm().name().equals(vm.name()));
+                || recording.ran(
+                        OperatorCommand.MoveVirtualMachineRole.class,
+                        move -> move.vm().name().equals(vm.name()));
         vm.recommendedIf(chosen && !drained && !owner.equals(source))
-                .reached(view -> view.owner().equals(owner), "$.owner == " + Escapes.cel(owner), "host {$.owner}", "$ is on " + owner + ".");
+                .reached(
+                        view -> view.owner().equals(owner),
+                        "$.owner == " + Escapes.cel(owner),
+                        "host {$.owner}",
+                        "$ is on " + owner + ".");
         if (moved) {
-            vm.recommendedIf(!chosen && !drained).reached(view -> !view.owner().equals(source),
-                    "$.owner != " + Escapes.cel(source), "host {$.owner}", "$ is on a host other than " + source + ".");
+            vm.recommendedIf(!chosen && !drained)
+                    .reached(
+                            view -> !view.owner().equals(source),
+                            "$.owner != " + Escapes.cel(source),
+                            "host {$.owner}",
+                            "$ is on a host other than " + source + ".");
         }
         String volume = vm.after().volume();
-        vm.recommendedIf(recording.ran(OperatorCommand.MoveVmStorage.class, move -> move.vm().name().equals(vm.name())))
-                .reached(view -> view.volume().equals(volume), "$.volume == " + Escapes.cel(volume), "volume {$.volume}",
+        vm.recommendedIf(recording.ran(
+                        OperatorCommand.MoveVmStorage.class,
+                        move -> move.vm().name().equals(vm.name())))
+                .reached(
+                        view -> view.volume().equals(volume),
+                        "$.volume == " + Escapes.cel(volume),
+                        "volume {$.volume}",
                         "$ is stored on " + volume + ".");
     }
 
     private static void hardware(ObjectChange<VmView> vm) {
         VmConfigView config = vm.after().config();
         vm.recommendedIf(vm.changed(view -> view.config().startupMemory()))
-                .reached(view -> view.config().startupMemory() == config.startupMemory(),
+                .reached(
+                        view -> view.config().startupMemory() == config.startupMemory(),
                         "$.config.startupMemory == " + config.startupMemory(),
                         "startup memory in MB {$.config.startupMemory / 1048576}",
                         "$ has " + exactSize(config.startupMemory()) + " of startup memory.");
@@ -92,7 +120,9 @@ final class VmChecks {
         count(vm, "checkpoints", VmConfigView::checkpoints, "checkpoint");
         if (config.diskSize() > vm.initial().config().diskSize()) {
             vm.recommendedIf(!vm.changed(view -> view.config().dataDisks()))
-                    .add("$.config.diskSize >= " + config.diskSize(), "disk size in GB {$.config.diskSize / 1073741824}",
+                    .add(
+                            "$.config.diskSize >= " + config.diskSize(),
+                            "disk size in GB {$.config.diskSize / 1073741824}",
                             "$ has at least " + exactSize(config.diskSize()) + " of virtual hard disks.");
         }
     }
@@ -102,12 +132,15 @@ final class VmChecks {
         return vm.recommendedIf(!vm.changed(VmView::owner));
     }
 
-    private static void count(ObjectChange<VmView> vm, String field, Function<VmConfigView, Long> property, String noun) {
+    private static void count(
+            ObjectChange<VmView> vm, String field, Function<VmConfigView, Long> property, String noun) {
         long before = property.apply(vm.initial().config());
         long after = property.apply(vm.after().config());
         if (after != before) {
             String amount = after == 0 ? "no" : (after > before ? "at least " : "at most ") + after;
-            vm.add("$.config." + field + (after > before ? " >= " : " <= ") + after, noun + "s {$.config." + field + "}",
+            vm.add(
+                    "$.config." + field + (after > before ? " >= " : " <= ") + after,
+                    noun + "s {$.config." + field + "}",
                     "$ has " + amount + " " + noun + (after == 1 ? "." : "s."));
         }
     }
@@ -122,22 +155,29 @@ final class VmChecks {
         }
         long priority = vm.after().priority();
         if (vm.changed(VmView::priority)) {
-            vm.add("$.priority == " + priority, "priority {$.priority}",
+            vm.add(
+                    "$.priority == " + priority,
+                    "priority {$.priority}",
                     "The priority of $ is " + PRIORITIES.getOrDefault(priority, String.valueOf(priority)) + ".");
         }
         vm.setting("config.preferredOwners", view -> view.config().preferredOwners(), "preferred owner list");
         vm.setting("config.antiAffinity", view -> view.config().antiAffinity(), "anti-affinity class");
         vm.setting("config.failback", view -> view.config().failback(), "failback setting");
         // The list also changes when nodes join or leave.
-        if (recording.ran(RoleCommand.SetPossibleOwners.class, set -> set.vm().name().equals(vm.name()))) {
-            unlessMoved(vm).setting("config.possibleOwners", view -> view.config().possibleOwners(), "possible owner list");
+        if (recording.ran(
+                RoleCommand.SetPossibleOwners.class, set -> set.vm().name().equals(vm.name()))) {
+            unlessMoved(vm)
+                    .setting("config.possibleOwners", view -> view.config().possibleOwners(), "possible owner list");
         }
     }
 
-    private static void workload(ObjectChange<VmView> vm, String field, Function<VmConfigView, Long> property, String target) {
+    private static void workload(
+            ObjectChange<VmView> vm, String field, Function<VmConfigView, Long> property, String target) {
         long rate = property.apply(vm.after().config());
         if (rate < property.apply(vm.initial().config())) {
-            vm.add("$.config." + field + " <= " + rate, "write rate in KB/s {$.config." + field + " / 1024}",
+            vm.add(
+                    "$.config." + field + " <= " + rate,
+                    "write rate in KB/s {$.config." + field + " / 1024}",
                     "$ writes at most " + exactSize(rate) + "/s to " + target + ".");
         }
     }

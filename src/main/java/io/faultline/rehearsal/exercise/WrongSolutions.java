@@ -23,20 +23,32 @@ final class WrongSolutions {
     /// Returns the solution files by path. Looking, waiting and stopping early always fail, so there are at
     /// least three.
     static SequencedMap<String, String> derive(
-            SolutionTrials trials, List<String> reference, List<SolutionTrials.Variation> variations, List<ExerciseConstraint> constraints) {
+            SolutionTrials trials,
+            List<String> reference,
+            List<SolutionTrials.Variation> variations,
+            List<ExerciseConstraint> constraints) {
         var wrong = new WrongSolutions(trials);
         wrong.add("only-looks", List.of(List.of("Get-Command")));
         wrong.add("only-waits", List.of(List.of("+1h")));
-        wrong.add("incomplete", IntStream.range(0, reference.size())
-                .filter(i -> ScriptLine.of(reference.get(i)).hasCommand())
-                .mapToObj(i -> thenSettle(reference.subList(0, i), List.of()))
-                .toList()
-                .reversed());
-        wrong.add("careless", variations.stream().filter(variation -> !variation.accepted()).map(SolutionTrials.Variation::script).toList());
-        wrong.add("outage", constraints.stream()
-                .filter(constraint -> !constraint.violation().isEmpty())
-                .map(constraint -> thenSettle(reference, constraint.violation()))
-                .toList());
+        wrong.add(
+                "incomplete",
+                IntStream.range(0, reference.size())
+                        .filter(i -> ScriptLine.of(reference.get(i)).hasCommand())
+                        .mapToObj(i -> thenSettle(reference.subList(0, i), List.of()))
+                        .toList()
+                        .reversed());
+        wrong.add(
+                "careless",
+                variations.stream()
+                        .filter(variation -> !variation.accepted())
+                        .map(SolutionTrials.Variation::script)
+                        .toList());
+        wrong.add(
+                "outage",
+                constraints.stream()
+                        .filter(constraint -> !constraint.violation().isEmpty())
+                        .map(constraint -> thenSettle(reference, constraint.violation()))
+                        .toList());
         return wrong.files;
     }
 
@@ -46,8 +58,10 @@ final class WrongSolutions {
             SolutionTrials.TrialResult result = trials.play(scripts.get(i));
             if (!result.lost().isEmpty() && result.errors().isEmpty()) {
                 added++;
-                files.put("solutions/wrong-" + kind + (added == 1 ? "" : "-" + added) + ".yaml",
-                        "mustFail: [" + String.join(", ", result.lost()) + "]\nscript:\n" + ExerciseFiles.script(scripts.get(i)).indent(2));
+                files.put(
+                        "solutions/wrong-" + kind + (added == 1 ? "" : "-" + added) + ".yaml",
+                        "mustFail: [" + String.join(", ", result.lost()) + "]\nscript:\n"
+                                + ExerciseFiles.script(scripts.get(i)).indent(2));
             }
         }
     }

@@ -45,8 +45,8 @@ final class MemorySettings {
         if (!(widens && vm.state() == VmState.RUNNING) && !Hardware.isOff(vm, turn)) {
             return;
         }
-        Optional<Refusal> outOfRange =
-                VmMemoryPreconditions.checkStartup(c.vm().name(), next.startup(), turn.state().host(vm.owner()));
+        Optional<Refusal> outOfRange = VmMemoryPreconditions.checkStartup(
+                c.vm().name(), next.startup(), turn.state().host(vm.owner()));
         if (c.startup() != null && outOfRange.isPresent()) {
             refuse(turn, c.vm(), List.of(outOfRange.get()));
         } else if (dynamic && !next.isSound()) {

@@ -25,7 +25,8 @@ final class AddQuestionDialog {
     static void open(LabDrafts drafts, String lab, Consumer<StepEntry> added) {
         LabOutline outline = drafts.outline(lab);
         List<StepEntry> steps = outline.steps();
-        var step = FormFields.dropDown("step", "Step", FieldOption.all(steps, one -> (steps.indexOf(one) + 1) + ". " + one.title()))
+        var step = FormFields.dropDown(
+                        "step", "Step", FieldOption.all(steps, one -> (steps.indexOf(one) + 1) + ". " + one.title()))
                 .withDefault(steps.getLast())
                 .visibleWhen(_ -> steps.size() > 1)
                 .halfWidth();
@@ -47,6 +48,11 @@ final class AddQuestionDialog {
             added.accept(values.get(step));
             return List.of();
         };
-        new FormModal("Add a question", "Add question", QuestionForm.create(step, keepTotal, removeExam).defaults(), submit).open();
+        new FormModal(
+                        "Add a question",
+                        "Add question",
+                        QuestionForm.create(step, keepTotal, removeExam).defaults(),
+                        submit)
+                .open();
     }
 }

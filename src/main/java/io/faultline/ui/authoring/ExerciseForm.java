@@ -32,7 +32,8 @@ final class ExerciseForm {
     private static final int MAX_DESCRIPTION_LENGTH = 5_000;
     private static final int MAX_TASK_LENGTH = 500;
 
-    private static final FieldSpec<String> TITLE = FormFields.text("title", "Title").required("Enter a title, such as “Restore the cluster”.");
+    private static final FieldSpec<String> TITLE =
+            FormFields.text("title", "Title").required("Enter a title, such as “Restore the cluster”.");
     private static final FieldSpec<String> DESCRIPTION = FormFields.multiLine("description", "Instructions (optional)")
             .help("Learners read this above their tasks. Describe the symptom or the goal, not the solution.")
             .optional();
@@ -42,7 +43,8 @@ final class ExerciseForm {
     private final FieldSpec<List<String>> constraints;
     private final FormSpec spec;
 
-    private record CheckFields(String id, FieldSpec<Boolean> selected, FieldSpec<String> task, FieldSpec<Integer> points) {
+    private record CheckFields(
+            String id, FieldSpec<Boolean> selected, FieldSpec<String> task, FieldSpec<Integer> points) {
         String text() {
             return selected.label();
         }
@@ -57,7 +59,9 @@ final class ExerciseForm {
         constraints = FormFields.multiChoice(
                         "constraints",
                         "Learners see these rules in advance, and lose points for breaking one.",
-                        proposal.constraints().stream().map(item -> FieldOption.of(item.id(), item.text())).toList())
+                        proposal.constraints().stream()
+                                .map(item -> FieldOption.of(item.id(), item.text()))
+                                .toList())
                 .withDefault(List.of(proposal.constraints().getFirst().id()))
                 .required("Select at least one constraint.");
         spec = createSpec();
@@ -77,7 +81,10 @@ final class ExerciseForm {
                 item.id(),
                 selected,
                 task,
-                points.helpFrom(values -> values.isVisible(points) && values.find(points).isEmpty() ? describeShare(values, item.id()) : ""));
+                points.helpFrom(values ->
+                        values.isVisible(points) && values.find(points).isEmpty()
+                                ? describeShare(values, item.id())
+                                : ""));
     }
 
     private String describeShare(FormValues values, String id) {
@@ -104,13 +111,16 @@ final class ExerciseForm {
         }
         return form.check(
                 checks.getFirst().selected(),
-                values -> entered(values, CheckFields::id).checks().isEmpty() ? Optional.of("Select at least one check.") : Optional.empty());
+                values -> entered(values, CheckFields::id).checks().isEmpty()
+                        ? Optional.of("Select at least one check.")
+                        : Optional.empty());
     }
 
     static Optional<String> checkLength(String text, int limit) {
         return text.length() <= limit
                 ? Optional.empty()
-                : Optional.of(String.format(Locale.ROOT, "Use at most %,d characters. This text has %,d.", limit, text.length()));
+                : Optional.of(String.format(
+                        Locale.ROOT, "Use at most %,d characters. This text has %,d.", limit, text.length()));
     }
 
     FormValues defaults() {
@@ -124,7 +134,9 @@ final class ExerciseForm {
         FormValues values = defaults().with(DESCRIPTION, input.description()).with(constraints, input.constraints());
         values = input.title().isEmpty() ? values : values.with(TITLE, input.title());
         for (CheckFields check : checks) {
-            Optional<SelectedCheck> stored = input.checks().stream().filter(one -> one.id().equals(check.text())).findFirst();
+            Optional<SelectedCheck> stored = input.checks().stream()
+                    .filter(one -> one.id().equals(check.text()))
+                    .findFirst();
             if (stored.isPresent() || saved.clearedChecks().contains(check.text())) {
                 values = values.with(check.selected(), stored.isPresent());
             }
@@ -143,7 +155,10 @@ final class ExerciseForm {
     ExerciseInput input(FormValues values) {
         return new ExerciseInput(
                 entered(values, CheckFields::text),
-                checks.stream().filter(check -> !values.get(check.selected())).map(CheckFields::text).toList());
+                checks.stream()
+                        .filter(check -> !values.get(check.selected()))
+                        .map(CheckFields::text)
+                        .toList());
     }
 
     private ExerciseSelection entered(FormValues values, Function<CheckFields, String> key) {
@@ -155,7 +170,9 @@ final class ExerciseForm {
                         .map(check -> new SelectedCheck(
                                 key.apply(check),
                                 values.find(check.points()).orElse(AUTOMATIC),
-                                values.find(check.task()).filter(task -> !task.equals(check.text())).orElse("")))
+                                values.find(check.task())
+                                        .filter(task -> !task.equals(check.text()))
+                                        .orElse("")))
                         .toList(),
                 values.find(constraints).orElse(List.of()),
                 questions.get());
@@ -165,7 +182,9 @@ final class ExerciseForm {
     ExerciseSelection selection(FormValues values) {
         ExerciseSelection input = entered(values, CheckFields::id);
         int remaining = TOTAL_POINTS - total(input);
-        int sharing = (int) input.checks().stream().filter(check -> check.points() == AUTOMATIC).count();
+        int sharing = (int) input.checks().stream()
+                .filter(check -> check.points() == AUTOMATIC)
+                .count();
         List<SelectedCheck> scored = new ArrayList<>();
         for (SelectedCheck check : input.checks()) {
             int points = check.points();
@@ -176,7 +195,8 @@ final class ExerciseForm {
             }
             scored.add(new SelectedCheck(check.id(), points, check.task()));
         }
-        return new ExerciseSelection(input.title(), input.description(), scored, input.constraints(), input.questions());
+        return new ExerciseSelection(
+                input.title(), input.description(), scored, input.constraints(), input.questions());
     }
 
     String summarize(FormValues values) {
@@ -190,6 +210,8 @@ final class ExerciseForm {
 
     private static int total(ExerciseSelection selection) {
         return selection.checks().stream().mapToInt(SelectedCheck::points).sum()
-                + selection.questions().stream().mapToInt(ExerciseQuestion::points).sum();
+                + selection.questions().stream()
+                        .mapToInt(ExerciseQuestion::points)
+                        .sum();
     }
 }

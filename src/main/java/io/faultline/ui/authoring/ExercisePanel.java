@@ -36,7 +36,8 @@ final class ExercisePanel extends Div {
         this.exercises = exercises;
         this.recording = recording;
         Optional<ExerciseInput> stored = exercises.findInput(recording.id());
-        questions = new QuestionList(stored.map(input -> input.selection().questions()).orElse(List.of()), this::questionsChanged);
+        questions = new QuestionList(
+                stored.map(input -> input.selection().questions()).orElse(List.of()), this::questionsChanged);
         form = new ExerciseForm(proposal, questions::questions);
         fields = new FormPanel(stored.map(form::restore).orElseGet(form::defaults));
         saved = form.input(fields.values());
@@ -86,13 +87,22 @@ final class ExercisePanel extends Div {
         }
         save();
         reportRefusal(() -> {
-            if (exercises.findLab(recording.id()).filter(lab -> lab.draftVersion() != recording.labVersion()).isEmpty()) {
+            if (exercises
+                    .findLab(recording.id())
+                    .filter(lab -> lab.draftVersion() != recording.labVersion())
+                    .isEmpty()) {
                 generate();
                 return;
             }
             String text = "The lab was changed in the editor, and updating replaces all its files. "
                     + "You can restore them for 24 hours under Own labs > Deleted.";
-            new Question("Replace the changes made in the editor?", text, "Cancel", "Replace files", () -> reportRefusal(this::generate)).open();
+            new Question(
+                            "Replace the changes made in the editor?",
+                            text,
+                            "Cancel",
+                            "Replace files",
+                            () -> reportRefusal(this::generate))
+                    .open();
         });
     }
 

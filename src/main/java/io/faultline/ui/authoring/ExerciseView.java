@@ -109,14 +109,19 @@ class ExerciseView extends Div implements BeforeEnterObserver {
             aside.add(Controls.box(
                     "lab-actions",
                     Controls.button("Continue recording", resume, "small"),
-                    Controls.button("Discard…", () -> RecordingList.confirmDiscard(recordings, recording, openSandbox), "small")));
+                    Controls.button(
+                            "Discard…",
+                            () -> RecordingList.confirmDiscard(recordings, recording, openSandbox),
+                            "small")));
         }
         return aside;
     }
 
     private static Div listCommands(String title, List<TimedCommand> commands) {
         var list = new OrderedList();
-        commands.stream().limit(MAX_SHOWN_COMMANDS).forEach(command -> list.add(new ListItem(new Code(command.text()))));
+        commands.stream()
+                .limit(MAX_SHOWN_COMMANDS)
+                .forEach(command -> list.add(new ListItem(new Code(command.text()))));
         var box = new Div(new H3(title), commands.isEmpty() ? Controls.note("No commands.") : list);
         if (commands.size() > MAX_SHOWN_COMMANDS) {
             box.add(Controls.note("And " + (commands.size() - MAX_SHOWN_COMMANDS) + " more."));

@@ -55,7 +55,12 @@ class LabEditorView extends Div implements BeforeEnterObserver {
     private final Undo undo;
     private final CurrentPerson current;
 
-    LabEditorView(LabDrafts drafts, LabPublishing publishing, SolutionRecordings recordings, Undo undo, CurrentPerson current) {
+    LabEditorView(
+            LabDrafts drafts,
+            LabPublishing publishing,
+            SolutionRecordings recordings,
+            Undo undo,
+            CurrentPerson current) {
         this.drafts = drafts;
         this.publishing = publishing;
         this.recordings = recordings;
@@ -198,7 +203,9 @@ class LabEditorView extends Div implements BeforeEnterObserver {
             }
             try {
                 AddQuestionDialog.open(drafts, lab, step -> {
-                    told.note("The question was added to “" + step.title() + "”.", "Its check is in lab.yaml, and its task is at the end of " + step.path() + ".");
+                    told.note(
+                            "The question was added to “" + step.title() + "”.",
+                            "Its check is in lab.yaml, and its task is at the end of " + step.path() + ".");
                     files.open(DraftLimits.DEFINITION);
                     refresh();
                 });

@@ -92,7 +92,13 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
         lead.addClassName("dim");
         var upload =
                 new FileButton("Upload zip…", DraftLimits.MAX_ZIP_MEGABYTES, (_, zip) -> upload(zip), this::refuse);
-        add(lead, Controls.box("lab-actions", Controls.button("Record an exercise…", OwnLabsView::explainRecording, "primary"), Controls.button("Copy a lab…", this::chooseTemplate), upload));
+        add(
+                lead,
+                Controls.box(
+                        "lab-actions",
+                        Controls.button("Record an exercise…", OwnLabsView::explainRecording, "primary"),
+                        Controls.button("Copy a lab…", this::chooseTemplate),
+                        upload));
         add(told, lists);
         showLabs();
     }

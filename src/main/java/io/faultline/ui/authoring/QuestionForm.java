@@ -50,7 +50,8 @@ final class QuestionForm {
             .visibleWhen(values -> !values.get(OPTIONS).isEmpty())
             .optional();
 
-    private static final FieldSpec<BigDecimal> ANSWER = only(Kind.NUMBER, decimal("answer", "Correct answer")).halfWidth();
+    private static final FieldSpec<BigDecimal> ANSWER =
+            only(Kind.NUMBER, decimal("answer", "Correct answer")).halfWidth();
     private static final FieldSpec<String> UNIT = only(Kind.NUMBER, FormFields.text("unit", "Unit (optional)"))
             .validate(text -> ExerciseForm.checkLength(text, 20))
             .optional()
@@ -58,20 +59,27 @@ final class QuestionForm {
     private static final FieldSpec<BigDecimal> TOLERANCE = only(Kind.NUMBER, decimal("tolerance", "Tolerance"))
             .withDefault(BigDecimal.ZERO)
             .help("How far an answer can be above or below the correct one.");
-    private static final FieldSpec<String> RUBRIC = only(Kind.TEXT, FormFields.text("rubric", "What a good answer contains (optional)"))
+    private static final FieldSpec<String> RUBRIC = only(
+                    Kind.TEXT, FormFields.text("rubric", "What a good answer contains (optional)"))
             .validate(text -> ExerciseForm.checkLength(text, MAX_TEXT_LENGTH))
             .help("This becomes the rubric for grading.")
             .optional();
-    static final FieldSpec<Integer> POINTS = FormFields.integer("points", "Points", 1, 100).withDefault(10).halfWidth();
+    static final FieldSpec<Integer> POINTS =
+            FormFields.integer("points", "Points", 1, 100).withDefault(10).halfWidth();
 
     private QuestionForm() {}
 
     /// Returns the form, followed by more fields.
     static FormSpec create(FieldSpec<?>... more) {
-        List<FieldSpec<?>> fields = new ArrayList<>(List.of(ASK, KIND, OPTIONS, CORRECT, ANSWER, UNIT, TOLERANCE, RUBRIC, POINTS));
+        List<FieldSpec<?>> fields =
+                new ArrayList<>(List.of(ASK, KIND, OPTIONS, CORRECT, ANSWER, UNIT, TOLERANCE, RUBRIC, POINTS));
         fields.addAll(List.of(more));
         return FormSpec.of(fields)
-                .check(CORRECT, values -> values.find(CORRECT).isPresent() ? Optional.empty() : Optional.of("Select the correct option."));
+                .check(
+                        CORRECT,
+                        values -> values.find(CORRECT).isPresent()
+                                ? Optional.empty()
+                                : Optional.of("Select the correct option."));
     }
 
     static boolean hasFixedAnswer(FormValues values) {
@@ -88,7 +96,11 @@ final class QuestionForm {
             }
             case NUMBER ->
                 new ExerciseQuestion.Numeric(
-                        ask, points, values.get(ANSWER).doubleValue(), values.get(TOLERANCE).doubleValue(), values.get(UNIT));
+                        ask,
+                        points,
+                        values.get(ANSWER).doubleValue(),
+                        values.get(TOLERANCE).doubleValue(),
+                        values.get(UNIT));
             case TEXT -> new ExerciseQuestion.FreeText(ask, points, values.get(RUBRIC));
         };
     }
@@ -97,7 +109,8 @@ final class QuestionForm {
         FormValues values = create().defaults().with(ASK, question.ask()).with(POINTS, question.points());
         return switch (question) {
             case ExerciseQuestion.MultipleChoice choice ->
-                values.with(OPTIONS, String.join("\n", choice.options())).with(CORRECT, choice.options().get(choice.correct()));
+                values.with(OPTIONS, String.join("\n", choice.options()))
+                        .with(CORRECT, choice.options().get(choice.correct()));
             case ExerciseQuestion.Numeric number ->
                 values.with(KIND, Kind.NUMBER)
                         .with(ANSWER, BigDecimal.valueOf(number.answer()))
@@ -108,12 +121,17 @@ final class QuestionForm {
     }
 
     private static FieldSpec<BigDecimal> decimal(String key, String label) {
-        return FormFields.parsed(key, label, QuestionForm::parseNumber, number -> FormField.writing().shown(number));
+        return FormFields.parsed(
+                key,
+                label,
+                QuestionForm::parseNumber,
+                number -> FormField.writing().shown(number));
     }
 
     private static BigDecimal parseNumber(String text) {
         var typed = NUMBERS.read(FormField.writing(), text);
-        return typed.value().orElseThrow(() -> new IllegalArgumentException(typed.fault().orElse("Enter a number.")));
+        return typed.value()
+                .orElseThrow(() -> new IllegalArgumentException(typed.fault().orElse("Enter a number.")));
     }
 
     private static <T> FieldSpec<T> only(Kind kind, FieldSpec<T> field) {
@@ -131,6 +149,8 @@ final class QuestionForm {
         if (Set.copyOf(options).size() < options.size()) {
             return Optional.of("Two options are the same. Change or remove one of them.");
         }
-        return options.stream().flatMap(option -> ExerciseForm.checkLength(option, MAX_TEXT_LENGTH).stream()).findFirst();
+        return options.stream()
+                .flatMap(option -> ExerciseForm.checkLength(option, MAX_TEXT_LENGTH).stream())
+                .findFirst();
     }
 }

@@ -32,8 +32,13 @@ final class QuestionList extends Section {
         this.questions = new ArrayList<>(initial);
         this.changed = changed;
         addClassName("exercise-questions");
-        add(new H3("Questions"), Controls.note("Optional, up to " + MAX_QUESTIONS + ". For example, ask what caused the problem. With a multiple-choice or number question, "
-                + "the lab cannot be assigned as an exam, because learners could share the answer."), rows, add);
+        add(
+                new H3("Questions"),
+                Controls.note("Optional, up to " + MAX_QUESTIONS
+                        + ". For example, ask what caused the problem. With a multiple-choice or number question, "
+                        + "the lab cannot be assigned as an exam, because learners could share the answer."),
+                rows,
+                add);
         render();
     }
 
@@ -52,7 +57,11 @@ final class QuestionList extends Section {
 
     private ListItem row(int index) {
         ExerciseQuestion question = questions.get(index);
-        Runnable edit = () -> open("Edit the question", "Save question", QuestionForm.fill(question), edited -> questions.set(index, edited));
+        Runnable edit = () -> open(
+                "Edit the question",
+                "Save question",
+                QuestionForm.fill(question),
+                edited -> questions.set(index, edited));
         var actions = Controls.box(
                 "lab-actions",
                 Controls.button("Edit…", edit, "small"),
@@ -64,9 +73,13 @@ final class QuestionList extends Section {
 
     private static String describeAnswer(ExerciseQuestion question) {
         return switch (question) {
-            case ExerciseQuestion.MultipleChoice choice -> "Correct: " + choice.options().get(choice.correct());
+            case ExerciseQuestion.MultipleChoice choice ->
+                "Correct: " + choice.options().get(choice.correct());
             case ExerciseQuestion.Numeric number ->
-                "Correct: " + BigDecimal.valueOf(number.answer()).stripTrailingZeros().toPlainString() + " " + number.unit();
+                "Correct: "
+                        + BigDecimal.valueOf(number.answer())
+                                .stripTrailingZeros()
+                                .toPlainString() + " " + number.unit();
             case ExerciseQuestion.FreeText _ -> "Written answer, graded by you";
         };
     }

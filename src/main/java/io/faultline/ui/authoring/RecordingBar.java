@@ -75,7 +75,8 @@ public final class RecordingBar extends Section implements Pane {
         } else if (running) {
             long start = recording.get().start().line();
             long count = commands.stream()
-                    .filter(command -> command.number() > start && command.task().isEmpty())
+                    .filter(command ->
+                            command.number() > start && command.task().isEmpty())
                     .count();
             describe(
                     "Recording: " + Count.of(count, "command", "commands"),

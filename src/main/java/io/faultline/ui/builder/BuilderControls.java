@@ -50,7 +50,10 @@ final class BuilderControls {
                     SavedEnvironments.Stored stored = environment.get();
                     byte[] file = stored.yaml().getBytes(StandardCharsets.UTF_8);
                     return new DownloadResponse(
-                            new ByteArrayInputStream(file), fileName(stored.document().name()), "application/yaml;charset=utf-8", file.length);
+                            new ByteArrayInputStream(file),
+                            fileName(stored.document().name()),
+                            "application/yaml;charset=utf-8",
+                            file.length);
                 }),
                 AttachmentType.DOWNLOAD,
                 "Download blueprint");
@@ -59,7 +62,9 @@ final class BuilderControls {
     }
 
     private static String fileName(String name) {
-        String stem = name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]+", "-").replaceAll("^-|-$", "");
+        String stem = name.toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{N}]+", "-")
+                .replaceAll("^-|-$", "");
         return (stem.isEmpty() ? "environment" : stem) + ".yaml";
     }
 }

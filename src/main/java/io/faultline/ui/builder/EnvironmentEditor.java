@@ -126,7 +126,11 @@ final class EnvironmentEditor extends Div {
 
     private void rename() {
         FieldSpec<String> name = FormFields.text("name", "Name").withDefault(document.name());
-        openForm("Rename environment", "Save", FormSpec.of(name), values -> save(document.withName(values.get(name)), "renamed the environment"));
+        openForm(
+                "Rename environment",
+                "Save",
+                FormSpec.of(name),
+                values -> save(document.withName(values.get(name)), "renamed the environment"));
     }
 
     private static void openForm(String title, String verb, FormSpec form, Consumer<FormValues> onSubmit) {
@@ -145,7 +149,8 @@ final class EnvironmentEditor extends Div {
     /// Returns the errors in the order of the fields, because the first one gets the focus.
     private static List<FormError> errorsOf(FormSpec form, InvalidEditException refused) {
         List<FormError> errors = form.fields().stream()
-                .flatMap(field -> Stream.ofNullable(refused.fieldErrors().get(field.key())).map(text -> FormError.at(field, text)))
+                .flatMap(field -> Stream.ofNullable(refused.fieldErrors().get(field.key()))
+                        .map(text -> FormError.at(field, text)))
                 .toList();
         return errors.isEmpty() ? List.of(FormError.general(refused.reason())) : errors;
     }
@@ -163,7 +168,13 @@ final class EnvironmentEditor extends Div {
         if (losses.isEmpty()) {
             removal.run();
         } else {
-            new Question("Remove " + subject + "?", "This also removes " + String.join("; ", losses) + ".", "Cancel", "Remove", removal).open();
+            new Question(
+                            "Remove " + subject + "?",
+                            "This also removes " + String.join("; ", losses) + ".",
+                            "Cancel",
+                            "Remove",
+                            removal)
+                    .open();
         }
     }
 

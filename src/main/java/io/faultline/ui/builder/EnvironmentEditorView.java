@@ -40,7 +40,8 @@ public class EnvironmentEditorView extends Div implements BeforeEnterObserver {
     private void showNotFound() {
         var page = new Div(
                 new H1("Environment not found"),
-                new Paragraph("It was deleted, or it belongs to someone else. To share an environment, download its blueprint."),
+                new Paragraph(
+                        "It was deleted, or it belongs to someone else. To share an environment, download its blueprint."),
                 new Paragraph(new Anchor("/" + EnvironmentListView.ROUTE, "Go to your environments")));
         page.addClassName("trouble");
         add(page);

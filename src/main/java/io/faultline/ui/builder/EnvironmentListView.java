@@ -61,10 +61,12 @@ public class EnvironmentListView extends Div {
             return;
         }
         add(BuilderControls.actions(
-                BuilderControls.button("New empty environment", () -> createAndOpen(EnvironmentDocument::empty), "primary"),
+                BuilderControls.button(
+                        "New empty environment", () -> createAndOpen(EnvironmentDocument::empty), "primary"),
                 new FileButton("Upload blueprint…", 1, this::upload, this::refuse)));
         guests.expiryNotice().ifPresent(notice -> add(BuilderControls.note(notice)));
-        var templates = new UnorderedList(EnvironmentTemplate.ALL.stream().map(this::templateRow).toArray(ListItem[]::new));
+        var templates = new UnorderedList(
+                EnvironmentTemplate.ALL.stream().map(this::templateRow).toArray(ListItem[]::new));
         add(message, saved, new Section(new H2("Templates"), templates));
         showSaved();
     }
@@ -74,7 +76,8 @@ public class EnvironmentListView extends Div {
         signIn.addClassName("btn");
         Div options = BuilderControls.actions(signIn);
         if (guests.isOffered()) {
-            options.addComponentAsFirst(BuilderControls.button("Continue as a guest", () -> guests.start("/" + ROUTE), "primary"));
+            options.addComponentAsFirst(
+                    BuilderControls.button("Continue as a guest", () -> guests.start("/" + ROUTE), "primary"));
         }
         return options;
     }
@@ -103,7 +106,8 @@ public class EnvironmentListView extends Div {
     private ListItem templateRow(EnvironmentTemplate template) {
         return new ListItem(
                 new Div(new H3(template.title()), BuilderControls.note(template.description())),
-                BuilderControls.actions(rowButton("Use template", template.title(), () -> createAndOpen(template::document))));
+                BuilderControls.actions(
+                        rowButton("Use template", template.title(), () -> createAndOpen(template::document))));
     }
 
     private static NativeButton rowButton(String verb, String subject, Runnable action) {
@@ -113,7 +117,8 @@ public class EnvironmentListView extends Div {
     }
 
     private EnvironmentDocument read(SavedEnvironments.Summary environment) {
-        return environments.find(environment.id())
+        return environments
+                .find(environment.id())
                 .orElseThrow(() -> new InvalidEditException("The original was deleted in another tab."))
                 .document();
     }
@@ -144,9 +149,11 @@ public class EnvironmentListView extends Div {
         SavedText file = SavedText.of(content);
         if (create(() -> EnvironmentDocument.read(name, file.text())).isPresent()) {
             String encoding = file.guessed()
-                    .map(page -> " The file is not Unicode and was read as " + page.words() + ". If names look wrong, save it as UTF-8.")
+                    .map(page -> " The file is not Unicode and was read as " + page.words()
+                            + ". If names look wrong, save it as UTF-8.")
                     .orElse("");
-            message.note(name + " was added to your environments.", "Comments and scripts are not imported." + encoding);
+            message.note(
+                    name + " was added to your environments.", "Comments and scripts are not imported." + encoding);
             showSaved();
         }
     }

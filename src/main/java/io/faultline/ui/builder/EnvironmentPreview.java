@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 final class EnvironmentPreview extends Section {
 
     private static final int MAX_WARNINGS = 3;
-    private static final Map<String, ItemKind> KINDS = Map.of("host", ItemKind.HOST, "vm", ItemKind.VM, "volume", ItemKind.VOLUME);
+    private static final Map<String, ItemKind> KINDS =
+            Map.of("host", ItemKind.HOST, "vm", ItemKind.VM, "volume", ItemKind.VOLUME);
 
     private final FabricMap map = new FabricMap();
     private final Div selection = BuilderControls.actions();
@@ -36,7 +37,9 @@ final class EnvironmentPreview extends Section {
         getElement().setAttribute("aria-label", "Preview");
         map.onSelect(thing -> {
             selection.removeAll();
-            itemOf(thing).ifPresent(item -> selection.add(BuilderControls.button("Edit " + item.name(), () -> onEdit.accept(item), "small")));
+            itemOf(thing)
+                    .ifPresent(item -> selection.add(
+                            BuilderControls.button("Edit " + item.name(), () -> onEdit.accept(item), "small")));
         });
         map.onMenu(request -> itemOf(request.thing()).ifPresent(onEdit));
         add(new Header(new H2("Preview"), selection), warnings, map);

@@ -55,20 +55,28 @@ final class ItemDescriptions {
                         spaced(item.get("memory")),
                         drives(item));
             case NETWORK ->
-                Stream.of(item.get("subnet"), spaced(item.get("speed")), flag(item, "rdma", "RDMA"), networkRole(item.get("role")));
+                Stream.of(
+                        item.get("subnet"),
+                        spaced(item.get("speed")),
+                        flag(item, "rdma", "RDMA"),
+                        networkRole(item.get("role")));
             case WAN_LINK ->
                 Stream.of(
                         item.get("speed").isEmpty() ? "Adapter speed" : spaced(item.get("speed")),
                         spaced(item.get("latency")),
                         item.get("loss").equals("0") ? "" : item.get("loss") + "% packet loss");
-            case VOLUME -> Stream.of(spaced(item.get("size")), item.get("fileSystem"), location(item), item.get("resiliency"));
+            case VOLUME ->
+                Stream.of(spaced(item.get("size")), item.get("fileSystem"), location(item), item.get("resiliency"));
             case CLUSTER ->
                 Stream.of(
                         names(item.get("nodes").lines().toList()),
                         witness(item.get("witness")),
                         flag(item, "storageSpacesDirect", "Storage Spaces Direct"));
             case VM ->
-                Stream.of(item.get("state") + " on " + item.get("on"), spaced(item.get("memory")), spaced(item.get("disk")) + " disk");
+                Stream.of(
+                        item.get("state") + " on " + item.get("on"),
+                        spaced(item.get("memory")),
+                        spaced(item.get("disk")) + " disk");
         };
         return parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
     }
@@ -125,7 +133,8 @@ final class ItemDescriptions {
 
     private static String drives(EnvironmentItem host) {
         return IntStream.iterate(1, group -> host.get("driveCount" + group).matches("[1-9]\\d*"), group -> group + 1)
-                .mapToObj(group -> host.get("driveCount" + group) + " × " + spaced(host.get("driveSize" + group)) + " " + host.get("driveType" + group))
+                .mapToObj(group -> host.get("driveCount" + group) + " × " + spaced(host.get("driveSize" + group)) + " "
+                        + host.get("driveType" + group))
                 .collect(Collectors.joining(", "));
     }
 

@@ -27,7 +27,8 @@ record ItemFields(EnvironmentItem item) {
 
     /// Returns the names after an option for the empty value.
     static List<FieldOption<String>> optionsOr(String emptyLabel, List<String> names) {
-        return Stream.concat(Stream.of(FieldOption.of("", emptyLabel)), options(names).stream()).toList();
+        return Stream.concat(Stream.of(FieldOption.of("", emptyLabel)), options(names).stream())
+                .toList();
     }
 
     /// Returns the visible fields that the user has changed, in the notation of [EnvironmentItem#values].
@@ -62,7 +63,8 @@ record ItemFields(EnvironmentItem item) {
     FieldSpec<String> dropDown(String key, String label, List<FieldOption<String>> options) {
         String current = item.get(key);
         List<FieldOption<String>> offered = new ArrayList<>(options);
-        if (!current.isEmpty() && options.stream().noneMatch(option -> option.value().equals(current))) {
+        if (!current.isEmpty()
+                && options.stream().noneMatch(option -> option.value().equals(current))) {
             offered.add(FieldOption.of(current, current));
         }
         return FormFields.dropDown(key, label, offered).withDefault(current).halfWidth();
@@ -73,7 +75,8 @@ record ItemFields(EnvironmentItem item) {
     }
 
     FieldSpec<List<String>> checkBoxes(String key, String label, List<String> names) {
-        return FormFields.multiChoice(key, label, options(names)).withDefault(item.get(key).lines().toList());
+        return FormFields.multiChoice(key, label, options(names))
+                .withDefault(item.get(key).lines().toList());
     }
 
     FieldSpec<Boolean> checkBox(String key, String label) {

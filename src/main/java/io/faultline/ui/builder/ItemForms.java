@@ -51,7 +51,8 @@ final class ItemForms {
 
     private FormSpec host() {
         List<FieldOption<String>> processors = Stream.of(CpuVendor.values())
-                .flatMap(vendor -> FieldOption.all(CpuCompatibility.generations(vendor), name -> vendor + " " + name).stream())
+                .flatMap(vendor ->
+                        FieldOption.all(CpuCompatibility.generations(vendor), name -> vendor + " " + name).stream())
                 .toList();
         List<String> clusters = document.names(ItemKind.CLUSTER);
         List<FieldSpec<?>> all = new ArrayList<>(List.of(
@@ -62,16 +63,23 @@ final class ItemForms {
                 fields.dropDown("cpu", "Processor", processors),
                 fields.text("cores", "Cores"),
                 fields.quantity("memory", "Memory"),
-                fields.dropDown("cluster", "Cluster", optionsOr("None (standalone)", clusters)).visibleWhen(_ -> !clusters.isEmpty()),
-                fields.checkBoxes("networks", "Network adapters", document.names(ItemKind.NETWORK)).optional(),
+                fields.dropDown("cluster", "Cluster", optionsOr("None (standalone)", clusters))
+                        .visibleWhen(_ -> !clusters.isEmpty()),
+                fields.checkBoxes("networks", "Network adapters", document.names(ItemKind.NETWORK))
+                        .optional(),
                 FormFields.heading("Drives for Storage Spaces Direct"),
-                FormFields.note("driveNote", "Up to 128 identical drives per group. With several types, the fastest is the cache.")));
+                FormFields.note(
+                        "driveNote",
+                        "Up to 128 identical drives per group. With several types, the fastest is the cache.")));
         for (int group = 1; item.values().containsKey("driveCount" + group); group++) {
             FieldSpec<String> count = fields.text("driveCount" + group, "Drives in group " + group);
-            Predicate<FormValues> used = values -> !values.find(count).orElse("").equals("0");
+            Predicate<FormValues> used =
+                    values -> !values.find(count).orElse("").equals("0");
             all.add(count);
-            all.add(fields.dropDown("driveType" + group, "Group " + group + " drive type", options(DRIVE_TYPES)).visibleWhen(used));
-            all.add(fields.quantity("driveSize" + group, "Group " + group + " drive size").visibleWhen(used));
+            all.add(fields.dropDown("driveType" + group, "Group " + group + " drive type", options(DRIVE_TYPES))
+                    .visibleWhen(used));
+            all.add(fields.quantity("driveSize" + group, "Group " + group + " drive size")
+                    .visibleWhen(used));
         }
         return FormSpec.of(all);
     }
@@ -80,17 +88,23 @@ final class ItemForms {
         return FormSpec.of(
                 name(),
                 fields.text("subnet", "Subnet"),
-                fields.radioButtons("role", "Used for", FieldOption.all(List.of("both", "cluster", "migration"), ItemDescriptions::networkRole)),
+                fields.radioButtons(
+                        "role",
+                        "Used for",
+                        FieldOption.all(List.of("both", "cluster", "migration"), ItemDescriptions::networkRole)),
                 fields.quantity("speed", "Adapter speed"),
                 fields.checkBox("rdma", "The adapters support RDMA (SMB Direct)"));
     }
 
     private FormSpec wanLink() {
-        var sites = options(document.state().sites().stream().map(site -> site.id().name()).toList());
+        var sites = options(
+                document.state().sites().stream().map(site -> site.id().name()).toList());
         return FormSpec.of(
                 fields.dropDown("from", "First site", sites),
                 fields.dropDown("to", "Second site", sites),
-                fields.quantity("speed", "Bandwidth").optional().help("In each direction. Leave it empty for the speed of the adapters."),
+                fields.quantity("speed", "Bandwidth")
+                        .optional()
+                        .help("In each direction. Leave it empty for the speed of the adapters."),
                 fields.quantity("latency", "Round-trip latency").help("Up to 2,000 ms."),
                 fields.text("loss", "Packet loss (%)").help("0 to 99."));
     }
@@ -103,24 +117,30 @@ final class ItemForms {
                 "Type",
                 List.of(
                         FieldOption.of("san", "SAN disk", "Connected to all hosts, and not yet added to a cluster."),
-                        FieldOption.of("cluster", "Cluster storage on a SAN", "A new volume is a Cluster Shared Volume.")
+                        FieldOption.of(
+                                        "cluster",
+                                        "Cluster storage on a SAN",
+                                        "A new volume is a Cluster Shared Volume.")
                                 .disabledBecause(clusters.isEmpty() ? "Requires a cluster." : ""),
                         FieldOption.of("pool", "Storage Spaces Direct volume")
                                 .disabledBecause(pooled ? "" : "Requires a cluster with Storage Spaces Direct."),
                         FieldOption.of("share", "SMB file share"),
-                        FieldOption.of("local", "Local disk").disabledBecause(document.canStart() ? "" : "Requires a host.")));
+                        FieldOption.of("local", "Local disk")
+                                .disabledBecause(document.canStart() ? "" : "Requires a host.")));
         return FormSpec.of(
                 name(),
                 fields.quantity("size", "Size"),
                 type,
                 fields.dropDown("cluster", "Cluster", options(clusters)).visibleWhen(is(type, "cluster", "pool")),
-                fields.dropDown("host", "Host", options(document.names(ItemKind.HOST))).visibleWhen(is(type, "local")),
+                fields.dropDown("host", "Host", options(document.names(ItemKind.HOST)))
+                        .visibleWhen(is(type, "local")),
                 fields.text("server", "SAN or file server")
                         .defaultFrom(values -> defaultServer(values.get(type).equals("share")))
                         .visibleWhen(is(type, "san", "cluster", "share")),
                 fields.dropDown("resiliency", "Resiliency", optionsOr("Default mirror", labels(Resiliency.values())))
                         .visibleWhen(is(type, "pool")),
-                fields.quantity("bandwidth", "Throughput").visibleWhen(is(type, "pool").negate()),
+                fields.quantity("bandwidth", "Throughput")
+                        .visibleWhen(is(type, "pool").negate()),
                 fields.dropDown("fileSystem", "File system", options(List.of("NTFS", "ReFS"))));
     }
 
@@ -133,11 +153,15 @@ final class ItemForms {
 
     private FormSpec cluster() {
         List<String> candidates = document.items(ItemKind.HOST).stream()
-                .filter(host -> host.get("cluster").isEmpty() || host.get("cluster").equals(item.name()))
+                .filter(host ->
+                        host.get("cluster").isEmpty() || host.get("cluster").equals(item.name()))
                 .map(EnvironmentItem::name)
                 .toList();
         FieldSpec<String> witness = fields.dropDown(
-                "witness", "Quorum witness", FieldOption.all(List.of("", "witnessShare", "witnessAccount", "witnessDisk"), ItemDescriptions::witness));
+                "witness",
+                "Quorum witness",
+                FieldOption.all(
+                        List.of("", "witnessShare", "witnessAccount", "witnessDisk"), ItemDescriptions::witness));
         return FormSpec.of(
                 name(),
                 windows().help("Sets the version of all nodes."),
@@ -157,9 +181,14 @@ final class ItemForms {
                 fields.quantity("memory", "Startup memory"),
                 fields.text("processorCount", "Virtual processors"),
                 fields.quantity("disk", "Virtual hard disk size"),
-                fields.dropDown("volume", "Volume", optionsOr("Default of the cluster or host", document.names(ItemKind.VOLUME))),
+                fields.dropDown(
+                        "volume",
+                        "Volume",
+                        optionsOr("Default of the cluster or host", document.names(ItemKind.VOLUME))),
                 fields.dropDown("state", "Initial state", options(List.of("Running", "Paused", "Off"))),
-                FormFields.note("roleNote", "A VM on a cluster node is highly available, unless it is stored on a local disk."));
+                FormFields.note(
+                        "roleNote",
+                        "A VM on a cluster node is highly available, unless it is stored on a local disk."));
     }
 
     private FieldSpec<String> name() {
@@ -167,7 +196,10 @@ final class ItemForms {
     }
 
     private FieldSpec<String> windows() {
-        return fields.dropDown("windows", "Windows version", FieldOption.all(labels(WindowsVersion.values()).reversed(), ItemDescriptions::windows));
+        return fields.dropDown(
+                "windows",
+                "Windows version",
+                FieldOption.all(labels(WindowsVersion.values()).reversed(), ItemDescriptions::windows));
     }
 
     private static Predicate<FormValues> is(FieldSpec<String> field, String... accepted) {

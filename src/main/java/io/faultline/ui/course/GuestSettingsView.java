@@ -80,7 +80,12 @@ class GuestSettingsView extends Div implements BeforeEnterObserver {
             guests.signOutAll();
             told.note("All guests have been signed out.", "Their work is deleted when it expires.");
         };
-        new Question("Sign out all guests?", "They cannot return to their work. Local profiles are signed out too, but are kept.", "Cancel", "Sign out all", signOut)
+        new Question(
+                        "Sign out all guests?",
+                        "They cannot return to their work. Local profiles are signed out too, but are kept.",
+                        "Cancel",
+                        "Sign out all",
+                        signOut)
                 .open();
     }
 }

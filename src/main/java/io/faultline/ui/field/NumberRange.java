@@ -12,7 +12,8 @@ import java.util.Locale;
 /// @param unit     may be typed after the number; empty if there is none
 public record NumberRange(long min, long max, int decimals, String unit) {
     public Typed<BigDecimal> read(Writing writing, String text) {
-        String bare = text.strip().replaceFirst("(?<=[KMGkmg])b(ps|/s)$", "bit/s").replaceFirst("Bps$", "B/s");
+        String bare =
+                text.strip().replaceFirst("(?<=[KMGkmg])b(ps|/s)$", "bit/s").replaceFirst("Bps$", "B/s");
         boolean hasUnit = !unit.isEmpty() && bare.toLowerCase(Locale.ROOT).endsWith(unit.toLowerCase(Locale.ROOT));
         return writing.number(
                         hasUnit ? bare.substring(0, bare.length() - unit.length()) : bare,

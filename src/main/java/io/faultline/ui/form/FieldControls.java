@@ -128,7 +128,9 @@ final class FieldControls {
                             .findFirst()
                             .orElse(none);
                 },
-                () -> control.getOptionalValue().stream().map(FieldOption::value).toList());
+                () -> control.getOptionalValue().stream()
+                        .map(FieldOption::value)
+                        .toList());
         return control;
     }
 
@@ -148,7 +150,8 @@ final class FieldControls {
             }
         });
         binder.forField(control)
-                .withValidator((_, _) -> errorOf.apply(field).map(ValidationResult::error).orElseGet(ValidationResult::ok))
+                .withValidator((_, _) ->
+                        errorOf.apply(field).map(ValidationResult::error).orElseGet(ValidationResult::ok))
                 .bind(shown::apply, (_, _) -> {});
     }
 }

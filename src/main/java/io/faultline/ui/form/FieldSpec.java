@@ -125,7 +125,10 @@ public final class FieldSpec<T> {
                     : type.blankValue().<Typed<T>>map(Typed.Read::new).orElse(result);
         }
         return validated
-                ? result.value().flatMap(validator).<Typed<T>>map(Typed.Unclear::new).orElse(result)
+                ? result.value()
+                        .flatMap(validator)
+                        .<Typed<T>>map(Typed.Unclear::new)
+                        .orElse(result)
                 : result;
     }
 

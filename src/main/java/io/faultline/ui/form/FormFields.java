@@ -68,7 +68,11 @@ public final class FormFields {
 
     /// Creates a field for a time of day in the user's locale.
     public static FieldSpec<LocalTime> time(String key, String label) {
-        return typed(key, label, text -> FormField.writing().time(text), time -> FormField.writing().shown(time));
+        return typed(
+                key,
+                label,
+                text -> FormField.writing().time(text),
+                time -> FormField.writing().shown(time));
     }
 
     /// Creates a text field whose parser throws an `IllegalArgumentException` with the message for the user.

@@ -51,7 +51,10 @@ public final class FormPanel extends Div {
     public FormPanel(FormValues initial) {
         form = initial.form();
         values = initial;
-        page = form.pages().stream().filter(each -> hasContent(initial, each)).findFirst().orElse(form.pages().getFirst());
+        page = form.pages().stream()
+                .filter(each -> hasContent(initial, each))
+                .findFirst()
+                .orElse(form.pages().getFirst());
         addClassName("form-panel");
         pageTitle.addClassName("form-page-title");
         pageTitle.getElement().setAttribute("tabindex", "-1").setAttribute("aria-live", "polite");
@@ -98,7 +101,10 @@ public final class FormPanel extends Div {
     /// Turns to the page of a field and moves the focus to it.
     public void focus(FieldSpec<?> field) {
         FieldSpec<?> own = form.field(field.key());
-        form.pages().stream().filter(each -> each.fields().contains(own)).findFirst().ifPresent(this::turnTo);
+        form.pages().stream()
+                .filter(each -> each.fields().contains(own))
+                .findFirst()
+                .ifPresent(this::turnTo);
         Objects.requireNonNull(components.get(own)).getElement().executeJs(FOCUS);
     }
 
@@ -164,20 +170,24 @@ public final class FormPanel extends Div {
     }
 
     private void refresh() {
-        components.forEach((field, control) -> control.setVisible(page.fields().contains(field) && values.isVisible(field)));
+        components.forEach(
+                (field, control) -> control.setVisible(page.fields().contains(field) && values.isVisible(field)));
         controls.show(values);
         List<FormSpec.Page> pages = shownPages();
         String step = pages.size() > 1 ? "Step " + (pages.indexOf(page) + 1) + " of " + pages.size() + ": " : "";
         pageTitle.setText(step + page.title());
         pageTitle.setVisible(!page.title().isEmpty());
-        generalError.setText(Stream.concat(values.errors().stream().filter(_ -> showsFormChecks), externalErrors.stream())
-                .filter(error -> fieldOf(error).isEmpty())
-                .map(FormError::message)
-                .collect(Collectors.joining("\n")));
+        generalError.setText(
+                Stream.concat(values.errors().stream().filter(_ -> showsFormChecks), externalErrors.stream())
+                        .filter(error -> fieldOf(error).isEmpty())
+                        .map(FormError::message)
+                        .collect(Collectors.joining("\n")));
     }
 
     private List<FormSpec.Page> shownPages() {
-        return form.pages().stream().filter(each -> each.equals(page) || hasContent(values, each)).toList();
+        return form.pages().stream()
+                .filter(each -> each.equals(page) || hasContent(values, each))
+                .toList();
     }
 
     private static boolean hasContent(FormValues values, FormSpec.Page page) {

@@ -74,7 +74,8 @@ public final class FormValues {
         if (field.type().control() == FieldType.Control.CHECK_BOX) {
             return withInput(field, Stream.of(texts).map(Boolean::valueOf).toList());
         }
-        return withInput(field, Stream.of(texts).map(label -> optionValue(field, label)).toList());
+        return withInput(
+                field, Stream.of(texts).map(label -> optionValue(field, label)).toList());
     }
 
     public boolean isVisible(FieldSpec<?> field) {
@@ -88,9 +89,15 @@ public final class FormValues {
 
     /// Returns the options of a field, including the disabled ones.
     public List<FieldOption<?>> options(FieldSpec<?> field) {
-        return cached(optionsByKey, field, () -> field.type() instanceof FieldType.Selection<?, ?> selection
-                ? evaluate(() -> List.<FieldOption<?>>copyOf(selection.options().apply(this)), List.of())
-                : List.of());
+        return cached(
+                optionsByKey,
+                field,
+                () -> field.type() instanceof FieldType.Selection<?, ?> selection
+                        ? evaluate(
+                                () -> List.<FieldOption<?>>copyOf(
+                                        selection.options().apply(this)),
+                                List.of())
+                        : List.of());
     }
 
     public boolean isValid() {

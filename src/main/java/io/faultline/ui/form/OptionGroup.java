@@ -82,7 +82,8 @@ final class OptionGroup extends AbstractField<OptionGroup, List<?>> implements H
                 .setAttribute("aria-labelledby", id)
                 .setAttribute("aria-describedby", id + "-tag " + id + "-description");
         row.input()
-                .addEventListener("change", _ -> select(value, single || row.input().getProperty("checked", false)))
+                .addEventListener(
+                        "change", _ -> select(value, single || row.input().getProperty("checked", false)))
                 .synchronizeProperty("checked");
         row.label().setId(id);
         row.label().addClassName("option-label");
@@ -100,7 +101,8 @@ final class OptionGroup extends AbstractField<OptionGroup, List<?>> implements H
 
     private void select(Object value, boolean checked) {
         List<Object> selected = rowsByValue.keySet().stream()
-                .filter(each -> each.equals(value) ? checked : (!single && getValue().contains(each)))
+                .filter(each ->
+                        each.equals(value) ? checked : (!single && getValue().contains(each)))
                 .toList();
         if (single) {
             // The browser sends no event for the radio button that it clears.

@@ -116,7 +116,14 @@ public final class Labs extends BeforeVisitors implements LabFinder {
                 .map(lab -> new LearningPath.Item(
                         lab,
                         new CatalogEntry(
-                                lab.id(), CatalogEntry.Status.ACTIVE, 0, CLASS_SECTION, "", List.of(), List.of(), CatalogEntry.SearchTags.NONE)));
+                                lab.id(),
+                                CatalogEntry.Status.ACTIVE,
+                                0,
+                                CLASS_SECTION,
+                                "",
+                                List.of(),
+                                List.of(),
+                                CatalogEntry.SearchTags.NONE)));
         Stream<LearningPath.Item> ofCatalog = catalog.entries().stream()
                 .filter(entry -> offered.contains(entry.id()))
                 .flatMap(entry -> readable(entry.id()).map(lab -> new LearningPath.Item(lab, entry)).stream());

@@ -33,7 +33,8 @@ public record SandboxHistory(String blueprint, long seed, Written journal) {
         return journal.lines().stream()
                 .filter(line -> line.seq() > from.line() && line.seq() <= to.line())
                 .filter(line -> line.kind() == JournalLine.Kind.COMMAND && !line.isSpoiled())
-                .filter(line -> new CommandLine(0, line.at(), line.text(), false).task().isEmpty())
+                .filter(line ->
+                        new CommandLine(0, line.at(), line.text(), false).task().isEmpty())
                 .map(line -> new TimedCommand(line.at(), line.text()))
                 .toList();
     }

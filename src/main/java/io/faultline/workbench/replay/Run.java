@@ -61,7 +61,10 @@ public final class Run {
     /// @param observer also sees every event
     Run(Verbs verbs, Beginning beginning, Witness observer) {
         this.speeds = SpeedHistory.begun(beginning.state());
-        long seed = beginning.play().map(play -> play.lab().simulationSeed(play.variant())).orElse(beginning.seed());
+        long seed = beginning
+                .play()
+                .map(play -> play.lab().simulationSeed(play.variant()))
+                .orElse(beginning.seed());
         var simulation = verbs.start(beginning.state(), seed);
         this.snapshots.keep(simulation.snapshot());
         Witness log = new Witness() {

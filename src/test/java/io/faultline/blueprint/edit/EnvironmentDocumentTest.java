@@ -93,7 +93,8 @@ class EnvironmentDocumentTest {
     void readingKeepsTheSimulatedEnvironment(String text) {
         var document = EnvironmentDocument.read("own.yaml", text);
 
-        assertThat(Blueprint.read("saved", document.yaml()).state()).isEqualTo(Script.read("own.yaml", text).blueprint().state());
+        assertThat(Blueprint.read("saved", document.yaml()).state())
+                .isEqualTo(Script.read("own.yaml", text).blueprint().state());
         assertThat(EnvironmentDocument.read("saved", document.yaml()).yaml()).isEqualTo(document.yaml());
     }
 
@@ -101,7 +102,8 @@ class EnvironmentDocumentTest {
     void theDefaultsAllowAStorageSpacesDirectClusterAndASecondSite() {
         var document = add(EnvironmentDocument.empty(), HOST, HOST, SITE, HOST, WAN_LINK);
 
-        FabricState state = Rehearsal.run(Script.read("own.yaml", document.yaml() + """
+        FabricState state =
+                Rehearsal.run(Script.read("own.yaml", document.yaml() + """
                 script:
                   - New-Cluster -Name CLU1 -Node HV01, HV02 -NoStorage
                   - settle
@@ -121,8 +123,10 @@ class EnvironmentDocumentTest {
 
         assertThat(document.canStart()).isFalse();
         assertThat(document.state().hosts()).isEmpty();
-        assertThat(EnvironmentDocument.read("saved", document.yaml()).names(WAN_LINK)).containsExactly("Site1 to Site2");
-        assertThatThrownBy(() -> document.with(document.newItem(NETWORK), Map.of("speed", "fast"))).hasMessageContaining("not a bandwidth");
+        assertThat(EnvironmentDocument.read("saved", document.yaml()).names(WAN_LINK))
+                .containsExactly("Site1 to Site2");
+        assertThatThrownBy(() -> document.with(document.newItem(NETWORK), Map.of("speed", "fast")))
+                .hasMessageContaining("not a bandwidth");
         assertThatThrownBy(() -> document.newItem(VM)).hasMessageContaining("Add a host first");
     }
 
@@ -132,7 +136,8 @@ class EnvironmentDocumentTest {
         for (ItemKind kind : EnumSet.complementOf(EnumSet.of(WAN_LINK))) {
             for (EnvironmentItem item : document.items(kind)) {
                 String name = "X".repeat(item.name().length());
-                assertThat(document.with(item, Map.of("name", name)).yaml()).isEqualTo(document.yaml().replaceAll("(?i)" + item.name(), name));
+                assertThat(document.with(item, Map.of("name", name)).yaml())
+                        .isEqualTo(document.yaml().replaceAll("(?i)" + item.name(), name));
             }
         }
     }
@@ -169,7 +174,8 @@ class EnvironmentDocumentTest {
             four-nodes-no-san | HOST | 0 | edition | Standard | Datacenter
             four-nodes-no-san | VOLUME | 0 | size | 60TB | different size
             """)
-    void aWrongValueIsExplainedAtItsField(String blueprint, ItemKind kind, int index, String field, String value, String error) {
+    void aWrongValueIsExplainedAtItsField(
+            String blueprint, ItemKind kind, int index, String field, String value, String error) {
         var document = load(blueprint);
         var values = new TreeMap<>(Map.of(kind == WAN_LINK ? "loss" : "name", kind == WAN_LINK ? "1" : "Valid"));
         values.put(field, value);
@@ -188,7 +194,8 @@ class EnvironmentDocumentTest {
 
         assertThatThrownBy(() -> document.with(document.newItem(HOST), values))
                 .isInstanceOfSatisfying(
-                        InvalidEditException.class, refused -> assertThat(refused.fieldErrors()).containsOnlyKeys("name", "memory", "driveSize1"));
+                        InvalidEditException.class,
+                        refused -> assertThat(refused.fieldErrors()).containsOnlyKeys("name", "memory", "driveSize1"));
     }
 
     @Test
@@ -196,7 +203,9 @@ class EnvironmentDocumentTest {
         var document = load("references");
         for (ItemKind kind : ItemKind.values()) {
             for (EnvironmentItem item : document.items(kind)) {
-                assertThat(document.without(item).names(kind)).doesNotContain(item.name()).hasSize(document.names(kind).size() - 1);
+                assertThat(document.without(item).names(kind))
+                        .doesNotContain(item.name())
+                        .hasSize(document.names(kind).size() - 1);
             }
         }
         assertThat(document.without(item(document, HOST, "Beta")).names(VM)).containsExactly("Mail");
@@ -208,13 +217,15 @@ class EnvironmentDocumentTest {
     void theLastSiteNetworkAndClusterVolumeStay() {
         var document = add(EnvironmentDocument.empty(), HOST, CLUSTER);
         for (ItemKind kind : List.of(SITE, NETWORK, VOLUME)) {
-            assertThatThrownBy(() -> document.without(document.items(kind).getFirst())).isInstanceOf(InvalidEditException.class);
+            assertThatThrownBy(() -> document.without(document.items(kind).getFirst()))
+                    .isInstanceOf(InvalidEditException.class);
         }
     }
 
     @Test
     void aVmWithoutStorageIsRefused() {
-        var document = EnvironmentDocument.read("own", "cluster: { nodes: [A, B], storageSpacesDirect: { volumes: [] } }");
+        var document =
+                EnvironmentDocument.read("own", "cluster: { nodes: [A, B], storageSpacesDirect: { volumes: [] } }");
 
         assertThatThrownBy(() -> add(document, VM)).hasMessageContaining("VM01 has no volume");
         assertThat(add(document, VOLUME, VM).state().vms()).hasSize(1);
@@ -224,7 +235,10 @@ class EnvironmentDocumentTest {
     @ValueSource(strings = {"null", "~", "Zoë's #1, {a}", "- &x !y", "no", "2026-01-01", "$1 😀"})
     void aNameStaysText(String name) {
         var document = add(EnvironmentDocument.empty(), HOST).withName(name);
-        var saved = Blueprint.read("saved", document.with(item(document, SITE, "Site1"), Map.of("name", name)).yaml());
+        var saved = Blueprint.read(
+                "saved",
+                document.with(item(document, SITE, "Site1"), Map.of("name", name))
+                        .yaml());
 
         assertThat(saved.title()).isEqualTo(name);
         assertThat(saved.state().hosts().getFirst().site().name()).isEqualTo(name);
@@ -235,7 +249,8 @@ class EnvironmentDocumentTest {
         var full = EnvironmentDocument.read("own", "sites: [A, B, C, D, E, F, G, H]");
 
         assertThatThrownBy(() -> full.newItem(SITE)).hasMessageContaining("up to 8 sites");
-        assertThatThrownBy(() -> EnvironmentDocument.read("own", "sites: [A, B, C, D, E, F, G, H, I]")).hasMessageContaining("up to 8 sites");
+        assertThatThrownBy(() -> EnvironmentDocument.read("own", "sites: [A, B, C, D, E, F, G, H, I]"))
+                .hasMessageContaining("up to 8 sites");
         assertThatThrownBy(() -> EnvironmentDocument.read("own", "title: &t " + "x".repeat(60_000) + "\nhosts: [*t]"))
                 .hasMessageContaining("100,000 characters");
     }

@@ -28,8 +28,10 @@ class ExerciseGeneratorTest {
     @MethodSource("recordings")
     void anotherSolutionEarnsFullPointsAndWaitingEarnsNone(YamlNode recording) {
         verify(
-                Exercises.record(recording.required("blueprint").text(),
-                        recording.optional("setup").map(YamlNode::text).orElse(""), recording.required("solution").text()),
+                Exercises.record(
+                        recording.required("blueprint").text(),
+                        recording.optional("setup").map(YamlNode::text).orElse(""),
+                        recording.required("solution").text()),
                 recording.required("task").text(),
                 recording.required("alternative").text());
     }
@@ -60,26 +62,36 @@ class ExerciseGeneratorTest {
             """)
     void theRepairOfEachFaultBecomesAnExercise(String blueprint, String fault, String details, String task) {
         String repair = "Repair-Fault " + fault;
-        verify(Exercises.record(blueprint, "+20s; Invoke-Fault " + fault + " " + details + "; +6m", "Get-VM; +40s; " + repair + "; +5s"),
-                task, "+10m; " + repair + "; settle; +1h");
+        verify(
+                Exercises.record(
+                        blueprint,
+                        "+20s; Invoke-Fault " + fault + " " + details + "; +6m",
+                        "Get-VM; +40s; " + repair + "; +5s"),
+                task,
+                "+10m; " + repair + "; settle; +1h");
     }
 
     private static void verify(Demonstration demonstration, String task, String alternative) {
         ExerciseProposal proposal = Exercises.propose(demonstration);
-        assertThat(proposal.checks()).anyMatch(item -> item.recommended() && item.text().endsWith(task));
+        assertThat(proposal.checks())
+                .anyMatch(item -> item.recommended() && item.text().endsWith(task));
 
         var files = ExerciseGenerator.generate(demonstration, Exercises.select(proposal, Item::recommended), () -> {});
 
         assertThat(Exercises.lint(files)).isEmpty();
         Lab lab = Exercises.read(files);
         Sheet solved = Exercises.play(lab, alternative);
-        assertThat(solved.score().earned()).as("%s %s", solved.verdicts(), solved.guards()).isEqualTo(100);
+        assertThat(solved.score().earned())
+                .as("%s %s", solved.verdicts(), solved.guards())
+                .isEqualTo(100);
         assertThat(Exercises.play(lab, "+30h").verdicts()).allSatisfy(verdict -> {
             assertThat(verdict.points()).isZero();
             assertThat(verdict.seen()).isNotBlank().doesNotContain("?");
         });
         if (Sweep.EXHAUSTIVE) {
-            assertThat(Exercises.lint(ExerciseGenerator.generate(demonstration, Exercises.select(proposal, _ -> true), () -> {}))).isEmpty();
+            assertThat(Exercises.lint(
+                            ExerciseGenerator.generate(demonstration, Exercises.select(proposal, _ -> true), () -> {})))
+                    .isEmpty();
         }
     }
 }

@@ -74,8 +74,12 @@ public final class Exercises {
         List<SelectedCheck> checks = IntStream.range(0, items.size())
                 .mapToObj(i -> new SelectedCheck(items.get(i).id(), (100 + i) / items.size(), ""))
                 .toList();
-        return new ExerciseSelection("Restore service", "Users report a problem.", checks,
-                proposal.constraints().stream().filter(filter).map(Item::id).toList(), List.of());
+        return new ExerciseSelection(
+                "Restore service",
+                "Users report a problem.",
+                checks,
+                proposal.constraints().stream().filter(filter).map(Item::id).toList(),
+                List.of());
     }
 
     /// Generates the lab with the recommended checks and constraint.
@@ -99,6 +103,9 @@ public final class Exercises {
     }
 
     private static List<ScriptLine> lines(String script) {
-        return Stream.of(script.split(";", -1)).filter(line -> !line.isBlank()).map(ScriptLine::of).toList();
+        return Stream.of(script.split(";", -1))
+                .filter(line -> !line.isBlank())
+                .map(ScriptLine::of)
+                .toList();
     }
 }

@@ -22,7 +22,8 @@ class ExerciseFormTest {
 
     private ExerciseForm formWith(String... recommended) {
         var checks = new ArrayList<>(List.of(new Item("detail", "A detail", false)));
-        Stream.of(recommended).forEach(id -> checks.add(new Item(Character.toString('a' + checks.size() - 1), "Result " + id, true)));
+        Stream.of(recommended)
+                .forEach(id -> checks.add(new Item(Character.toString('a' + checks.size() - 1), "Result " + id, true)));
         var constraints = List.of(new Item("quorum", "Keep quorum.", true), new Item("vms", "Keep the VMs.", false));
         return new ExerciseForm(new ExerciseProposal(checks, constraints), () -> questions);
     }
@@ -32,7 +33,8 @@ class ExerciseFormTest {
         assertThat(form.defaults().errors()).extracting(FormError::key).containsExactly("title");
         assertThat(titled.errors()).isEmpty();
         assertThat(form.selection(titled).checks())
-                .containsExactly(new SelectedCheck("a", 34, ""), new SelectedCheck("b", 33, ""), new SelectedCheck("c", 33, ""));
+                .containsExactly(
+                        new SelectedCheck("a", 34, ""), new SelectedCheck("b", 33, ""), new SelectedCheck("c", 33, ""));
         assertThat(form.selection(titled).constraints()).containsExactly("quorum");
     }
 
@@ -41,7 +43,9 @@ class ExerciseFormTest {
         questions.add(new ExerciseQuestion.FreeText("Why?", 10, ""));
         FormValues values = titled.enter("points:b", "50");
 
-        assertThat(form.selection(values).checks()).extracting(SelectedCheck::points).containsExactly(20, 50, 20);
+        assertThat(form.selection(values).checks())
+                .extracting(SelectedCheck::points)
+                .containsExactly(20, 50, 20);
         assertThat(values.help(values.form().field("points:a"))).isEqualTo("Automatic: 20");
         assertThat(form.summarize(values)).isEqualTo("3 checks, 1 question, 100 points");
         assertThat(form.summarize(values.enter("points:b", "100"))).endsWith("112 points (100 recommended)");
@@ -49,12 +53,15 @@ class ExerciseFormTest {
 
     @Test
     void errorsAppearAtTheirFields() {
-        FormValues none = titled.enter("Result a", "false").enter("Result b", "false").enter("Result c", "false");
+        FormValues none =
+                titled.enter("Result a", "false").enter("Result b", "false").enter("Result c", "false");
 
         assertThat(none.enter("constraints").errors())
                 .extracting(FormError::message)
                 .containsExactly("Select at least one check.", "Select at least one constraint.");
-        assertThat(titled.enter("points:a", "0").enter("task:b", "x".repeat(501)).errors())
+        assertThat(titled.enter("points:a", "0")
+                        .enter("task:b", "x".repeat(501))
+                        .errors())
                 .extracting(FormError::key)
                 .containsExactly("points:a", "task:b");
     }
@@ -62,23 +69,32 @@ class ExerciseFormTest {
     @Test
     void restoredInputKeepsItsChoicesAndGainsTheChecksOfALongerRecording() {
         String tooLong = "x".repeat(6_000);
-        FormValues entered = titled.enter("description", tooLong).enter("Result a", "false").enter("task:b", "Fix it.").enter("points:b", "70");
+        FormValues entered = titled.enter("description", tooLong)
+                .enter("Result a", "false")
+                .enter("task:b", "Fix it.")
+                .enter("points:b", "70");
         ExerciseForm longer = formWith("d", "a", "b");
 
         ExerciseSelection restored = longer.selection(longer.restore(form.input(entered)));
 
         assertThat(restored.description()).isEqualTo(tooLong);
-        assertThat(restored.checks()).containsExactly(new SelectedCheck("a", 30, ""), new SelectedCheck("c", 70, "Fix it."));
+        assertThat(restored.checks())
+                .containsExactly(new SelectedCheck("a", 30, ""), new SelectedCheck("c", 70, "Fix it."));
     }
 
     @Test
     void theCorrectOptionIsNeverGuessed() {
-        FormValues values = QuestionForm.create().defaults().enter("Question", "How many?").enter("Options", "One", "Two");
+        FormValues values =
+                QuestionForm.create().defaults().enter("Question", "How many?").enter("Options", "One", "Two");
         FormValues answered = values.enter("Correct option", "Two");
 
         assertThat(values.errors()).extracting(FormError::key).containsExactly("correct");
-        assertThat(answered.enter("Options", "One", "Three").errors()).extracting(FormError::key).containsExactly("correct");
-        assertThat(answered.enter("Options", "Two", "Two").errors()).extracting(FormError::key).containsExactly("options");
+        assertThat(answered.enter("Options", "One", "Three").errors())
+                .extracting(FormError::key)
+                .containsExactly("correct");
+        assertThat(answered.enter("Options", "Two", "Two").errors())
+                .extracting(FormError::key)
+                .containsExactly("options");
         assertThat(QuestionForm.read(answered.enter("Options", "Two", "", "One")))
                 .isEqualTo(new ExerciseQuestion.MultipleChoice("How many?", 10, List.of("Two", "One"), 0));
     }

@@ -36,7 +36,8 @@ class ItemFormsTest {
             for (EnvironmentItem item : document.items(kind)) {
                 FormValues values = ItemForms.of(document, item).defaults();
                 assertThat(values.errors()).isEmpty();
-                assertThat(document.with(item, ItemFields.changes(values)).yaml()).isEqualTo(document.yaml());
+                assertThat(document.with(item, ItemFields.changes(values)).yaml())
+                        .isEqualTo(document.yaml());
             }
             int count = document.names(kind).size();
             EnvironmentItem added = document.newItem(kind);
@@ -50,7 +51,10 @@ class ItemFormsTest {
     void aFileShareGetsAFileServer() {
         var document = EnvironmentDocument.empty();
         EnvironmentItem item = document.newItem(ItemKind.VOLUME);
-        FormValues values = ItemForms.of(document, item).defaults().enter("Type", "SMB file share").enter("Size", "1.5 TB");
+        FormValues values = ItemForms.of(document, item)
+                .defaults()
+                .enter("Type", "SMB file share")
+                .enter("Size", "1.5 TB");
 
         assertThat(document.with(item, ItemFields.changes(values)).items(ItemKind.VOLUME))
                 .extracting(ItemDescriptions::summary)
@@ -64,8 +68,14 @@ class ItemFormsTest {
         EnvironmentItem vm = document.items(ItemKind.VM).getFirst();
 
         assertThat(ItemDescriptions.alsoRemoved(turin, document, document.without(turin)))
-                .containsExactly("the host HV02", "the WAN link Lyon to Turin", "the volume HV02-D", "the VM DC02", "the replication of SQL01, FILE01, WEB01");
-        assertThat(ItemDescriptions.alsoRemoved(vm, document, document.without(vm))).isEmpty();
+                .containsExactly(
+                        "the host HV02",
+                        "the WAN link Lyon to Turin",
+                        "the volume HV02-D",
+                        "the VM DC02",
+                        "the replication of SQL01, FILE01, WEB01");
+        assertThat(ItemDescriptions.alsoRemoved(vm, document, document.without(vm)))
+                .isEmpty();
     }
 
     /// Whatever the forms offer is either refused with a reason, or is stored as selected, drawn and
@@ -84,7 +94,8 @@ class ItemFormsTest {
             } catch (InvalidEditException refused) {
                 assertThat(refused.reason()).isNotBlank().doesNotContain(" key", "].");
             }
-            assertThat(MapPreview.of(document.state()).hosts().keySet()).containsExactlyInAnyOrderElementsOf(document.names(ItemKind.HOST));
+            assertThat(MapPreview.of(document.state()).hosts().keySet())
+                    .containsExactlyInAnyOrderElementsOf(document.names(ItemKind.HOST));
             if (document.canStart()) {
                 var run = Rehearsal.run(Script.read("own.yaml", document.yaml() + "script: [+1m]"));
                 assertThat(run.state().clusters()).as(document.yaml()).allMatch(Cluster::up);
@@ -102,18 +113,23 @@ class ItemFormsTest {
         }
         FormValues values = ItemForms.of(document, item).defaults();
         for (FieldSpec<?> field : values.form().fields()) {
-            List<FieldOption<?>> options = values.options(field).stream().filter(FieldOption::enabled).toList();
+            List<FieldOption<?>> options =
+                    values.options(field).stream().filter(FieldOption::enabled).toList();
             if (values.isVisible(field) && !options.isEmpty() && random.nextInt(3) == 0) {
                 FieldOption<?> option = pick(options, random);
-                values = values.enter(field.key(), option.value() instanceof Boolean ? String.valueOf(random.nextBoolean()) : option.label());
+                values = values.enter(
+                        field.key(),
+                        option.value() instanceof Boolean ? String.valueOf(random.nextBoolean()) : option.label());
             } else if (field.key().equals("name") && random.nextInt(3) == 0) {
                 values = values.enter("name", "N" + random.nextInt(1000));
             }
         }
         Map<String, String> changes = ItemFields.changes(values);
         EnvironmentDocument next = document.with(item, changes);
-        assertThat(next.items(kind)).anySatisfy(saved -> assertThat(saved.values()).containsAllEntriesOf(changes));
-        assertThat(next.names(ItemKind.VM)).hasSizeGreaterThanOrEqualTo(document.names(ItemKind.VM).size());
+        assertThat(next.items(kind))
+                .anySatisfy(saved -> assertThat(saved.values()).containsAllEntriesOf(changes));
+        assertThat(next.names(ItemKind.VM))
+                .hasSizeGreaterThanOrEqualTo(document.names(ItemKind.VM).size());
         return next;
     }
 

@@ -183,7 +183,9 @@ class RouteRolesTest extends SpringBrowserlessTest {
                 "workshop",
                 String.valueOf(
                         beans.getBean(Facilitation.class).create("Routes").value()));
-        parameters.put("environment", String.valueOf(beans.getBean(SavedEnvironments.class).create(EnvironmentDocument.empty())));
+        parameters.put(
+                "environment",
+                String.valueOf(beans.getBean(SavedEnvironments.class).create(EnvironmentDocument.empty())));
         parameters.put("version", "1");
         parameters.put("check", "defend");
         visitors.put('N', Optional.empty());

@@ -11,11 +11,13 @@ import org.junit.jupiter.api.Test;
 class FormPanelTest {
     private static final FieldSpec<String> NAME = FormFields.text("name", "Name");
     private static final FieldSpec<Boolean> MORE = FormFields.checkBox("more", "More");
-    private static final FieldSpec<Integer> COUNT = FormFields.integer("count", "Count", 1, 4).visibleWhen(values -> values.get(MORE));
+    private static final FieldSpec<Integer> COUNT =
+            FormFields.integer("count", "Count", 1, 4).visibleWhen(values -> values.get(MORE));
     private static final FieldSpec<String> DISK = FormFields.dropDown(
             "disk", "Disk", values -> FieldOption.all(List.of(values.get(NAME) + ".vhdx"), text -> text));
 
-    private final FormPanel panel = new FormPanel(FormSpec.paged().page("Name", NAME, MORE).page("Count", COUNT).page("Disk", DISK));
+    private final FormPanel panel = new FormPanel(
+            FormSpec.paged().page("Name", NAME, MORE).page("Count", COUNT).page("Disk", DISK));
     private final TextField name = (TextField) control(NAME);
 
     @Test
@@ -53,7 +55,8 @@ class FormPanelTest {
     @Test
     void externalErrorsStayUntilTheNextEditAndNoneIsLost() {
         name.setValue("SQL");
-        panel.showErrors(List.of(FormError.at(NAME, "Taken."), FormError.at(COUNT, "Hidden."), new FormError("x", "Other.")));
+        panel.showErrors(
+                List.of(FormError.at(NAME, "Taken."), FormError.at(COUNT, "Hidden."), new FormError("x", "Other.")));
         assertThat(name.getErrorMessage()).isEqualTo("Taken.");
         assertThat(text()).contains("Hidden.\nOther.");
         name.setValue("WEB");

@@ -73,8 +73,11 @@ public final class ClusterActions {
         if (hosts.isEmpty()) {
             return List.of();
         }
-        boolean possible = hosts.stream().anyMatch(host -> CreateClusterWizard.obstacle(state, host).isEmpty());
-        String obstacle = possible ? "" : CreateClusterWizard.obstacle(state, hosts.getFirst()).orElseThrow();
+        boolean possible = hosts.stream()
+                .anyMatch(host -> CreateClusterWizard.obstacle(state, host).isEmpty());
+        String obstacle = possible
+                ? ""
+                : CreateClusterWizard.obstacle(state, hosts.getFirst()).orElseThrow();
         return List.of(new Action.Wizard(
                 "Create Cluster…",
                 "New-Cluster -Name … -Node …",
@@ -164,7 +167,9 @@ public final class ClusterActions {
                 found.add(new Plain(
                         "Reinstall with Windows Server " + version,
                         new OperatorCommand.InstallHost(host.id(), version),
-                        !host.isRunning() ? host.id() + " is not responding" : state.vmsOn(host.id()).isEmpty() ? "" : "move or delete its VMs first"));
+                        !host.isRunning()
+                                ? host.id() + " is not responding"
+                                : state.vmsOn(host.id()).isEmpty() ? "" : "move or delete its VMs first"));
             }
         }
         return found;

@@ -22,7 +22,10 @@ public final class DriveActions {
     private DriveActions() {}
 
     static List<ActionGroup> of(FabricState state, Drive drive) {
-        return List.of(ActionGroup.inline(usage(state, drive)), ActionGroup.inline(maintenance(drive)), new ActionGroup(ActionGroup.FAULTS, incidents(state, drive)));
+        return List.of(
+                ActionGroup.inline(usage(state, drive)),
+                ActionGroup.inline(maintenance(drive)),
+                new ActionGroup(ActionGroup.FAULTS, incidents(state, drive)));
     }
 
     private static List<Action> usage(FabricState state, Drive drive) {

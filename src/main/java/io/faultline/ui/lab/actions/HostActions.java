@@ -33,8 +33,10 @@ final class HostActions {
                 new ActionGroup(ActionGroup.MORE, DriveActions.maintenance(state, host)),
                 new ActionGroup("Replication", ReplicaServerActions.of(state, host)),
                 new ActionGroup("Authentication", LogonActions.of(state, host)),
-                new ActionGroup(ActionGroup.FAULTS, Stream.concat(HostFaults.main(state, host).stream(), HostFaults.more(state, host).stream())
-                        .toList()));
+                new ActionGroup(
+                        ActionGroup.FAULTS,
+                        Stream.concat(HostFaults.main(state, host).stream(), HostFaults.more(state, host).stream())
+                                .toList()));
     }
 
     private static List<Action> node(FabricState state, Host host) {

@@ -20,10 +20,12 @@ public final class ManagerActions {
 
     public static List<ActionGroup> of(FabricState state, Thing thing) {
         return Actions.of(state, thing).stream()
-                .map(group -> new ActionGroup(group.submenu(), group.actions().stream()
-                        .filter(action -> isOffered(action, thing))
-                        .flatMap(action -> withoutForecast(state, action).stream())
-                        .toList()))
+                .map(group -> new ActionGroup(
+                        group.submenu(),
+                        group.actions().stream()
+                                .filter(action -> isOffered(action, thing))
+                                .flatMap(action -> withoutForecast(state, action).stream())
+                                .toList()))
                 .filter(group -> !group.actions().isEmpty())
                 .toList();
     }
@@ -32,7 +34,8 @@ public final class ManagerActions {
         String cmdlet = action.line().replace("(", "").split(" ", 2)[0];
         String module = Shell.module(cmdlet).orElse("");
         return module.equals("FailoverClusters")
-                || (module.equals("Hyper-V") && (thing.kind().equals("vm") || thing.kind().equals("broker")));
+                || (module.equals("Hyper-V")
+                        && (thing.kind().equals("vm") || thing.kind().equals("broker")));
     }
 
     private static Optional<Action> withoutForecast(FabricState state, Action action) {

@@ -36,8 +36,10 @@ final class ProvisioningActions {
         ClusterId id = cluster.id();
         String down = cluster.up() ? "" : CLUSTER_DOWN;
         List<Action> actions = new ArrayList<>();
-        actions.add(new Action.Wizard("Configure Quorum…", "Set-ClusterQuorum …", now -> QuorumWizard.of(now, id), down));
-        if (!state.storage().isSpacesDirectEnabled(id) && !PoolFormation.free(state.storage(), cluster.nodes()).isEmpty()) {
+        actions.add(
+                new Action.Wizard("Configure Quorum…", "Set-ClusterQuorum …", now -> QuorumWizard.of(now, id), down));
+        if (!state.storage().isSpacesDirectEnabled(id)
+                && !PoolFormation.free(state.storage(), cluster.nodes()).isEmpty()) {
             actions.add(new Action.Wizard(
                     "Enable Storage Spaces Direct…",
                     "Enable-ClusterStorageSpacesDirect …",
@@ -47,12 +49,15 @@ final class ProvisioningActions {
                             .map(refusal -> refusal.text().replaceFirst("\\.$", ""))
                             .orElse(down)));
         }
-        state.storage().poolOf(id).ifPresent(pool -> actions.add(new Action.Wizard(
-                "New Volume…",
-                "New-Volume -FriendlyName … -Size …",
-                now -> new NewVolumeWizard(now, pool.id()).create(),
-                cluster.up() && !pool.quorate() ? "the storage pool is read-only" : down)));
-        boolean responds = cluster.nodes().stream().anyMatch(node -> NewVmWizard.obstacle(state, node).isEmpty());
+        state.storage()
+                .poolOf(id)
+                .ifPresent(pool -> actions.add(new Action.Wizard(
+                        "New Volume…",
+                        "New-Volume -FriendlyName … -Size …",
+                        now -> new NewVolumeWizard(now, pool.id()).create(),
+                        cluster.up() && !pool.quorate() ? "the storage pool is read-only" : down)));
+        boolean responds = cluster.nodes().stream()
+                .anyMatch(node -> NewVmWizard.obstacle(state, node).isEmpty());
         actions.add(new Action.Wizard(
                 NEW_VM, "New-VM -Name …", now -> NewVmWizard.of(now, cluster.nodes()), responds ? down : CLUSTER_DOWN));
         return actions;
@@ -62,17 +67,20 @@ final class ProvisioningActions {
     static List<Action> dismantle(FabricState state, Cluster cluster) {
         ClusterId id = cluster.id();
         List<Action> actions = new ArrayList<>();
-        state.storage().poolOf(id).ifPresent(pool -> actions.add(new Action.Risky(
-                "Disable Storage Spaces Direct…",
-                new PoolCommand.DisableSpacesDirect(id),
-                state.storage().disks().stream().anyMatch(disk -> disk.pool().equals(pool.id()))
-                        ? "delete its volumes first"
-                        : "",
-                new Action.Warning(
-                        "Disable Storage Spaces Direct on " + id + "?",
-                        "The storage pool is removed, and its drives are released to their nodes.",
-                        "Disable",
-                        "Cancel"))));
+        state.storage()
+                .poolOf(id)
+                .ifPresent(pool -> actions.add(new Action.Risky(
+                        "Disable Storage Spaces Direct…",
+                        new PoolCommand.DisableSpacesDirect(id),
+                        state.storage().disks().stream()
+                                        .anyMatch(disk -> disk.pool().equals(pool.id()))
+                                ? "delete its volumes first"
+                                : "",
+                        new Action.Warning(
+                                "Disable Storage Spaces Direct on " + id + "?",
+                                "The storage pool is removed, and its drives are released to their nodes.",
+                                "Disable",
+                                "Cancel"))));
         actions.add(new Action.Risky(
                 "Destroy Cluster…",
                 new OperatorCommand.RemoveCluster(id),
@@ -95,7 +103,10 @@ final class ProvisioningActions {
         return List.of(
                 new Action.Wizard(NEW_VM, "New-VM" + parameters, now -> NewVmWizard.of(now, List.of(id)), obstacle),
                 new Action.Wizard(
-                        "New Virtual Switch…", "New-VMSwitch" + parameters, now -> NewSwitchWizard.of(now, id), obstacle));
+                        "New Virtual Switch…",
+                        "New-VMSwitch" + parameters,
+                        now -> NewSwitchWizard.of(now, id),
+                        obstacle));
     }
 
     static List<Action> of(FabricState state, Vm vm) {
@@ -104,7 +115,9 @@ final class ProvisioningActions {
         }
         String busy = !state.host(vm.owner()).isRunning()
                 ? vm.owner() + " is not responding"
-                : VhdPreconditions.idle(state, vm).map(_ -> "the VM is being migrated or exported").orElse("");
+                : VhdPreconditions.idle(state, vm)
+                        .map(_ -> "the VM is being migrated or exported")
+                        .orElse("");
         Action settings = settings(state, vm, busy);
         // Stop Test Failover removes a test VM.
         return state.replicas().isTestVm(vm.id())
@@ -114,9 +127,10 @@ final class ProvisioningActions {
 
     private static Action settings(FabricState state, Vm vm, String busy) {
         String line = "Set-VMMemory -VMName " + CommandText.quote(vm.id().title()) + " …";
-        String obstacle = busy.isEmpty() && StorageAccess.checkConfiguration(state, vm).isPresent()
-                ? "its storage is unavailable"
-                : busy;
+        String obstacle =
+                busy.isEmpty() && StorageAccess.checkConfiguration(state, vm).isPresent()
+                        ? "its storage is unavailable"
+                        : busy;
         ClusterId cluster = vm.spec().cluster();
         if (!obstacle.isEmpty() && cluster != null && state.cluster(cluster).up()) {
             return new Action.Wizard("Settings…", line, now -> VmSettingsWizard.ofRole(now, cluster, vm.id()), "");
@@ -125,7 +139,8 @@ final class ProvisioningActions {
     }
 
     private static Action removeRole(FabricState state, Vm vm, String busy) {
-        boolean active = state.isMember(vm.owner()) && state.clusterOf(vm.owner()).up();
+        boolean active =
+                state.isMember(vm.owner()) && state.clusterOf(vm.owner()).up();
         return new Action.Risky(
                 "Remove Role…",
                 new OperatorCommand.RemoveRole(vm.id(), true),
@@ -171,7 +186,9 @@ final class ProvisioningActions {
             return "an Updating Run is in progress";
         }
         return cluster.nodes().stream()
-                .filter(node -> !state.isMember(node) || !state.host(node).isRunning() || state.node(node).drain().leaving())
+                .filter(node -> !state.isMember(node)
+                        || !state.host(node).isRunning()
+                        || state.node(node).drain().leaving())
                 .findFirst()
                 .map(node -> node + " is not an active cluster node")
                 .orElse("");

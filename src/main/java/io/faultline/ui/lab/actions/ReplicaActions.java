@@ -37,7 +37,8 @@ public final class ReplicaActions {
 
     private static List<Action> none(FabricState state, Vm vm) {
         boolean hasServer = hasServer(state, vm);
-        if (!isUnreplicated(state, vm) || (!hasServer && ReplicaPartners.of(state, vm.owner()).isEmpty())) {
+        if (!isUnreplicated(state, vm)
+                || (!hasServer && ReplicaPartners.of(state, vm.owner()).isEmpty())) {
             return List.of();
         }
         return List.of(new Action.Wizard(
@@ -53,7 +54,9 @@ public final class ReplicaActions {
     }
 
     private static boolean isUnreplicated(FabricState state, Vm vm) {
-        return !state.isAzure(vm.owner()) && state.replicas().of(vm.id()).isEmpty() && !state.replicas().isTestVm(vm.id());
+        return !state.isAzure(vm.owner())
+                && state.replicas().of(vm.id()).isEmpty()
+                && !state.replicas().isTestVm(vm.id());
     }
 
     private static boolean hasServer(FabricState state, Vm vm) {
@@ -128,10 +131,21 @@ public final class ReplicaActions {
         }
         if (r.failover() == null && r.ends().replica() != ReplicationState.DISABLED) {
             if (ReplicaWords.isCovered(r)) {
-                found.add(wizard("Failover…", "Start-VMFailover …", r, FailoverWizards::onReplica, failover(state, r).unless()));
-                found.add(r.test() == null
-                        ? wizard("Test Failover…", "Start-VMFailover -AsTest …", r, FailoverWizards::test, test(state, r).unless())
-                        : endTest(state, r));
+                found.add(wizard(
+                        "Failover…",
+                        "Start-VMFailover …",
+                        r,
+                        FailoverWizards::onReplica,
+                        failover(state, r).unless()));
+                found.add(
+                        r.test() == null
+                                ? wizard(
+                                        "Test Failover…",
+                                        "Start-VMFailover -AsTest …",
+                                        r,
+                                        FailoverWizards::test,
+                                        test(state, r).unless())
+                                : endTest(state, r));
             }
             found.add(remove(state, vm));
         }
@@ -283,7 +297,9 @@ public final class ReplicaActions {
         return new Plain(
                 "Test Failover",
                 new TestFailover(r.replica(), null),
-                r.isComparing() ? "resynchronization has not finished" : lost(state, state.vm(r.replica()).owner()));
+                r.isComparing()
+                        ? "resynchronization has not finished"
+                        : lost(state, state.vm(r.replica()).owner()));
     }
 
     public static Action endTest(FabricState state, Replication r) {

@@ -35,7 +35,8 @@ final class ReplicaServerActions {
         }
         return List.of(
                 settings,
-                new Action.Plain("Enable Replica Firewall Rule", new OpenReplicaListener(host.id(), https, true), unavailable));
+                new Action.Plain(
+                        "Enable Replica Firewall Rule", new OpenReplicaListener(host.id(), https, true), unavailable));
     }
 
     /// Returns the action that adds a broker to a cluster or, once it has one, opens its settings.
@@ -43,7 +44,9 @@ final class ReplicaServerActions {
         if (state.replicas().ground().broker(cluster.id()).isPresent()) {
             return List.of(settings(state, cluster));
         }
-        if (cluster.nodes().stream().limit(1).allMatch(node -> ReplicaPartners.of(state, node).isEmpty())) {
+        if (cluster.nodes().stream()
+                .limit(1)
+                .allMatch(node -> ReplicaPartners.of(state, node).isEmpty())) {
             return List.of();
         }
         return List.of(new Action.Wizard(
@@ -64,7 +67,8 @@ final class ReplicaServerActions {
                         unavailable(cluster),
                         new Action.Warning(
                                 "Remove the role " + broker.name() + "?",
-                                "Without a Hyper-V Replica Broker, replication cannot be enabled to or from " + cluster.id() + ".",
+                                "Without a Hyper-V Replica Broker, replication cannot be enabled to or from "
+                                        + cluster.id() + ".",
                                 "Remove " + broker.name(),
                                 "Cancel")));
     }

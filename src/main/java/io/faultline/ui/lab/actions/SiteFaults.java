@@ -37,7 +37,8 @@ public final class SiteFaults {
         List<FieldOption<Command>> repairs = new ArrayList<>();
         for (Host host : hosts) {
             if (host.power() == HostPower.NO_POWER) {
-                repairs.add(FieldOption.of(new Incident.RepairHost(host.id()), host.id().name()));
+                repairs.add(FieldOption.of(
+                        new Incident.RepairHost(host.id()), host.id().name()));
             } else if (host.power() != HostPower.OFF) {
                 failures.put(host.id().name(), new Incident.FailHost(host.id()));
             }
@@ -60,9 +61,11 @@ public final class SiteFaults {
         if (!failures.isEmpty()) {
             String line = "Invoke-Fault -Site " + CommandText.quote(site.name());
             // -Site reports an error for each host that is off already.
-            CommandWizard.LineWriter lines =
-                    (_, print) -> allHostsOn ? List.of(line) : failures.values().stream().map(print).toList();
-            actions.add(new Action.Wizard("Site failure…", line, _ -> fail(site, List.copyOf(failures.keySet()), lines), ""));
+            CommandWizard.LineWriter lines = (_, print) -> allHostsOn
+                    ? List.of(line)
+                    : failures.values().stream().map(print).toList();
+            actions.add(new Action.Wizard(
+                    "Site failure…", line, _ -> fail(site, List.copyOf(failures.keySet()), lines), ""));
         }
         return actions;
     }
@@ -77,6 +80,7 @@ public final class SiteFaults {
     private static CommandWizard restore(SiteId site, List<FieldOption<Command>> repairs) {
         FieldSpec<List<Command>> selected = FormFields.multiChoice("servers", "Restore power to", repairs)
                 .withDefault(repairs.stream().map(FieldOption::value).toList());
-        return CommandWizard.of("Restore " + site.name(), "Restore", FormSpec.of(selected), values -> values.get(selected));
+        return CommandWizard.of(
+                "Restore " + site.name(), "Restore", FormSpec.of(selected), values -> values.get(selected));
     }
 }

@@ -42,7 +42,10 @@ public final class StorageActions {
                     new OperatorCommand.RedirectCsv(volume.id(), !on),
                     unless));
         }
-        return List.of(ActionGroup.inline(found), ActionGroup.inline(onPool(state, volume)), new ActionGroup(ActionGroup.FAULTS, incidents(volume)));
+        return List.of(
+                ActionGroup.inline(found),
+                ActionGroup.inline(onPool(state, volume)),
+                new ActionGroup(ActionGroup.FAULTS, incidents(volume)));
     }
 
     private static List<Action> onPool(FabricState state, Volume volume) {
@@ -56,16 +59,18 @@ public final class StorageActions {
                 new Action.Plain(
                         "Repair Virtual Disk",
                         new PoolCommand.RepairVirtualDisk(id),
-                        !disk.isAttached() ? "the virtual disk is detached" : !disk.health().degraded()
-                                ? "the virtual disk is not degraded"
-                                : state.storage().jobOn(id).isPresent() ? "a storage job is already running" : ""),
+                        !disk.isAttached()
+                                ? "the virtual disk is detached"
+                                : !disk.health().degraded()
+                                        ? "the virtual disk is not degraded"
+                                        : state.storage().jobOn(id).isPresent()
+                                                ? "a storage job is already running"
+                                                : ""),
                 new Action.Plain("Optimize Storage Pool", new PoolCommand.OptimizePool(disk.pool()), readOnly),
                 new Action.Risky(
                         "Delete Volume…",
                         new PoolCommand.RemoveVirtualDisk(id),
-                        DiskPreconditions.isUsed(state, volume)
-                                ? "VMs are stored on the volume"
-                                : readOnly,
+                        DiskPreconditions.isUsed(state, volume) ? "VMs are stored on the volume" : readOnly,
                         new Action.Warning(
                                 "Delete " + id + "?",
                                 "All data on the volume is erased, and its capacity is returned to the pool.",

@@ -233,7 +233,8 @@ final class VmActions {
             String words = vm.state() == VmState.SAVED ? "Start from Saved State" : "Start";
             String obstacle = start(state, vm);
             Action begin = obstacle.isEmpty() && !unless.isEmpty()
-                    ? new Action.Wizard("Start Role…", StartRoleWizard.command(vm), now -> StartRoleWizard.of(now, vm.id()), "")
+                    ? new Action.Wizard(
+                            "Start Role…", StartRoleWizard.command(vm), now -> StartRoleWizard.of(now, vm.id()), "")
                     : new Plain(words, new StartVm(vm.id()), obstacle);
             return vm.state() == VmState.SAVED
                     ? List.of(

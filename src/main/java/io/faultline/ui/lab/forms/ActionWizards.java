@@ -40,18 +40,21 @@ public final class ActionWizards {
     }
 
     private static CommandWizard choice(Action.Choose action) {
-        Optional<Action.Value> current = action.values().stream().filter(Action.Value::now).findFirst();
+        Optional<Action.Value> current =
+                action.values().stream().filter(Action.Value::now).findFirst();
         FieldSpec<Action.Value> field = FormFields.choice(
                 "value",
                 current.isPresent() ? "Setting" : "Options",
                 action.values().stream()
-                        .map(value -> FieldOption.of(value, value.words(), value.says()).tagged(value.now() ? "current" : ""))
+                        .map(value -> FieldOption.of(value, value.words(), value.says())
+                                .tagged(value.now() ? "current" : ""))
                         .toList());
         return CommandWizard.of(
                 action.title(),
                 current.isPresent() ? "Apply" : action.words().replace("…", "").replace(" > ", " "),
                 FormSpec.of(current.map(field::withDefault).orElse(field)),
-                values -> values.find(field).filter(value -> !value.now()).map(Action.Value::command).stream().toList());
+                values -> values.find(field).filter(value -> !value.now()).map(Action.Value::command).stream()
+                        .toList());
     }
 
     private static CommandWizard moveRole(FabricState state, Action.Move move) {
@@ -65,7 +68,8 @@ public final class ActionWizards {
                 verb + move.vm(),
                 verb + move.vm(),
                 FormSpec.of(node),
-                values -> List.of(new OperatorCommand.MoveVirtualMachineRole(move.vm(), values.get(node), move.type())));
+                values ->
+                        List.of(new OperatorCommand.MoveVirtualMachineRole(move.vm(), values.get(node), move.type())));
     }
 
     private static CommandWizard moveVolume(FabricState state, Action.MoveVolume move) {

@@ -67,7 +67,10 @@ public final class WizardDialog {
 
     /// Opens with the focus on the field with this key, if the form has it.
     public WizardDialog startAt(String key) {
-        wizard.form().fields().stream().filter(field -> field.key().equals(key)).findFirst().ifPresent(dialog::startAt);
+        wizard.form().fields().stream()
+                .filter(field -> field.key().equals(key))
+                .findFirst()
+                .ifPresent(dialog::startAt);
         return this;
     }
 
@@ -88,7 +91,8 @@ public final class WizardDialog {
             preview.add(code);
         }
         if (lines.isEmpty()) {
-            Paragraph reason = new Paragraph(bench.locked().or(values::errorSummary).orElse(UNCHANGED));
+            Paragraph reason =
+                    new Paragraph(bench.locked().or(values::errorSummary).orElse(UNCHANGED));
             reason.addClassName("asked-not");
             preview.add(reason);
         }

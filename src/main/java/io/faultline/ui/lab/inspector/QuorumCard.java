@@ -144,8 +144,20 @@ final class QuorumCard extends Section {
 
     private Div foot(Shown now) {
         Div foot = new Div(
-                button("Witness…", (glance, of) -> new WizardDialog(bench, glance, QuorumWizard.of(glance.view().state(), of.id())).open()),
-                button("Properties…", (glance, of) -> new WizardDialog(bench, glance, ClusterPropertiesWizard.of(glance.view().state(), of)).open()));
+                button(
+                        "Witness…",
+                        (glance, of) -> new WizardDialog(
+                                        bench,
+                                        glance,
+                                        QuorumWizard.of(glance.view().state(), of.id()))
+                                .open()),
+                button(
+                        "Properties…",
+                        (glance, of) -> new WizardDialog(
+                                        bench,
+                                        glance,
+                                        ClusterPropertiesWizard.of(glance.view().state(), of))
+                                .open()));
         if (now.coins().setsOneAside()) {
             foot.add(NoteBlock.chip("quorum.voteless-node"));
         }

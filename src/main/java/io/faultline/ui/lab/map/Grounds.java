@@ -61,8 +61,9 @@ final class Grounds {
         SortedMap<String, PartView> views = new TreeMap<>();
         for (int order = 0; order < names.size(); order++) {
             String name = names.get(order);
-            List<Host> hosts =
-                    state.hosts().stream().filter(host -> name(host).equals(name)).toList();
+            List<Host> hosts = state.hosts().stream()
+                    .filter(host -> name(host).equals(name))
+                    .toList();
             boolean joined = order + 1 == names.size()
                     || !bySite
                     || state.places()
@@ -101,7 +102,9 @@ final class Grounds {
         }
         return hosts.stream().noneMatch(Host::isRunning)
                 ? StateView.of(Mark.DOWN, "Down")
-                : StateView.of(Mark.UP, clusters.stream().allMatch(cluster -> isStretched(cluster, hosts)) ? "Up" : "Has quorum");
+                : StateView.of(
+                        Mark.UP,
+                        clusters.stream().allMatch(cluster -> isStretched(cluster, hosts)) ? "Up" : "Has quorum");
     }
 
     /// "LYON 3 of 3 votes, needs 2"
@@ -117,7 +120,9 @@ final class Grounds {
             words.add("%s %d of %d votes, %d required"
                     .formatted(cluster.id(), votes.held(), votes.total(), votes.needed()));
         }
-        long alone = hosts.stream().filter(host -> host.node() == null && !state.isAzure(host.id())).count();
+        long alone = hosts.stream()
+                .filter(host -> host.node() == null && !state.isAzure(host.id()))
+                .count();
         if (alone > 0) {
             words.add(alone == 1 ? "1 standalone host" : alone + " standalone hosts");
         }

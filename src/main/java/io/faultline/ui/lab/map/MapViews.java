@@ -81,7 +81,8 @@ public final class MapViews {
     }
 
     /// The parts of a cluster that is cut, else the places.
-    private static @Nullable SortedMap<String, PartView> parts(Glance glance, Optional<Cluster> cluster, Grounds grounds) {
+    private static @Nullable SortedMap<String, PartView> parts(
+            Glance glance, Optional<Cluster> cluster, Grounds grounds) {
         SortedMap<String, PartView> cut = cluster.map(c -> Parts.of(glance, c)).orElse(null);
         return cut == null && grounds.areSeveral() ? grounds.of(glance.view()) : cut;
     }
@@ -111,7 +112,8 @@ public final class MapViews {
     }
 
     private static String note(FabricState state, Optional<Cluster> cluster) {
-        long hosts = state.hosts().stream().filter(host -> !state.isAzure(host.id())).count();
+        long hosts =
+                state.hosts().stream().filter(host -> !state.isAzure(host.id())).count();
         int nodes = state.clusters().stream().mapToInt(c -> c.nodes().size()).sum();
         String servers = nodes == 0 || nodes == hosts
                 ? count(hosts, "host")

@@ -86,7 +86,9 @@ public final class BreakMenu extends MenuButton {
     private Stream<Submenu> storage(FabricState state) {
         Stream<Submenu> drives = drive(state).stream()
                 .map(drive -> submenu(
-                        "Drive " + drive.id().name(), PoolStates.of(state, drive), DriveActions.incidents(state, drive)));
+                        "Drive " + drive.id().name(),
+                        PoolStates.of(state, drive),
+                        DriveActions.incidents(state, drive)));
         Stream<Submenu> volumes = state.volumes().stream()
                 .filter(volume -> Stream.ofNullable(volume.coordinator()).noneMatch(state::isAzure))
                 .map(volume -> submenu(volume.id().name(), States.of(state, volume), StorageActions.incidents(volume)));
@@ -99,8 +101,8 @@ public final class BreakMenu extends MenuButton {
 
     /// Returns the objects that have faults, or one submenu of them all if they need more than `maxRows`.
     private static List<MenuEntry> fold(String label, int maxRows, Stream<Submenu> objects) {
-        List<MenuEntry> rows =
-                List.copyOf(objects.filter(object -> !object.entries().isEmpty()).toList());
+        List<MenuEntry> rows = List.copyOf(
+                objects.filter(object -> !object.entries().isEmpty()).toList());
         return rows.size() <= maxRows ? rows : List.of(new Submenu(label, null, rows));
     }
 

@@ -61,7 +61,7 @@ public final class ClusterMenu extends MenuButton {
         return menu;
     }
 
-    private static List<Action> actions(FabricState state, Cluster cluster) {
+    static List<Action> actions(FabricState state, Cluster cluster) {
         List<Action> actions = new ArrayList<>(List.of(ClusterActions.validate(cluster)));
         actions.addAll(ClusterActions.of(state, cluster));
         actions.add(new Action.Wizard(

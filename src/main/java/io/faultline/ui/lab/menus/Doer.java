@@ -24,7 +24,12 @@ public final class Doer {
         switch (action) {
             case Action.Plain plain -> bench.type(line(plain, glance));
             case Action.Risky risky -> confirm(risky.warning().title(), risky.warning(), List.of(line(risky, glance)));
-            case Action.Wizard _, Action.Choose _, Action.Move _, Action.MoveVolume _, Action.MoveHost _, Action.SaveScript _ ->
+            case Action.Wizard _,
+                    Action.Choose _,
+                    Action.Move _,
+                    Action.MoveVolume _,
+                    Action.MoveHost _,
+                    Action.SaveScript _ ->
                 ActionWizards.of(action, glance.view().state(), glance.view().now())
                         .ifPresent(wizard -> new WizardDialog(bench, glance, wizard).open());
             case Action.Logons all ->

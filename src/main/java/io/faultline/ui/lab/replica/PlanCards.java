@@ -54,7 +54,11 @@ final class PlanCards extends Div {
     private void make() {
         Glance glance = last;
         if (glance != null) {
-            new WizardDialog(bench, glance, RecoveryPlanWizard.create(glance.view().state())).open();
+            new WizardDialog(
+                            bench,
+                            glance,
+                            RecoveryPlanWizard.create(glance.view().state()))
+                    .open();
         }
     }
 

@@ -43,7 +43,12 @@ public final class SandboxTools extends Div implements Pane {
     private final Div messages = new Div();
     private @Nullable BenchView view;
 
-    public SandboxTools(Workbench workbench, SavedEnvironments environments, Attempt attempt, Bench bench, Optional<RetryDialogs> retries) {
+    public SandboxTools(
+            Workbench workbench,
+            SavedEnvironments environments,
+            Attempt attempt,
+            Bench bench,
+            Optional<RetryDialogs> retries) {
         this.workbench = workbench;
         this.bench = bench;
         addClassName("sandbox-tools");

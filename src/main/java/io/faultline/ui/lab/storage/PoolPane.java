@@ -59,7 +59,8 @@ public final class PoolPane extends SeenPane {
 
     private void plan() {
         last().filter(PoolPane::isOffered)
-                .ifPresent(now -> NewVolumeDialog.of(bench, now, this::preview, foresight.mayTell(now)).open());
+                .ifPresent(now -> NewVolumeDialog.of(bench, now, this::preview, foresight.mayTell(now))
+                        .open());
     }
 
     /// Draws a volume as it would be; with none, only what is.

@@ -19,9 +19,10 @@ final class FreeBench extends Article {
         addClassName("step-text");
         add(new H2("Sandbox"));
         if (task.equals(Task.FreeBench.OWN)) {
-            add(new Paragraph(
-                    "This is your own environment. Right-click a host or VM, select Cluster… above the map, or run"
-                            + " commands in the console. If the clock is paused, select Play to see what happens next."));
+            add(
+                    new Paragraph(
+                            "This is your own environment. Right-click a host or VM, select Cluster… above the map, or run"
+                                    + " commands in the console. If the clock is paused, select Play to see what happens next."));
         } else if (task.equals(Task.FreeBench.CONFIDENTIAL)) {
             add(new Paragraph("This environment was built from an inventory. Only you can see this sandbox. It opens"
                     + " paused. Right-click a host to inject a fault, and select Play to see what happens next."));

@@ -45,7 +45,9 @@ public final class LanesPane extends Div implements Pane {
                 FabricState state = glance.view().state();
                 Chosen.cluster(state, bench.selected())
                         .ifPresent(cluster -> new WizardDialog(
-                                        bench, glance, ClusterPropertiesWizard.of(glance.view().state(), cluster))
+                                        bench,
+                                        glance,
+                                        ClusterPropertiesWizard.of(glance.view().state(), cluster))
                                 .startAt(name)
                                 .open());
             }

@@ -41,13 +41,16 @@ public final class ClusterPropertiesWizard {
         for (String group : SettingWords.GROUPS) {
             List<ClusterProperty> properties = Stream.of(ClusterProperty.values())
                     .filter(property -> property.existsOn(cluster.version()))
-                    .filter(property -> SettingWords.of(property.toString()).group().equals(group))
+                    .filter(property ->
+                            SettingWords.of(property.toString()).group().equals(group))
                     .toList();
             if (!properties.isEmpty()) {
                 fields.add(FormFields.heading(group));
                 properties.forEach(this::addProperty);
             }
-            if (cluster.version().hasSites() && sites.size() > 1 && SettingWords.of(PREFERRED_SITE).group().equals(group)) {
+            if (cluster.version().hasSites()
+                    && sites.size() > 1
+                    && SettingWords.of(PREFERRED_SITE).group().equals(group)) {
                 addPreferredSite(sites);
             }
         }
@@ -59,7 +62,9 @@ public final class ClusterPropertiesWizard {
                 "Properties of " + cluster.id() + ", Windows Server " + cluster.version(),
                 "Apply",
                 form,
-                values -> changes.stream().flatMap(change -> change.apply(values).stream()).toList());
+                values -> changes.stream()
+                        .flatMap(change -> change.apply(values).stream())
+                        .toList());
     }
 
     private void addProperty(ClusterProperty property) {
@@ -71,7 +76,9 @@ public final class ClusterPropertiesWizard {
         FieldSpec<Integer> field;
         if (!words.choices().isEmpty() && property.most() - property.least() < MAX_CHOICES) {
             List<FieldOption<Integer>> options = FieldOption.all(
-                    IntStream.rangeClosed(property.least(), property.most()).boxed().toList(),
+                    IntStream.rangeClosed(property.least(), property.most())
+                            .boxed()
+                            .toList(),
                     value -> words.choices().getOrDefault(value, value.toString()));
             field = FormFields.dropDown(name, label, options).help(words.does() + " Default: " + standard + ".");
         } else {
@@ -90,7 +97,10 @@ public final class ClusterPropertiesWizard {
     private void addPreferredSite(List<String> sites) {
         String current = Objects.requireNonNullElse(cluster.settings().preferredSite(), "");
         // The current site stays selectable even if it no longer has a node.
-        List<String> names = Stream.of(List.of(""), sites, List.of(current)).flatMap(List::stream).distinct().toList();
+        List<String> names = Stream.of(List.of(""), sites, List.of(current))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
         FieldSpec<String> field = FormFields.dropDown(
                         PREFERRED_SITE,
                         current.isEmpty() ? PREFERRED_SITE : PREFERRED_SITE + " (changed)",
@@ -101,6 +111,7 @@ public final class ClusterPropertiesWizard {
 
     private <T> void add(FieldSpec<T> field, T current, Function<T, Command> command) {
         fields.add(field.withDefault(current).halfWidth());
-        changes.add(values -> values.find(field).filter(value -> !value.equals(current)).map(command));
+        changes.add(values ->
+                values.find(field).filter(value -> !value.equals(current)).map(command));
     }
 }

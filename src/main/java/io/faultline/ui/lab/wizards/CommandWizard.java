@@ -29,7 +29,10 @@ public record CommandWizard(String title, String finishLabel, FormSpec form, Lin
     public static CommandWizard of(
             String title, String finishLabel, FormSpec form, Function<FormValues, List<? extends Command>> commands) {
         return new CommandWizard(
-                title, finishLabel, form, (values, print) -> commands.apply(values).stream().map(print).toList());
+                title,
+                finishLabel,
+                form,
+                (values, print) -> commands.apply(values).stream().map(print).toList());
     }
 
     public CommandWizard runAsScript() {

@@ -54,7 +54,10 @@ public final class EnableReplicationWizard {
         server = FormFields.choice("server", "Replica server", this::serverOptions)
                 .required("No Replica server is available. Enable one in the Replication Settings of a host.");
         connection = FormFields.choice("connection", "Authentication type", this::connectionOptions);
-        disks = FormFields.multiChoice("disks", "Data disks to replicate", (FormValues values) -> FieldOption.all(dataDisks(values), DataDisk::name))
+        disks = FormFields.multiChoice(
+                        "disks",
+                        "Data disks to replicate",
+                        (FormValues values) -> FieldOption.all(dataDisks(values), DataDisk::name))
                 .optional()
                 .defaultFrom(this::dataDisks)
                 .help("The operating system disk is always replicated.")
@@ -65,7 +68,8 @@ public final class EnableReplicationWizard {
     /// Creates the wizard for one VM, or for a choice among several.
     public static CommandWizard create(FabricState state, List<VmId> vms) {
         var wizard = new EnableReplicationWizard(state, vms);
-        String title = "Enable Replication" + (vms.size() == 1 ? " for " + vms.getFirst().title() : "");
+        String title = "Enable Replication"
+                + (vms.size() == 1 ? " for " + vms.getFirst().title() : "");
         return new CommandWizard(title, "Finish", wizard.form(), wizard::lines);
     }
 
@@ -82,10 +86,13 @@ public final class EnableReplicationWizard {
                         "Choose Initial Replication Method",
                         initialCopy,
                         START_TIME.visibleWhen(values -> values.get(initialCopy) == InitialCopy.SCHEDULED))
-                .check(server, values -> refusals(values, connectionSettings(values)).stream()
-                        .findFirst()
-                        .map(ReplicationFields::explain))
-                .check(values -> StorageAccess.checkFiles(state, selectedVm(values)).map(Refusal::text));
+                .check(
+                        server,
+                        values -> refusals(values, connectionSettings(values)).stream()
+                                .findFirst()
+                                .map(ReplicationFields::explain))
+                .check(values ->
+                        StorageAccess.checkFiles(state, selectedVm(values)).map(Refusal::text));
         return ReplicationFields.checkLimits(form, this::connectionSettings, this::refusals);
     }
 
@@ -98,9 +105,11 @@ public final class EnableReplicationWizard {
         Map<String, HostId> byName = new LinkedHashMap<>();
         ReplicaPartners.replicaServers(state, selectedVm(values).owner())
                 .forEach(host -> byName.putIfAbsent(ReplicaPartners.serverName(state, host), host));
-        return workingFirst(byName.values(), host -> connections(host).stream().anyMatch(way -> accepts(values, host, way)))
+        return workingFirst(
+                        byName.values(), host -> connections(host).stream().anyMatch(way -> accepts(values, host, way)))
                 .stream()
-                .map(host -> FieldOption.of(host, ReplicaPartners.serverName(state, host), ReplicaPartners.describe(state, host)))
+                .map(host -> FieldOption.of(
+                        host, ReplicaPartners.serverName(state, host), ReplicaPartners.describe(state, host)))
                 .toList();
     }
 
@@ -110,7 +119,9 @@ public final class EnableReplicationWizard {
     }
 
     private static <T> List<T> workingFirst(Collection<T> options, Predicate<T> works) {
-        return Stream.concat(options.stream().filter(works), options.stream()).distinct().toList();
+        return Stream.concat(options.stream().filter(works), options.stream())
+                .distinct()
+                .toList();
     }
 
     private List<Connection> connections(HostId host) {
@@ -125,7 +136,10 @@ public final class EnableReplicationWizard {
         return List.of(
                 FieldOption.of(InitialCopy.NOW, "Over the network, immediately"),
                 FieldOption.of(InitialCopy.SCHEDULED, "Over the network, at a later time"),
-                FieldOption.of(InitialCopy.MEDIA, "Using external media", "Then select Import Initial Replica on the replica VM.")
+                FieldOption.of(
+                                InitialCopy.MEDIA,
+                                "Using external media",
+                                "Then select Import Initial Replica on the replica VM.")
                         .disabledBecause(state.isAzure(values.get(server)) ? "Not available for Azure." : ""));
     }
 
@@ -133,7 +147,9 @@ public final class EnableReplicationWizard {
         return VmDrives.of(selectedVm(values)).stream()
                 .skip(1) // the operating system disk
                 .filter(drive -> !drive.implicit())
-                .map(drive -> CommandText.path(state, new VolumeFolder(drive.path().volume(), drive.path().file())))
+                .map(drive -> CommandText.path(
+                        state,
+                        new VolumeFolder(drive.path().volume(), drive.path().file())))
                 .toList();
     }
 
@@ -148,7 +164,9 @@ public final class EnableReplicationWizard {
     private List<String> lines(FormValues values, Function<Command, String> print) {
         Vm primary = selectedVm(values);
         ReplicationSettings settings = ReplicationFields.apply(values, connectionSettings(values))
-                .withExcluded(dataDisks(values).stream().filter(disk -> !values.get(disks).contains(disk)).toList());
+                .withExcluded(dataDisks(values).stream()
+                        .filter(disk -> !values.get(disks).contains(disk))
+                        .toList());
         boolean needsThumbprint = values.get(connection).usesCertificate() && !state.isAzure(values.get(server));
         String enable = print.apply(new EnableReplication(primary.id(), settings))
                 + (needsThumbprint ? ReplicationFields.thumbprintParameter(state, primary.owner()) : "");
@@ -158,8 +176,9 @@ public final class EnableReplicationWizard {
             case MEDIA -> " -DestinationPath 'E:\\'";
         };
         // The host is named because the replica has the same name by then.
-        String start = "Start-VMInitialReplication -VMName " + CommandText.quote(primary.id().title()) + method
-                + " -ComputerName " + CommandText.quote(primary.owner().name());
+        String start = "Start-VMInitialReplication -VMName "
+                + CommandText.quote(primary.id().title()) + method + " -ComputerName "
+                + CommandText.quote(primary.owner().name());
         return List.of(enable, start);
     }
 }

@@ -38,8 +38,9 @@ import java.util.function.Function;
 
 /// The Test Failover, Planned Failover and Failover dialogs of Hyper-V Replica.
 public final class FailoverWizards {
-    private static final FieldSpec<Boolean> START =
-            FormFields.checkBox("start", "Start the Replica virtual machine after failover").withDefault(true);
+    private static final FieldSpec<Boolean> START = FormFields.checkBox(
+                    "start", "Start the Replica virtual machine after failover")
+            .withDefault(true);
 
     private FailoverWizards() {}
 
@@ -47,16 +48,23 @@ public final class FailoverWizards {
         Vm replica = state.vm(replication.replica());
         String testName = replica.id().title() + Replicas.TEST_SUFFIX;
         FieldSpec<Optional<SimTime>> point = recoveryPoint(state, replication);
-        FieldSpec<Boolean> start = FormFields.checkBox("start", "Start the test virtual machine").withDefault(true);
+        FieldSpec<Boolean> start =
+                FormFields.checkBox("start", "Start the test virtual machine").withDefault(true);
         FieldSpec<String> effect = FormFields.note(
                 "effect",
                 "Creates the VM " + testName + " on " + replica.owner() + ". The primary VM and replication are not"
                         + " affected. To delete the test VM, select Stop Test Failover on the replica.");
         return new CommandWizard(
-                "Test Failover of " + replica.id().title(), "Test Failover", FormSpec.of(effect, point, start), (values, print) -> {
-                    String create = print.apply(new TestFailover(replica.id(), values.get(point).orElse(null)));
+                "Test Failover of " + replica.id().title(),
+                "Test Failover",
+                FormSpec.of(effect, point, start),
+                (values, print) -> {
+                    String create = print.apply(
+                            new TestFailover(replica.id(), values.get(point).orElse(null)));
                     return values.get(start)
-                            ? List.of(create, "Start-VM -Name " + CommandText.quote(testName) + computerParameter(replica))
+                            ? List.of(
+                                    create,
+                                    "Start-VM -Name " + CommandText.quote(testName) + computerParameter(replica))
                             : List.of(create);
                 });
     }
@@ -73,10 +81,12 @@ public final class FailoverWizards {
                         : "Changes made after the recovery point are lost, even if "
                                 + state.vm(replication.primary()).owner()
                                 + " recovers. Check the VM afterward, and then select Complete Failover or Cancel Failover.");
-        return CommandWizard.of("Failover of " + replica.title(), "Fail Over", FormSpec.of(effect, point, START), values -> {
-            Command failover = new StartFailover(replica, values.get(point).orElse(null));
-            return values.get(START) ? List.of(failover, new StartVm(replica)) : List.of(failover);
-        });
+        return CommandWizard.of(
+                "Failover of " + replica.title(), "Fail Over", FormSpec.of(effect, point, START), values -> {
+                    Command failover =
+                            new StartFailover(replica, values.get(point).orElse(null));
+                    return values.get(START) ? List.of(failover, new StartVm(replica)) : List.of(failover);
+                });
     }
 
     /// Creates the planned failover, a script that waits for each step and ends at an error.
@@ -88,13 +98,15 @@ public final class FailoverWizards {
         FieldSpec<String> effect = FormFields.note(
                 "effect",
                 (primary.holdsMemory() ? "Shuts down " + primary.id().title() + ", replicates" : "Replicates")
-                        + " the final changes and fails over to " + state.vm(replication.replica()).owner()
+                        + " the final changes and fails over to "
+                        + state.vm(replication.replica()).owner()
                         + ". No data is lost. The VM is down until it starts there.");
         FormSpec form = FormSpec.of(effect, reverse, START)
                 .check(reverse, values -> noReversal.filter(_ -> values.get(reverse)))
                 .check(_ -> findPreparationProblem(state, replication));
         return new CommandWizard("Planned Failover of " + primary.id().title(), "Fail Over", form, (values, print) -> {
-                    Function<Command, String> step = command -> print.apply(command) + " -Confirm:$false -ErrorAction Stop";
+                    Function<Command, String> step =
+                            command -> print.apply(command) + " -Confirm:$false -ErrorAction Stop";
                     List<String> lines = new ArrayList<>();
                     if (primary.holdsMemory()) {
                         lines.add(step.apply(new StopVm(primary.id(), StopKind.SHUTDOWN)));
@@ -117,7 +129,8 @@ public final class FailoverWizards {
     /// Returns a statement that ends the script if the final changes did not arrive. Without it,
     /// the next command would be an unplanned failover, which loses them.
     private static String requirePrepared(Vm primary) {
-        return "if ((Get-VMReplication -VMName " + CommandText.quote(primary.id().title()) + computerParameter(primary)
+        return "if ((Get-VMReplication -VMName "
+                + CommandText.quote(primary.id().title()) + computerParameter(primary)
                 + " -ErrorAction Stop).State -ne '" + ReplicationState.PREPARED_FOR_FAILOVER
                 + "') { throw 'The final changes were not replicated.' }";
     }
@@ -130,8 +143,8 @@ public final class FailoverWizards {
             return Optional.of("A saved or paused VM cannot be shut down. Start or resume it first.");
         }
         if (replication.ends().replica() != ReplicationState.REPLICATING) {
-            return Optional.of("The replication state on " + replica.owner() + " is " + replication.ends().replica()
-                    + ". It must be Replicating.");
+            return Optional.of("The replication state on " + replica.owner() + " is "
+                    + replication.ends().replica() + ". It must be Replicating.");
         }
         if (ReplicaPath.of(state, primary.owner(), replica.owner()).length == 0) {
             return Optional.of(primary.owner() + " cannot reach " + replica.owner()
@@ -163,7 +176,8 @@ public final class FailoverWizards {
                 .sorted(Comparator.comparing(RecoveryPoint::of).reversed())
                 .forEach(point -> options.add(FieldOption.of(
                         Optional.of(point.of()),
-                        Moments.timeOfDay(point.of(), clock) + (point.consistent() ? " (application-consistent)" : " (standard)"))));
+                        Moments.timeOfDay(point.of(), clock)
+                                + (point.consistent() ? " (application-consistent)" : " (standard)"))));
         return FormFields.dropDown("recoveryPoint", "Recovery point", options);
     }
 

@@ -74,7 +74,9 @@ final class MoveLocations {
     /// Returns the disks whose volume changes. Each keeps its path below the root.
     List<VhdMove> diskMoves(FormValues values) {
         return disks.entrySet().stream()
-                .map(disk -> new VhdMove(disk.getKey(), new VhdPath(values.get(disk.getValue()), disk.getKey().file())))
+                .map(disk -> new VhdMove(
+                        disk.getKey(),
+                        new VhdPath(values.get(disk.getValue()), disk.getKey().file())))
                 .filter(move -> !move.from().isSame(move.to()))
                 .toList();
     }

@@ -44,7 +44,8 @@ public final class MoveStorageWizard {
         this.vm = vm;
         List<FieldOption<VolumeId>> accessible = MoveLocations.accessibleFrom(state, vm.owner());
         List<FieldOption<VolumeId>> suitable = accessible.stream()
-                .filter(option -> StorageMovePreconditions.refusals(state, vm.id(), option.value()).isEmpty())
+                .filter(option -> StorageMovePreconditions.refusals(state, vm.id(), option.value())
+                        .isEmpty())
                 .toList();
         volume = FormFields.choice("volume", "Destination volume", suitable)
                 .help(MoveLocations.describeSize(vm))

@@ -43,7 +43,8 @@ public final class MoveVmWizard {
         scope = FormFields.choice("scope", "What to move", values -> scopes(state, vm, values.get(host)))
                 .withDefault(Scope.VM_ONLY);
         volume = FormFields.choice("volume", "Destination volume", volumes)
-                .defaultFrom(values -> suggested.apply(values.get(host)).orElse(vm.spec().volume()))
+                .defaultFrom(values ->
+                        suggested.apply(values.get(host)).orElse(vm.spec().volume()))
                 .visibleWhen(values -> values.get(scope) == Scope.SINGLE_LOCATION)
                 .help(MoveLocations.describeSize(vm));
     }
@@ -83,6 +84,7 @@ public final class MoveVmWizard {
     }
 
     private OperatorCommand.MoveVm command(FormValues values) {
-        return new OperatorCommand.MoveVm(vm.id(), values.get(host), values.isVisible(volume) ? values.get(volume) : null);
+        return new OperatorCommand.MoveVm(
+                vm.id(), values.get(host), values.isVisible(volume) ? values.get(volume) : null);
     }
 }

@@ -40,7 +40,8 @@ public final class NewScriptWizard {
     private static final Set<ShellError.Kind> PERMANENT_ERRORS =
             Set.of(ShellError.Kind.SYNTAX, ShellError.Kind.COMMAND, ShellError.Kind.NOT_MODELLED);
 
-    private static final FieldSpec<String> NAME = FormFields.text("name", "Name").required("Enter a name for the script.");
+    private static final FieldSpec<String> NAME =
+            FormFields.text("name", "Name").required("Enter a name for the script.");
     private static final FieldSpec<String> COMMANDS = FormFields.multiLine("commands", "Commands")
             .help("Enter one command per line, as in the console. Start-Sleep 60 waits 1 minute.")
             .required("Enter at least one command.");
@@ -48,13 +49,15 @@ public final class NewScriptWizard {
             "trigger",
             "Trigger",
             List.of(
-                    FieldOption.of(Trigger.ON_DEMAND, "On demand", "Runs when you select Run now or run Start-ScheduledTask."),
+                    FieldOption.of(
+                            Trigger.ON_DEMAND, "On demand", "Runs when you select Run now or run Start-ScheduledTask."),
                     FieldOption.of(Trigger.DAILY, "Daily", "Runs every day at the specified time."),
                     FieldOption.of(Trigger.ON_EVENT, "On an event", "Runs as soon as the event occurs.")));
     private static final FieldSpec<LocalTime> TIME = FormFields.time("time", "Time")
             .withDefault(LocalTime.of(18, 30))
             .visibleWhen(values -> values.get(TRIGGER) == Trigger.DAILY);
-    private static final FieldSpec<String> EVENT = FormFields.dropDown("event", "Event", FieldOption.all(EVENTS, ScriptWords::event))
+    private static final FieldSpec<String> EVENT = FormFields.dropDown(
+                    "event", "Event", FieldOption.all(EVENTS, ScriptWords::event))
             .halfWidth()
             .visibleWhen(values -> values.get(TRIGGER) == Trigger.ON_EVENT);
     private static final FieldSpec<String> SUBJECT = FormFields.text("subject", "Limit to")

@@ -66,10 +66,14 @@ public final class NewSwitchWizard {
                         values.get(type),
                         values.isVisible(adapters) ? values.get(adapters) : List.of()))
                 .toList();
-        FormSpec form = FormSpec.of(name, type, adapters, allNodes).check(adapters, values -> commands.apply(values).stream()
-                .flatMap(command -> Uplinks.validate(state.host(command.host()), command.configuration()).stream())
-                .findFirst()
-                .map(Refusal::text));
+        FormSpec form = FormSpec.of(name, type, adapters, allNodes)
+                .check(
+                        adapters,
+                        values -> commands.apply(values).stream()
+                                .flatMap(command ->
+                                        Uplinks.validate(state.host(command.host()), command.configuration()).stream())
+                                .findFirst()
+                                .map(Refusal::text));
         return CommandWizard.of("New Virtual Switch on " + id, "Create", form, commands::apply);
     }
 

@@ -57,7 +57,8 @@ public final class NewVmWizard {
                 .filter(id -> obstacle(current, id).isEmpty())
                 .sorted(Comparator.comparing(id -> !current.takesRoles(id)))
                 .toList();
-        host = FormFields.dropDown("host", "Host", FieldOption.all(usable, HostId::name)).halfWidth();
+        host = FormFields.dropDown("host", "Host", FieldOption.all(usable, HostId::name))
+                .halfWidth();
         location = FormFields.choice("location", "Location", this::locations);
         generation = FormFields.choice("generation", "Generation", this::generations)
                 .defaultFrom(values -> host(values).windows().isAtLeast(WindowsVersion.WS2025) ? 2 : 1);
@@ -101,13 +102,19 @@ public final class NewVmWizard {
                 .page(
                         "Virtual Hard Disk",
                         diskSource,
-                        VmFields.DISK_SIZE.visibleWhen(newDisk).help("In this simulator, an initial replication copies the full size."),
+                        VmFields.DISK_SIZE
+                                .visibleWhen(newDisk)
+                                .help("In this simulator, an initial replication copies the full size."),
                         VmFields.FIXED_DISK.visibleWhen(newDisk),
                         existingDisk)
                 .page("Options", highlyAvailable, start)
-                .check(VmFields.STARTUP_MEMORY, values -> VmFields.checkMemory(
-                        values.get(name), values.get(VmFields.STARTUP_MEMORY), host(values)))
-                .check(VmFields.PROCESSORS, values -> VmFields.checkProcessors(values.get(VmFields.PROCESSORS), host(values)))
+                .check(
+                        VmFields.STARTUP_MEMORY,
+                        values -> VmFields.checkMemory(
+                                values.get(name), values.get(VmFields.STARTUP_MEMORY), host(values)))
+                .check(
+                        VmFields.PROCESSORS,
+                        values -> VmFields.checkProcessors(values.get(VmFields.PROCESSORS), host(values)))
                 .check(VmFields.DISK_SIZE, values -> VmFields.checkSpace(state, newDiskPath(values), values))
                 .check(start, values -> values.get(start) ? checkStart(values) : Optional.empty());
         return new CommandWizard("New Virtual Machine", "Finish", form, (values, _) -> lines(values));
@@ -116,7 +123,8 @@ public final class NewVmWizard {
     private Optional<String> checkStart(FormValues values) {
         HostId id = values.get(host);
         if (values.get(highlyAvailable) && !state.takesRoles(id)) {
-            return Optional.of("A role cannot start on " + id + " while it is paused. Select another host, or start it later.");
+            return Optional.of(
+                    "A role cannot start on " + id + " while it is paused. Select another host, or start it later.");
         }
         return WizardChecks.errorIf(
                 values.get(VmFields.STARTUP_MEMORY) > freeMemory(values),
@@ -141,7 +149,8 @@ public final class NewVmWizard {
         lines.add("New-VM -Name " + vm + " -Generation " + values.get(generation)
                 + " -MemoryStartupBytes " + Quantity.print(memory)
                 + " -Path " + CommandText.quote(root(values.get(location)))
-                + disk.map(path -> " -VHDPath " + CommandText.quote(VmFields.fullPath(state, path))).orElse(" -NoVHD")
+                + disk.map(path -> " -VHDPath " + CommandText.quote(VmFields.fullPath(state, path)))
+                        .orElse(" -NoVHD")
                 + (network.isEmpty() ? "" : " -SwitchName " + CommandText.quote(network))
                 + onHost);
         if (values.get(VmFields.PROCESSORS) > 1) {
@@ -168,7 +177,8 @@ public final class NewVmWizard {
                                 volume.id(),
                                 volume.id().name(),
                                 root(volume.id()) + " ("
-                                        + Units.size(Math.max(0, StorageMovePreconditions.free(state, volume))) + " free)")
+                                        + Units.size(Math.max(0, StorageMovePreconditions.free(state, volume)))
+                                        + " free)")
                         .tagged(VmLocations.isShared(volume) ? "shared" : "local"))
                 .toList();
     }
@@ -185,7 +195,8 @@ public final class NewVmWizard {
         return List.of(
                 FieldOption.of(DiskSource.NEW, "Create a virtual hard disk"),
                 FieldOption.of(DiskSource.EXISTING, "Use an existing virtual hard disk")
-                        .disabledBecause(existingDisks(values).isEmpty() ? values.get(location) + " has no unused disk." : ""),
+                        .disabledBecause(
+                                existingDisks(values).isEmpty() ? values.get(location) + " has no unused disk." : ""),
                 FieldOption.of(DiskSource.NONE, "Attach a virtual hard disk later"));
     }
 
@@ -214,7 +225,8 @@ public final class NewVmWizard {
     }
 
     private boolean isOnCluster(FormValues values) {
-        return state.isMember(values.get(host)) && state.clusterOf(values.get(host)).up();
+        return state.isMember(values.get(host))
+                && state.clusterOf(values.get(host)).up();
     }
 
     private boolean isOnSharedStorage(FormValues values) {

@@ -48,7 +48,8 @@ public final class NewVolumeWizard {
         this.pool = state.storage().pool(pool);
         shape = PoolSpace.shape(state.storage(), pool);
         List<Volume> volumes = SystemVolumes.addedTo(state).volumes();
-        Predicate<String> taken = text -> volumes.stream().anyMatch(volume -> volume.id().name().equalsIgnoreCase(text));
+        Predicate<String> taken =
+                text -> volumes.stream().anyMatch(volume -> volume.id().name().equalsIgnoreCase(text));
         name = FormFields.text("name", "Name")
                 .withDefault(WizardChecks.unusedName("Volume%d", taken))
                 .validate(WizardChecks::name)
@@ -63,13 +64,15 @@ public final class NewVolumeWizard {
                         name,
                         SIZE.withDefault(defaultSize())
                                 .validate(bytes -> bytes >= GB, "Enter at least 1 GB.")
-                                .helpFrom(values -> Units.size(withinReserve(values)) + " or less keeps the reserve free")
+                                .helpFrom(
+                                        values -> Units.size(withinReserve(values)) + " or less keeps the reserve free")
                                 .halfWidth(),
                         resiliency,
                         PARITY.withDefault(DEFAULT_PARITY_PERCENT)
                                 .visibleWhen(values -> values.get(resiliency).isTiered()),
                         // Mirror-accelerated parity is a feature of ReFS.
-                        FILE_SYSTEM.visibleWhen(values -> !values.get(resiliency).isTiered()))
+                        FILE_SYSTEM.visibleWhen(
+                                values -> !values.get(resiliency).isTiered()))
                 .check(SIZE, values -> WizardChecks.firstError(PoolPreconditions.ofVolume(state, pool, plan(values))));
         return CommandWizard.of("New Volume", "Create", form, values -> {
             VolumePlan plan = plan(values);
@@ -117,7 +120,8 @@ public final class NewVolumeWizard {
     private List<FieldOption<Resiliency>> resiliencies(FormValues values) {
         return Stream.of(Resiliency.values())
                 .filter(type -> type.suits(shape.servers()))
-                .filter(type -> PoolPreconditions.ofResiliency(state, pool, type).isEmpty())
+                .filter(type ->
+                        PoolPreconditions.ofResiliency(state, pool, type).isEmpty())
                 .map(type -> FieldOption.of(type, Spoken.title(type), tolerance(type) + "\n" + cost(type, values)))
                 .toList();
     }

@@ -91,7 +91,8 @@ public final class QuorumWizard {
         List<String> lines = new ArrayList<>();
         voteChanges(values, true).map(print).forEach(lines::add);
         Optional<Witness> wanted = values.get(kind).map(type -> new Witness(type, values.get(nameField(type)), true));
-        boolean same = wanted.map(witness -> isCurrent(witness.kind(), witness.name())).orElse(current.isEmpty());
+        boolean same =
+                wanted.map(witness -> isCurrent(witness.kind(), witness.name())).orElse(current.isEmpty());
         if (!same || isDiskOnly(values) != cluster.quorum().diskOnly()) {
             lines.add(print.apply(new OperatorCommand.SetQuorum(cluster.id(), wanted.orElse(null), isDiskOnly(values)))
                     + (values.isVisible(accessKey) ? cloudParameters(values) : ""));
@@ -153,11 +154,15 @@ public final class QuorumWizard {
                 .sorted(Comparator.comparingLong(Volume::sizeBytes))
                 .map(volume -> volume.id().name());
         // A blueprint need not list the witness disk of a cluster on a SAN.
-        String unlisted = WizardChecks.unusedName("Cluster Disk %d", name -> state.volumes().stream()
-                .anyMatch(volume -> volume.id().name().equalsIgnoreCase(name)));
+        String unlisted = WizardChecks.unusedName(
+                "Cluster Disk %d",
+                name -> state.volumes().stream()
+                        .anyMatch(volume -> volume.id().name().equalsIgnoreCase(name)));
         Stream<String> eligible = Stream.concat(listed, Stream.of(unlisted))
                 .filter(name -> check(Witness.Kind.DISK, name).isEmpty());
-        return Stream.concat(currentName(Witness.Kind.DISK).stream(), eligible).distinct().toList();
+        return Stream.concat(currentName(Witness.Kind.DISK).stream(), eligible)
+                .distinct()
+                .toList();
     }
 
     private String defaultShare() {
@@ -176,7 +181,8 @@ public final class QuorumWizard {
     }
 
     private Optional<String> check(Witness.Kind type, String name) {
-        return DiskPreconditions.ofWitness(state, cluster, new Witness(type, name, true)).map(Refusal::text);
+        return DiskPreconditions.ofWitness(state, cluster, new Witness(type, name, true))
+                .map(Refusal::text);
     }
 
     private <T> FieldSpec<T> shownFor(Witness.Kind type, FieldSpec<T> field) {

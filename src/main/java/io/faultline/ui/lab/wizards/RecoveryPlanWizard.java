@@ -27,7 +27,9 @@ import java.util.stream.IntStream;
 public final class RecoveryPlanWizard {
     private static final int NOT_INCLUDED = 0;
     private static final List<FieldOption<Integer>> GROUPS = FieldOption.all(
-            IntStream.rangeClosed(NOT_INCLUDED, RecoveryPlan.MOST_GROUPS).boxed().toList(),
+            IntStream.rangeClosed(NOT_INCLUDED, RecoveryPlan.MOST_GROUPS)
+                    .boxed()
+                    .toList(),
             number -> number == NOT_INCLUDED ? "Not included" : "Group " + number);
 
     private RecoveryPlanWizard() {}
@@ -42,19 +44,28 @@ public final class RecoveryPlanWizard {
 
     public static CommandWizard create(FabricState state) {
         FieldSpec<String> name = FormFields.text("name", "Name")
-                .withDefault(WizardChecks.unusedName("Plan%d", text -> state.replicas().recovery().plan(text).isPresent()))
-                .validate(text -> state.replicas().recovery().plan(text).isEmpty(), "A plan with this name already exists.");
+                .withDefault(WizardChecks.unusedName(
+                        "Plan%d", text -> state.replicas().recovery().plan(text).isPresent()))
+                .validate(
+                        text -> state.replicas().recovery().plan(text).isEmpty(),
+                        "A plan with this name already exists.");
         FieldSpec<String> manualAction = FormFields.text("manualAction", "Manual action (first step)")
                 .optional()
                 .help("Optional. The plan pauses until you confirm that this action is complete.");
         Map<VmId, FieldSpec<Integer>> groups = new LinkedHashMap<>();
         for (VmId vm : candidates(state)) {
-            groups.put(vm, FormFields.dropDown("group" + vm.index(), vm.title(), GROUPS).withDefault(1).halfWidth());
+            groups.put(
+                    vm,
+                    FormFields.dropDown("group" + vm.index(), vm.title(), GROUPS)
+                            .withDefault(1)
+                            .halfWidth());
         }
         List<FieldSpec<?>> fields = new ArrayList<>(List.of(name, manualAction, FormFields.heading("Start order")));
         fields.addAll(groups.values());
-        FormSpec form = FormSpec.of(fields).check(values ->
-                startOrder(values, groups).isEmpty() ? Optional.of("Add at least one VM to the plan.") : Optional.empty());
+        FormSpec form = FormSpec.of(fields)
+                .check(values -> startOrder(values, groups).isEmpty()
+                        ? Optional.of("Add at least one VM to the plan.")
+                        : Optional.empty());
         return CommandWizard.of(
                 "New recovery plan",
                 "Create",
@@ -65,7 +76,8 @@ public final class RecoveryPlanWizard {
     /// Returns the VMs of each group that is not empty.
     private static List<List<VmId>> startOrder(FormValues values, Map<VmId, FieldSpec<Integer>> groups) {
         Map<Integer, List<VmId>> byGroup = new TreeMap<>();
-        groups.forEach((vm, group) -> byGroup.computeIfAbsent(values.get(group), _ -> new ArrayList<>()).add(vm));
+        groups.forEach((vm, group) -> byGroup.computeIfAbsent(values.get(group), _ -> new ArrayList<>())
+                .add(vm));
         byGroup.remove(NOT_INCLUDED);
         return List.copyOf(byGroup.values());
     }

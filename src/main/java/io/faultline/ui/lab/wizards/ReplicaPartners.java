@@ -31,7 +31,9 @@ public final class ReplicaPartners {
 
     /// Returns the broker of the host's cluster, if it has one.
     public static Optional<ReplicaBroker> findBroker(FabricState state, HostId host) {
-        return state.isNode(host) ? state.replicas().ground().broker(state.node(host).cluster()) : Optional.empty();
+        return state.isNode(host)
+                ? state.replicas().ground().broker(state.node(host).cluster())
+                : Optional.empty();
     }
 
     /// Returns the name of the host's broker, or else its own.

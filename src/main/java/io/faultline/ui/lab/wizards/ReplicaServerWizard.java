@@ -36,18 +36,21 @@ public final class ReplicaServerWizard {
 
     private static final FieldSpec<Boolean> ENABLED =
             FormFields.checkBox("enabled", "Enable as a Replica server").withDefault(true);
-    private static final FieldSpec<Boolean> KERBEROS = whenEnabled(FormFields.checkBox("kerberos", "Use Kerberos (HTTP)"));
+    private static final FieldSpec<Boolean> KERBEROS =
+            whenEnabled(FormFields.checkBox("kerberos", "Use Kerberos (HTTP)"));
     private static final FieldSpec<Boolean> CERTIFICATE =
             whenEnabled(FormFields.checkBox("certificate", "Use certificate-based authentication (HTTPS)"));
     private static final FieldSpec<Integer> HTTP_PORT = port("httpPort", "HTTP port", KERBEROS);
     private static final FieldSpec<Integer> HTTPS_PORT = port("httpsPort", "HTTPS port", CERTIFICATE);
-    private static final FieldSpec<Boolean> FIREWALL =
-            whenEnabled(FormFields.checkBox("firewall", "Enable the firewall rule for the listener")).withDefault(true);
+    private static final FieldSpec<Boolean> FIREWALL = whenEnabled(
+                    FormFields.checkBox("firewall", "Enable the firewall rule for the listener"))
+            .withDefault(true);
     private static final FieldSpec<Boolean> ANY_SERVER = whenEnabled(FormFields.choice(
             "anyServer",
             "Allow replication from",
             List.of(FieldOption.of(false, "The specified servers"), FieldOption.of(true, "Any authenticated server"))));
-    private static final FieldSpec<String> OTHER_SERVER = whenListed(FormFields.text("otherServer", "Another primary server"))
+    private static final FieldSpec<String> OTHER_SERVER = whenListed(
+                    FormFields.text("otherServer", "Another primary server"))
             .optional()
             .help("Optional. A fully qualified name, or a pattern such as *.contoso.com.");
     private static final FieldSpec<String> TRUST_GROUP = whenListed(FormFields.text("trustGroup", "Trust group"))
@@ -64,9 +67,12 @@ public final class ReplicaServerWizard {
         this.state = state;
         this.host = host;
         current = state.replicas().ground().server(host);
-        primaries = whenListed(FormFields.multiChoice("primaries", "Primary servers", primaryOptions())).optional();
+        primaries = whenListed(FormFields.multiChoice("primaries", "Primary servers", primaryOptions()))
+                .optional();
         FieldSpec<VolumeId> location = FormFields.dropDown("storage", "Location of replica files", storageOptions());
-        storage = whenEnabled(ReplicaReceiver.volume(state, host).map(location::withDefault).orElse(location))
+        storage = whenEnabled(ReplicaReceiver.volume(state, host)
+                        .map(location::withDefault)
+                        .orElse(location))
                 .required("A cluster stores replicas on a Cluster Shared Volume. Add one first.")
                 .halfWidth();
     }
@@ -105,7 +111,8 @@ public final class ReplicaServerWizard {
                         OTHER_SERVER.validate(this::checkPrimaryName))
                 .page(
                         "Storage and firewall",
-                        storage.visibleWhen(values -> values.get(ANY_SERVER) || !addedServers(values).isEmpty()),
+                        storage.visibleWhen(values ->
+                                values.get(ANY_SERVER) || !addedServers(values).isEmpty()),
                         TRUST_GROUP.visibleWhen(values -> !addedServers(values).isEmpty()),
                         FIREWALL.visibleWhen(values -> !blockedListeners(values).isEmpty())
                                 .help("On Windows, this is a separate step on each host."))
@@ -132,7 +139,8 @@ public final class ReplicaServerWizard {
     private List<HostId> likelyPrimaries() {
         List<HostId> all = ReplicaPartners.of(state, host);
         List<HostId> remote = all.stream()
-                .filter(other -> !state.host(other).site().equals(state.host(host).site()))
+                .filter(other ->
+                        !state.host(other).site().equals(state.host(host).site()))
                 .toList();
         return remote.isEmpty() ? all : remote;
     }
@@ -147,12 +155,16 @@ public final class ReplicaServerWizard {
         Map<String, FieldOption<String>> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (AuthorizationEntry entry : current.entries()) {
             VolumeId volume = entry.storage();
-            String details = "Trust group " + entry.group() + (volume == null ? "" : ", " + CommandText.path(state, volume));
-            options.put(entry.primary(), FieldOption.of(entry.primary(), entry.primary(), details).tagged("current"));
+            String details =
+                    "Trust group " + entry.group() + (volume == null ? "" : ", " + CommandText.path(state, volume));
+            options.put(
+                    entry.primary(),
+                    FieldOption.of(entry.primary(), entry.primary(), details).tagged("current"));
         }
         for (HostId other : ReplicaPartners.of(state, host)) {
-            findFqdn(other).ifPresent(name ->
-                    options.putIfAbsent(name, FieldOption.of(name, name, ReplicaPartners.describe(state, other))));
+            findFqdn(other)
+                    .ifPresent(name -> options.putIfAbsent(
+                            name, FieldOption.of(name, name, ReplicaPartners.describe(state, other))));
         }
         return List.copyOf(options.values());
     }
@@ -169,7 +181,8 @@ public final class ReplicaServerWizard {
         if (name.chars().anyMatch(character -> Character.isWhitespace(character) || ",;".indexOf(character) >= 0)) {
             return Optional.of("Enter one name, such as HV01.contoso.com.");
         }
-        return ReplicaServerPreconditions.entry(ReplicaServer.off(host), new AuthorizationEntry(name, null, "")).stream()
+        return ReplicaServerPreconditions.entry(ReplicaServer.off(host), new AuthorizationEntry(name, null, ""))
+                .stream()
                 .findFirst()
                 .map(Refusal::text);
     }
@@ -178,7 +191,9 @@ public final class ReplicaServerWizard {
         if (!values.get(CERTIFICATE)) {
             return values.get(KERBEROS) ? Optional.empty() : Optional.of("Select at least one authentication type.");
         }
-        return addsCertificate(values) ? ReplicaCertificates.refusal(state, host).map(Refusal::text) : Optional.empty();
+        return addsCertificate(values)
+                ? ReplicaCertificates.refusal(state, host).map(Refusal::text)
+                : Optional.empty();
     }
 
     private static Optional<String> checkPorts(FormValues values) {
@@ -211,7 +226,8 @@ public final class ReplicaServerWizard {
                 .map(broker -> state.cluster(broker.cluster()).nodes())
                 .orElse(List.of(host));
         List<Command> commands = new ArrayList<>();
-        for (HostId node : hosts.stream().filter(id -> state.host(id).isRunning()).toList()) {
+        for (HostId node :
+                hosts.stream().filter(id -> state.host(id).isRunning()).toList()) {
             ReplicaServer server = state.replicas().ground().server(node);
             if (values.get(KERBEROS) && !server.httpOpen()) {
                 commands.add(new OpenReplicaListener(node, false, true));
@@ -226,7 +242,9 @@ public final class ReplicaServerWizard {
     private List<String> lines(FormValues values, Function<Command, String> print) {
         String computer = " -ComputerName " + CommandText.quote(host.name());
         if (!values.get(ENABLED)) {
-            return current.enabled() ? List.of("Set-VMReplicationServer -ReplicationEnabled $false" + computer) : List.of();
+            return current.enabled()
+                    ? List.of("Set-VMReplicationServer -ReplicationEnabled $false" + computer)
+                    : List.of();
         }
         List<String> lines = new ArrayList<>();
         String changes = changedParameters(values);
@@ -242,7 +260,8 @@ public final class ReplicaServerWizard {
             Set<String> listed = listedServers(values);
             current.entries().stream()
                     .filter(entry -> !listed.contains(entry.primary()))
-                    .forEach(entry -> lines.add(print.apply(new ReplicationCommand.RemoveAuthorization(host, entry.primary()))));
+                    .forEach(entry ->
+                            lines.add(print.apply(new ReplicationCommand.RemoveAuthorization(host, entry.primary()))));
         }
         if (values.get(FIREWALL)) {
             blockedListeners(values).stream().map(print).forEach(lines::add);

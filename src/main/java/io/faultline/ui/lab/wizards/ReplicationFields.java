@@ -22,23 +22,30 @@ import java.util.stream.Stream;
 
 /// The fields that Enable Replication and the replication settings of a VM have in common.
 final class ReplicationFields {
-    static final FieldSpec<Boolean> COMPRESSION =
-            FormFields.checkBox("compression", "Compress the data that is transmitted over the network").withDefault(true);
+    static final FieldSpec<Boolean> COMPRESSION = FormFields.checkBox(
+                    "compression", "Compress the data that is transmitted over the network")
+            .withDefault(true);
 
     static final FieldSpec<Duration> FREQUENCY = FormFields.choice(
                     "frequency",
                     "Replication frequency",
                     List.of(
-                            FieldOption.of(Duration.ofSeconds(30), "30 seconds", "Lowest RPO. The WAN link must sustain peak writes."),
+                            FieldOption.of(
+                                    Duration.ofSeconds(30),
+                                    "30 seconds",
+                                    "Lowest RPO. The WAN link must sustain peak writes."),
                             FieldOption.of(Duration.ofMinutes(5), "5 minutes", "Suits most workloads."),
-                            FieldOption.of(Duration.ofMinutes(15), "15 minutes", "For slow links and data that can be re-created.")))
+                            FieldOption.of(
+                                    Duration.ofMinutes(15),
+                                    "15 minutes",
+                                    "For slow links and data that can be re-created.")))
             .withDefault(ReplicationSettings.USUAL_INTERVAL);
 
-    static final FieldSpec<Integer> RECOVERY_POINTS =
-            FormFields.integer("recoveryPoints", "Additional recovery points", 0, ReplicationSettings.MOST_POINTS)
-                    .withDefault(0)
-                    .help("One per hour. 0 keeps only the latest.")
-                    .halfWidth();
+    static final FieldSpec<Integer> RECOVERY_POINTS = FormFields.integer(
+                    "recoveryPoints", "Additional recovery points", 0, ReplicationSettings.MOST_POINTS)
+            .withDefault(0)
+            .help("One per hour. 0 keeps only the latest.")
+            .halfWidth();
 
     static final FieldSpec<Integer> VSS_HOURS = FormFields.integer("vssHours", "VSS snapshot frequency", 0, 12, "hours")
             .withDefault(0)
@@ -95,8 +102,13 @@ final class ReplicationFields {
                     .findFirst()
                     .map(Refusal::text);
         };
-        return form.check(FREQUENCY, values -> newError.apply(values, base.apply(values).withInterval(values.get(FREQUENCY))))
-                .check(RECOVERY_POINTS, values -> newError.apply(values, base.apply(values).withPoints(values.get(RECOVERY_POINTS), 0)));
+        return form.check(
+                        FREQUENCY,
+                        values -> newError.apply(values, base.apply(values).withInterval(values.get(FREQUENCY))))
+                .check(
+                        RECOVERY_POINTS,
+                        values ->
+                                newError.apply(values, base.apply(values).withPoints(values.get(RECOVERY_POINTS), 0)));
     }
 
     static String thumbprintParameter(FabricState state, HostId host) {

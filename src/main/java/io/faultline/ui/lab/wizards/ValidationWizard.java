@@ -20,12 +20,14 @@ public final class ValidationWizard {
     private static final FieldSpec<Boolean> ALL_TESTS = FormFields.choice(
             "allTests",
             "Testing options",
-            List.of(FieldOption.of(true, "Run all tests (recommended)"), FieldOption.of(false, "Run only tests I select")));
+            List.of(
+                    FieldOption.of(true, "Run all tests (recommended)"),
+                    FieldOption.of(false, "Run only tests I select")));
     private static final FieldSpec<List<String>> TESTS = FormFields.multiChoice(
                     "tests", "Tests", FieldOption.all(Validation.categories(), category -> category))
             .visibleWhen(values -> !values.get(ALL_TESTS));
-    private static final FieldSpec<Boolean> REPORT = FormFields.checkBox("report", "Download the report")
-            .help("Otherwise, the results appear in the console.");
+    private static final FieldSpec<Boolean> REPORT =
+            FormFields.checkBox("report", "Download the report").help("Otherwise, the results appear in the console.");
 
     private ValidationWizard() {}
 

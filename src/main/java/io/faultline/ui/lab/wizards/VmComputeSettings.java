@@ -18,8 +18,10 @@ import java.util.function.Predicate;
 
 /// The memory and processor page of a VM's settings.
 final class VmComputeSettings {
-    private static final FieldSpec<Long> MINIMUM = FormFields.size("minimum", "Minimum RAM").halfWidth();
-    private static final FieldSpec<Long> MAXIMUM = FormFields.size("maximum", "Maximum RAM").halfWidth();
+    private static final FieldSpec<Long> MINIMUM =
+            FormFields.size("minimum", "Minimum RAM").halfWidth();
+    private static final FieldSpec<Long> MAXIMUM =
+            FormFields.size("maximum", "Maximum RAM").halfWidth();
 
     private final Host host;
     private final Vm vm;
@@ -37,7 +39,8 @@ final class VmComputeSettings {
         dynamic = range != null;
         memory = range != null
                 ? range
-                : new DynamicMemory(bytes, Math.min(bytes, DynamicMemory.USUAL_MINIMUM), DynamicMemory.USUAL_MAXIMUM, 0);
+                : new DynamicMemory(
+                        bytes, Math.min(bytes, DynamicMemory.USUAL_MINIMUM), DynamicMemory.USUAL_MAXIMUM, 0);
         processors = vm.spec().hardware().settings().processors();
     }
 
@@ -67,7 +70,9 @@ final class VmComputeSettings {
                         VmFields.DYNAMIC_MEMORY.withDefault(dynamic).visibleWhen(_ -> off),
                         MINIMUM.withDefault(memory.minimum())
                                 .visibleWhen(hasRange)
-                                .validate(bytes -> bytes == memory.minimum() || bytes >= (32L << 20), "Enter at least 32 MB.")
+                                .validate(
+                                        bytes -> bytes == memory.minimum() || bytes >= (32L << 20),
+                                        "Enter at least 32 MB.")
                                 .validate(
                                         bytes -> off || bytes <= memory.minimum(),
                                         "While the virtual machine runs, you can only lower the minimum."),
@@ -76,10 +81,16 @@ final class VmComputeSettings {
                                 .validate(
                                         bytes -> off || bytes >= memory.maximum(),
                                         "While the virtual machine runs, you can only raise the maximum."))
-                .check(MINIMUM, values -> WizardChecks.errorIf(
-                        values.get(MINIMUM) > values.get(VmFields.STARTUP_MEMORY), "Enter at most the startup memory."))
-                .check(MAXIMUM, values -> WizardChecks.errorIf(
-                        values.get(MAXIMUM) < values.get(VmFields.STARTUP_MEMORY), "Enter at least the startup memory."));
+                .check(
+                        MINIMUM,
+                        values -> WizardChecks.errorIf(
+                                values.get(MINIMUM) > values.get(VmFields.STARTUP_MEMORY),
+                                "Enter at most the startup memory."))
+                .check(
+                        MAXIMUM,
+                        values -> WizardChecks.errorIf(
+                                values.get(MAXIMUM) < values.get(VmFields.STARTUP_MEMORY),
+                                "Enter at least the startup memory."));
     }
 
     List<String> lines(FormValues values) {

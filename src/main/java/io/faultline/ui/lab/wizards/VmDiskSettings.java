@@ -37,9 +37,16 @@ final class VmDiskSettings {
         this.state = state;
         this.vm = vm;
         List<HardDrive> all = VmDrives.of(vm);
-        drives = all.stream().filter(drive -> drive.file().type() != DiskType.PASS_THROUGH).toList();
-        newPath = VmFields.newDiskPath(state, vm.spec().volume(), vm.id().title(), path -> all.stream()
-                .noneMatch(drive -> DataDisk.name(drive.path().file()).equalsIgnoreCase(DataDisk.name(path.file()))));
+        drives = all.stream()
+                .filter(drive -> drive.file().type() != DiskType.PASS_THROUGH)
+                .toList();
+        newPath = VmFields.newDiskPath(
+                state,
+                vm.spec().volume(),
+                vm.id().title(),
+                path -> all.stream()
+                        .noneMatch(drive ->
+                                DataDisk.name(drive.path().file()).equalsIgnoreCase(DataDisk.name(path.file()))));
     }
 
     FormSpec addTo(FormSpec form) {
@@ -87,7 +94,8 @@ final class VmDiskSettings {
                         .map(refusal -> refusal.reason().equals("FileInUse")
                                 ? "To expand this disk, turn off the virtual machine."
                                 : refusal.text()))
-                .or(() -> VhdPreconditions.space(state, drive.path().volume(), growth, SimTime.ZERO).map(Refusal::text));
+                .or(() -> VhdPreconditions.space(state, drive.path().volume(), growth, SimTime.ZERO)
+                        .map(Refusal::text));
     }
 
     private Optional<String> checkNewDrive() {

@@ -46,10 +46,16 @@ final class VmFields {
     ///
     /// @param current stays selectable even if the host has no such switch
     static FieldSpec<String> virtualSwitch(Function<FormValues, Host> host, String current) {
-        Function<FormValues, List<String>> switches = host.andThen(of -> of.software().hyperV().switches());
-        return FormFields.choice("switch", "Virtual switch", values -> FieldOption.all(
-                        Stream.concat(Stream.of("", current), switches.apply(values).stream()).distinct().toList(),
-                        name -> name.isEmpty() ? "Not connected" : name))
+        Function<FormValues, List<String>> switches =
+                host.andThen(of -> of.software().hyperV().switches());
+        return FormFields.choice(
+                        "switch",
+                        "Virtual switch",
+                        values -> FieldOption.all(
+                                Stream.concat(Stream.of("", current), switches.apply(values).stream())
+                                        .distinct()
+                                        .toList(),
+                                name -> name.isEmpty() ? "Not connected" : name))
                 .withDefault(current)
                 .helpFrom(values -> switches.apply(values).isEmpty()
                         ? "This host has no virtual switch. To add one, select New Virtual Switch in its menu."
@@ -69,12 +75,14 @@ final class VmFields {
     }
 
     static Optional<String> checkDiskSize(long bytes) {
-        return WizardChecks.wholeMegabytes(bytes).or(() -> VhdPreconditions.size(bytes).map(Refusal::text));
+        return WizardChecks.wholeMegabytes(bytes)
+                .or(() -> VhdPreconditions.size(bytes).map(Refusal::text));
     }
 
     /// Checks that the volume has room for the new disk that the values describe.
     static Optional<String> checkSpace(FabricState state, VhdPath path, FormValues values) {
-        long bytes = VhdFile.empty(path, values.get(DISK_SIZE), values.get(FIXED_DISK)).fileBytes();
+        long bytes = VhdFile.empty(path, values.get(DISK_SIZE), values.get(FIXED_DISK))
+                .fileBytes();
         return VhdPreconditions.space(state, path.volume(), bytes, SimTime.ZERO).map(Refusal::text);
     }
 

@@ -27,8 +27,8 @@ final class VmLocations {
                 .filter(volume -> !hasDataVolume || !SystemVolumes.isSystem(volume))
                 .filter(volume -> StorageMovePreconditions.reaches(state, host, volume))
                 .filter(volume -> !DiskPreconditions.isFree(volume))
-                .filter(volume -> state.clusters().stream()
-                        .noneMatch(cluster -> DiskPreconditions.isWitness(cluster, volume)))
+                .filter(volume ->
+                        state.clusters().stream().noneMatch(cluster -> DiskPreconditions.isWitness(cluster, volume)))
                 .sorted(Comparator.comparing((Volume volume) -> volume.trouble().full())
                         .thenComparing(volume -> !isShared(volume))
                         .thenComparing(Volume::hasOneOwner)

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 
 /// The replication settings of a primary VM. Its command names only the settings that change.
 public final class VmReplicationWizard {
-    private static final FieldSpec<Boolean> AUTO_RESYNC = FormFields.checkBox("autoResync", "Start resynchronization automatically");
+    private static final FieldSpec<Boolean> AUTO_RESYNC =
+            FormFields.checkBox("autoResync", "Start resynchronization automatically");
     private static final FieldSpec<LocalTime> RESYNC_FROM = resyncTime("resyncFrom", "From");
     private static final FieldSpec<LocalTime> RESYNC_UNTIL = resyncTime("resyncUntil", "To");
 
@@ -46,7 +47,8 @@ public final class VmReplicationWizard {
                         Connection.acceptedBy(state.replicas().ground().server(replicaHost)).stream())
                 .distinct()
                 .toList();
-        connection = FormFields.choice("connection", "Authentication type", FieldOption.all(connections, Connection::label));
+        connection =
+                FormFields.choice("connection", "Authentication type", FieldOption.all(connections, Connection::label));
     }
 
     public static CommandWizard create(FabricState state, Replication replication) {
@@ -59,7 +61,9 @@ public final class VmReplicationWizard {
     }
 
     private static FieldSpec<LocalTime> resyncTime(String key, String label) {
-        return FormFields.time(key, label).visibleWhen(values -> values.get(AUTO_RESYNC)).halfWidth();
+        return FormFields.time(key, label)
+                .visibleWhen(values -> values.get(AUTO_RESYNC))
+                .halfWidth();
     }
 
     private FormSpec form() {
@@ -76,10 +80,13 @@ public final class VmReplicationWizard {
                         AUTO_RESYNC.withDefault(current.resync().enabled()),
                         RESYNC_FROM.withDefault(current.resync().from()),
                         RESYNC_UNTIL.withDefault(current.resync().until()))
-                .check(connection, values -> Optional.of(values.get(connection))
-                        .filter(chosen -> !chosen.equals(currentConnection))
-                        .flatMap(chosen -> ReplicaReceiver.refusal(state, primary.owner(), replicaHost, chosen.to(current.server())))
-                        .map(ReplicationFields::explain));
+                .check(
+                        connection,
+                        values -> Optional.of(values.get(connection))
+                                .filter(chosen -> !chosen.equals(currentConnection))
+                                .flatMap(chosen -> ReplicaReceiver.refusal(
+                                        state, primary.owner(), replicaHost, chosen.to(current.server())))
+                                .map(ReplicationFields::explain));
         return ReplicationFields.checkLimits(form, _ -> current, (_, settings) -> refusals(settings));
     }
 
@@ -99,9 +106,10 @@ public final class VmReplicationWizard {
             changes.append(" -RecoveryHistory ").append(next.recoveryHistory());
         }
         if (next.snapshotHours() != current.snapshotHours()) {
-            changes.append(next.snapshotHours() == 0
-                    ? " -DisableVSSSnapshotReplication"
-                    : " -VSSSnapshotFrequencyHour " + next.snapshotHours());
+            changes.append(
+                    next.snapshotHours() == 0
+                            ? " -DisableVSSSnapshotReplication"
+                            : " -VSSSnapshotFrequencyHour " + next.snapshotHours());
         }
         if (next.compressed() != current.compressed()) {
             changes.append(" -CompressionEnabled $").append(next.compressed());
@@ -109,8 +117,9 @@ public final class VmReplicationWizard {
         changes.append(connectionParameters(values.get(connection))).append(resyncParameters(values));
         return changes.isEmpty()
                 ? List.of()
-                : List.of("Set-VMReplication -VMName " + CommandText.quote(primary.id().title()) + changes
-                        + " -ComputerName " + CommandText.quote(primary.owner().name()));
+                : List.of("Set-VMReplication -VMName "
+                        + CommandText.quote(primary.id().title()) + changes + " -ComputerName "
+                        + CommandText.quote(primary.owner().name()));
     }
 
     private String connectionParameters(Connection next) {

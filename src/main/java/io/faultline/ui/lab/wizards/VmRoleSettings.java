@@ -32,13 +32,15 @@ final class VmRoleSettings {
         this.vm = vm;
         policy = vm.spec().policy();
         possibleOwners = cluster.nodes().stream()
-                .filter(node -> policy.possibleOwners().isEmpty() || policy.possibleOwners().contains(node))
+                .filter(node -> policy.possibleOwners().isEmpty()
+                        || policy.possibleOwners().contains(node))
                 .toList();
         List<Integer> priorities = List.of(VmSpec.HIGH, VmSpec.MEDIUM, VmSpec.LOW, VmSpec.NO_AUTO_START);
         priority = FormFields.dropDown("priority", "Priority", FieldOption.all(priorities, Facts::priority))
                 .withDefault(policy.priority());
-        List<HostId> byPreference =
-                Stream.concat(policy.preferredOwners().stream(), cluster.nodes().stream()).distinct().toList();
+        List<HostId> byPreference = Stream.concat(policy.preferredOwners().stream(), cluster.nodes().stream())
+                .distinct()
+                .toList();
         preferred = FormFields.multiChoice("preferred", "Preferred owners", FieldOption.all(byPreference, HostId::name))
                 .withDefault(policy.preferredOwners())
                 .optional()

@@ -19,7 +19,8 @@ public final class VmSettingsWizard {
     /// Creates the settings of the clustered role alone, which need neither the VM's host nor its storage.
     public static CommandWizard ofRole(FabricState state, ClusterId cluster, VmId id) {
         VmRoleSettings role = new VmRoleSettings(state.cluster(cluster), state.vm(id));
-        return CommandWizard.of("Role settings for " + id.title(), "Apply", role.addTo(FormSpec.paged()), role::commands);
+        return CommandWizard.of(
+                "Role settings for " + id.title(), "Apply", role.addTo(FormSpec.paged()), role::commands);
     }
 
     public static CommandWizard of(FabricState state, VmId id) {
@@ -40,7 +41,8 @@ public final class VmSettingsWizard {
             if (!values.get(virtualSwitch).equals(connected)) {
                 lines.add(print.apply(new HardwareCommand.ConnectVm(id, values.get(virtualSwitch))));
             }
-            role.ifPresent(settings -> settings.commands(values).stream().map(print).forEach(lines::add));
+            role.ifPresent(
+                    settings -> settings.commands(values).stream().map(print).forEach(lines::add));
             return lines;
         });
     }

@@ -12,7 +12,11 @@ public final class Sites {
     private Sites() {}
 
     public static List<SiteId> of(FabricState state) {
-        return state.hosts().stream().map(Host::site).distinct().sorted(Comparator.comparingInt(SiteId::index)).toList();
+        return state.hosts().stream()
+                .map(Host::site)
+                .distinct()
+                .sorted(Comparator.comparingInt(SiteId::index))
+                .toList();
     }
 
     public static boolean areSeveral(FabricState state) {

@@ -85,10 +85,12 @@ public class AccountView extends Div implements BeforeEnterObserver {
                     link("Create a local profile", ProfileView.CREATE)));
         }
         if (guests.profileSignIn().isPresent()) {
-            parts.addComponentAtIndex(1, part(
-                    "Already have a local profile?",
-                    "Sign in with its recovery phrase, and your work moves to it.",
-                    link("Open profile", ProfileView.SIGN_IN)));
+            parts.addComponentAtIndex(
+                    1,
+                    part(
+                            "Already have a local profile?",
+                            "Sign in with its recovery phrase, and your work moves to it.",
+                            link("Open profile", ProfileView.SIGN_IN)));
         }
         parts.addClassName("sign-ins");
         removeAll();
@@ -115,8 +117,14 @@ public class AccountView extends Div implements BeforeEnterObserver {
         }
         parts.add(elsewhere(remembered), hasSecret ? secret() : noSecret());
         if (visitor.isLocalProfile()) {
-            parts.add(part("Your data", "Download everything that is stored about you.", link("Export data", ProfileView.EXPORT)));
-            parts.add(part("Local profile", "Your work is kept until you delete it.", link("Delete profile…", ProfileView.DELETE)));
+            parts.add(part(
+                    "Your data",
+                    "Download everything that is stored about you.",
+                    link("Export data", ProfileView.EXPORT)));
+            parts.add(part(
+                    "Local profile",
+                    "Your work is kept until you delete it.",
+                    link("Delete profile…", ProfileView.DELETE)));
         } else {
             organization.ifPresent(linking -> organizationParts(linking).forEach(parts::add));
         }
@@ -170,7 +178,10 @@ public class AccountView extends Div implements BeforeEnterObserver {
 
     private Section secret() {
         if (visitor.isLocalProfile()) {
-            return part("Recovery phrase", "If you have lost it, replace it before you sign out.", link("Replace phrase", ProfileView.NEW_PHRASE));
+            return part(
+                    "Recovery phrase",
+                    "If you have lost it, replace it before you sign out.",
+                    link("Replace phrase", ProfileView.NEW_PHRASE));
         }
         if (!visitor.teaches()) {
             return part(

@@ -197,7 +197,8 @@ public class JoinView extends Div implements BeforeEnterObserver {
         out.addClassNames("btn", "big");
         var act = new Div(on, out);
         act.addClassName("act");
-        var hint = new Paragraph(new Span("To join " + (person.isLocalProfile() ? "a" : "another") + " class, sign out first. Each class has separate accounts."));
+        var hint = new Paragraph(new Span("To join " + (person.isLocalProfile() ? "a" : "another")
+                + " class, sign out first. Each class has separate accounts."));
         hint.addClassName("small-print");
         return new Doorway("You are signed in")
                 .say("Signed in as " + person.name() + ".")

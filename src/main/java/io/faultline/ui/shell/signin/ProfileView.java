@@ -120,8 +120,10 @@ public class ProfileView extends Div implements BeforeEnterObserver {
                 return;
             }
             switch (profiles.signIn(name.getValue(), phrase.getValue(), Arrival.address())) {
-                case SignInResult.SignedIn(var admission) -> arrival.enter(admission, Optional.empty(), remember.getValue());
-                case SignInResult.WrongNameOrSecret _ -> Doorway.fault(phrase, "The profile name or recovery phrase is incorrect. Check both.");
+                case SignInResult.SignedIn(var admission) ->
+                    arrival.enter(admission, Optional.empty(), remember.getValue());
+                case SignInResult.WrongNameOrSecret _ ->
+                    Doorway.fault(phrase, "The profile name or recovery phrase is incorrect. Check both.");
                 case SignInResult.Unreadable(var reason) -> Doorway.fault(phrase, reason);
                 case SignInResult.TooSoon(var seconds) -> Doorway.fault(phrase, Doorway.tooSoon(seconds));
             }

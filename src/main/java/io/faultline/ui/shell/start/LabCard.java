@@ -46,7 +46,10 @@ final class LabCard extends Article {
             heading.add(feature);
         }
         if (progress.passed()) {
-            var pass = st(progress.unaided() ? "up" : "", Mark.DONE, progress.unaided() ? "Passed unaided" : "Passed with guidance");
+            var pass = st(
+                    progress.unaided() ? "up" : "",
+                    Mark.DONE,
+                    progress.unaided() ? "Passed unaided" : "Passed with guidance");
             pass.addClassName("pass");
             heading.add(pass);
         }

@@ -31,12 +31,16 @@ record LabProgress(
         boolean closed) {
     static final List<Mode> UNAIDED_MODES = List.of(Mode.CHALLENGE, Mode.EXAM);
 
-
     /// @param mine      own attempts, the one last seen first
     /// @param standings of these attempts
     /// @param checks    how their checks stand
     /// @param withHints those in which a hint was read
-    static LabProgress of(Lab lab, List<AttemptRow> mine, List<Standing> standings, List<CheckStanding> checks, Set<AttemptId> withHints) {
+    static LabProgress of(
+            Lab lab,
+            List<AttemptRow> mine,
+            List<Standing> standings,
+            List<CheckStanding> checks,
+            Set<AttemptId> withHints) {
         List<AttemptRow> here = mine.stream()
                 .filter(row -> row.task().equals(new Task.OfLab(lab.id())))
                 .toList();
@@ -45,14 +49,16 @@ record LabProgress(
                 .filter(row -> row.handedIn().isPresent())
                 .flatMap(row -> standing(row, standings).stream())
                 .toList();
-        List<Standing> passing = submitted.stream().filter(one -> passes(lab, one, checks)).toList();
+        List<Standing> passing =
+                submitted.stream().filter(one -> passes(lab, one, checks)).toList();
         return new LabProgress(
                 open,
                 open.flatMap(row -> standing(row, standings)),
                 here.stream().filter(row -> row.handedIn().isPresent()).findFirst(),
                 submitted.stream().mapToInt(LabProgress::percent).max(),
                 !passing.isEmpty(),
-                passing.stream().anyMatch(one -> UNAIDED_MODES.contains(one.mode()) && !withHints.contains(one.attempt())),
+                passing.stream()
+                        .anyMatch(one -> UNAIDED_MODES.contains(one.mode()) && !withHints.contains(one.attempt())),
                 !here.isEmpty() && open.isEmpty());
     }
 

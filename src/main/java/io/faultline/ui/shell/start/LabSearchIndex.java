@@ -51,7 +51,8 @@ final class LabSearchIndex {
     LabSearchIndex(LearningPath.Item item, boolean includeContent) {
         var entry = item.entry();
         Lab lab = item.lab();
-        List<String> texts = new ArrayList<>(List.of(item.title(), lab.about(), entry.id(), entry.section(), entry.feature()));
+        List<String> texts =
+                new ArrayList<>(List.of(item.title(), lab.about(), entry.id(), entry.section(), entry.feature()));
         texts.addAll(entry.objectives());
         lab.concepts().forEach(concept -> texts.add(Concepts.words(concept)));
         texts.add(lab.level() == 1 ? "beginner" : lab.level() <= 3 ? "intermediate" : "advanced");
@@ -89,7 +90,9 @@ final class LabSearchIndex {
     private Optional<String> findTag(String word, List<String> query) {
         return tags.entrySet().stream()
                 .filter(tag -> contains(tag.getValue(), word))
-                .max(Comparator.comparingLong(tag -> query.stream().filter(other -> contains(tag.getValue(), other)).count()))
+                .max(Comparator.comparingLong(tag -> query.stream()
+                        .filter(other -> contains(tag.getValue(), other))
+                        .count()))
                 .map(Map.Entry::getKey);
     }
 

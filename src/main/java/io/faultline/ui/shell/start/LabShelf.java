@@ -46,7 +46,8 @@ final class LabShelf extends Section {
         add(new Header(title, count, searchField()));
         if (visitor.signedIn()
                 && path.items().stream().anyMatch(item -> item.lab().modes().size() > 1)) {
-            boolean returning = path.items().stream().anyMatch(item -> visitor.progress().apply(item.lab()).isBegun());
+            boolean returning = path.items().stream()
+                    .anyMatch(item -> visitor.progress().apply(item.lab()).isBegun());
             add(returning ? new NativeDetails("About the modes", new ModeKey()) : new ModeKey());
         }
         add(nothing);
@@ -86,7 +87,9 @@ final class LabShelf extends Section {
         for (var section : sections.entrySet()) {
             int before = found.size();
             for (Entry entry : section.getValue()) {
-                Optional<List<String>> match = query.isBlank() ? Optional.of(List.of()) : entry.index().get().match(query);
+                Optional<List<String>> match = query.isBlank()
+                        ? Optional.of(List.of())
+                        : entry.index().get().match(query);
                 entry.row().setVisible(match.isPresent());
                 match.ifPresent(reasons -> {
                     entry.card().showMatches(reasons);
@@ -96,13 +99,16 @@ final class LabShelf extends Section {
             section.getKey().setVisible(found.size() > before);
         }
         String passes = passes(found, visitor);
-        count.setText(query.isBlank() ? summary : labs(found.size()) + " found" + (passes.isEmpty() ? "" : ". Passed" + passes));
+        count.setText(
+                query.isBlank()
+                        ? summary
+                        : labs(found.size()) + " found" + (passes.isEmpty() ? "" : ". Passed" + passes));
         nothing.setVisible(found.isEmpty());
         nothing.setText(
                 sections.isEmpty()
                         ? "No labs are available yet. You can still use the sandbox."
                         : "No lab matches your search. Try fewer words, a feature (S2D), a cmdlet (Move-VM), an"
- + " event ID (1135) or an exam (AZ-802).");
+                                + " event ID (1135) or an exam (AZ-802).");
     }
 
     private static Div section(String title, String progress, Stream<ListItem> cards) {
@@ -121,7 +127,9 @@ final class LabShelf extends Section {
         long passed = items.stream()
                 .filter(item -> visitor.progress().apply(item.lab()).passed())
                 .count();
-        return visitor.signedIn() ? passed + " of " + labs(items.size()) + " passed in practice" + passes(items, visitor) : labs(items.size());
+        return visitor.signedIn()
+                ? passed + " of " + labs(items.size()) + " passed in practice" + passes(items, visitor)
+                : labs(items.size());
     }
 
     /// Returns a suffix such as `: 1 unaided, 2 with guidance`; empty if none of the labs is passed.

@@ -32,7 +32,11 @@ final class PlaceCard extends Article {
                 "bench");
         return Stream.of(
                         Stream.of(bench),
-                        place("environments", "Environment editor", "Build your own environment of sites, hosts, networks and storage.", "bench"),
+                        place(
+                                "environments",
+                                "Environment editor",
+                                "Build your own environment of sites, hosts, networks and storage.",
+                                "bench"),
                         place(
                                 "advisor",
                                 "Advisor",

@@ -19,12 +19,14 @@ record PracticeSuggestion(String label, String reason, String path) {
     static List<PracticeSuggestion> find(LearningPath path, CatalogVisitor visitor) {
         Function<Item, LabProgress> progress = item -> visitor.progress().apply(item.lab());
         List<Item> available = path.items().stream()
-                .filter(item -> visitor.mayPractice(item.lab()) && !visitor.assigned().contains(item.lab().id()))
+                .filter(item -> visitor.mayPractice(item.lab())
+                        && !visitor.assigned().contains(item.lab().id()))
                 .filter(item -> progress.apply(item).open().isEmpty())
                 .toList();
         List<Item> submitted = available.stream()
                 .filter(item -> progress.apply(item).best().isPresent())
-                .sorted(Comparator.comparing(item -> progress.apply(item).handedIn().orElseThrow().since()))
+                .sorted(Comparator.comparing(
+                        item -> progress.apply(item).handedIn().orElseThrow().since()))
                 .toList();
         Optional<PracticeSuggestion> retry = submitted.reversed().stream()
                 .filter(item -> !progress.apply(item).passed())
@@ -36,7 +38,8 @@ record PracticeSuggestion(String label, String reason, String path) {
                 .findFirst()
                 .map(item -> start(item, path));
         Optional<PracticeSuggestion> repeat = submitted.stream()
-                .filter(item -> progress.apply(item).passed() && !progress.apply(item).unaided())
+                .filter(item ->
+                        progress.apply(item).passed() && !progress.apply(item).unaided())
                 .flatMap(item -> repeat(item).stream())
                 .findFirst();
         return Stream.of(retry, start, repeat).flatMap(Optional::stream).toList();

@@ -20,7 +20,8 @@ final class ReturningHeader extends Div {
             var title = new H2("Practice next");
             title.setId("practice-next");
             var list = new UnorderedList();
-            suggestions.forEach(next -> list.add(new ListItem(new Anchor(next.path(), next.label()), new Span(next.reason()))));
+            suggestions.forEach(
+                    next -> list.add(new ListItem(new Anchor(next.path(), next.label()), new Span(next.reason()))));
             var section = new Section(title, list);
             section.getElement().setAttribute("aria-labelledby", "practice-next");
             add(section);

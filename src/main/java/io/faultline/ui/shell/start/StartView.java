@@ -139,7 +139,8 @@ public class StartView extends Div implements BeforeEnterObserver {
             add(top);
         } else {
             boolean practices = practice.stream().anyMatch(row -> !row.task().equals(INTRODUCTION));
-            add(new ReturningHeader(words(mine, startAsGuest), practices ? PracticeSuggestion.find(path, viewer) : List.of()));
+            add(new ReturningHeader(
+                    words(mine, startAsGuest), practices ? PracticeSuggestion.find(path, viewer) : List.of()));
         }
         if (visitor.isIn()) {
             parts.stream().flatMap(part -> part.forVisitor().stream()).forEach(this::add);
@@ -163,8 +164,8 @@ public class StartView extends Div implements BeforeEnterObserver {
         var banner = new Paragraph(
                 new Span("You are a guest. " + expiry + " "),
                 guests.offersProfile()
- ? new Anchor("/" + ProfileView.CREATE, "Keep it in a local profile")
- : new Anchor("/" + JoinView.ROUTE, "Join a class to keep it"));
+                        ? new Anchor("/" + ProfileView.CREATE, "Keep it in a local profile")
+                        : new Anchor("/" + JoinView.ROUTE, "Join a class to keep it"));
         banner.addClassName("guest-banner");
         return banner;
     }

@@ -44,12 +44,17 @@ final class ActionRunner {
     }
 
     List<Action> menu(Thing thing) {
-        return Actions.of(story.state(), thing).stream().flatMap(group -> group.actions().stream()).toList();
+        return Actions.of(story.state(), thing).stream()
+                .flatMap(group -> group.actions().stream())
+                .toList();
     }
 
     static Action find(List<Action> menu, String label) {
         assertThat(menu).extracting(Action::words).contains(label);
-        return menu.stream().filter(action -> action.words().equals(label)).findFirst().orElseThrow();
+        return menu.stream()
+                .filter(action -> action.words().equals(label))
+                .findFirst()
+                .orElseThrow();
     }
 
     CommandWizard open(Thing thing, String label) {
@@ -99,7 +104,9 @@ final class ActionRunner {
     List<String> run(List<String> lines, boolean asScript) {
         return asScript
                 ? run(String.join("\n", lines), ConsoleOptions.INTERACTIVE)
-                : lines.stream().flatMap(line -> run(line, ConsoleOptions.DEFAULT).stream()).toList();
+                : lines.stream()
+                        .flatMap(line -> run(line, ConsoleOptions.DEFAULT).stream())
+                        .toList();
     }
 
     private List<String> run(String text, ConsoleOptions options) {
@@ -125,7 +132,9 @@ final class ActionRunner {
                 script.refuse(refusals);
                 step.commands().forEach(afterCommand);
                 SimTime limit = stage.now().plus(step.patience());
-                while (options.blocking() && limit.isAfter(stage.now()) && step.awaited().stream().anyMatch(stage::isUnderWay)) {
+                while (options.blocking()
+                        && limit.isAfter(stage.now())
+                        && step.awaited().stream().anyMatch(stage::isUnderWay)) {
                     stage.advanceToNext(limit);
                 }
             }

@@ -231,8 +231,9 @@ class ActionsTest {
         FabricState state = story.state();
         List<DynamicTest> tests = new ArrayList<>();
         for (Thing thing : things(state)) {
-            for (Action action :
-                    Actions.of(state, thing).stream().flatMap(group -> group.actions().stream()).toList()) {
+            for (Action action : Actions.of(state, thing).stream()
+                    .flatMap(group -> group.actions().stream())
+                    .toList()) {
                 command(state, action)
                         .filter(command -> action.isPossible())
                         .ifPresent(command -> tests.add(DynamicTest.dynamicTest(
@@ -267,7 +268,8 @@ class ActionsTest {
                 yield wizard.lines(state, SimTime.ZERO, wizard.defaults()).stream()
                         .limit(1)
                         .map(line -> Shell.interpret(state, SimTime.ZERO, line))
-                        .flatMap(reply -> reply instanceof Reply.Commands all ? all.commands().stream() : Stream.empty())
+                        .flatMap(
+                                reply -> reply instanceof Reply.Commands all ? all.commands().stream() : Stream.empty())
                         .findFirst();
             }
             case Action.Processors show -> Optional.empty();
@@ -298,7 +300,9 @@ class ActionsTest {
     }
 
     private List<Action> of(Thing thing) {
-        return Actions.of(story.state(), thing).stream().flatMap(group -> group.actions().stream()).toList();
+        return Actions.of(story.state(), thing).stream()
+                .flatMap(group -> group.actions().stream())
+                .toList();
     }
 
     private List<String> words(Thing thing) {

@@ -31,7 +31,9 @@ class BuildByMouseTest {
         assertThat(defaultLines(ClusterActions.validateConfiguration(story.state())))
                 .containsExactly("Test-Cluster -Node HV01,HV02");
         String create = defaultLines(ClusterActions.without(story.state())).getLast();
-        ((Reply.Commands) Shell.interpret(story.state(), SimTime.ZERO, create)).commands().forEach(story::when);
+        ((Reply.Commands) Shell.interpret(story.state(), SimTime.ZERO, create))
+                .commands()
+                .forEach(story::when);
         assertThat(action(Things.volume("SMALL"), "Add to Cluster Shared Volumes")
                         .unless())
                 .isEqualTo("the disk is the disk witness");

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Fails sites and VMs over through the menus.
 class FailoverWizardsTest {
-    private final Story story = Story.of(Blueprints.shipped("second-site").state()).advance(Duration.ofMinutes(7));
+    private final Story story =
+            Story.of(Blueprints.shipped("second-site").state()).advance(Duration.ofMinutes(7));
     private final ActionRunner menus = new ActionRunner(story);
 
     private CommandWizard planned() {
@@ -42,7 +43,8 @@ class FailoverWizardsTest {
     }
 
     private List<Action> lyonFaults() {
-        return SiteFaults.of(story.state(), story.state().host(story.host("HV01")).site());
+        return SiteFaults.of(
+                story.state(), story.state().host(story.host("HV01")).site());
     }
 
     @Test
@@ -58,11 +60,13 @@ class FailoverWizardsTest {
     @Test
     void reversalIsClearedAndExplainedWhileThePrimaryHostAcceptsNoReplicas() {
         menus.finish(menus.open(Things.host("HV01"), "Replication Settings…"), "enabled", "false");
-        assertThat(fill(planned(), "reverse", "true").errorSummary().orElseThrow()).contains("HV01 is not configured");
+        assertThat(fill(planned(), "reverse", "true").errorSummary().orElseThrow())
+                .contains("HV01 is not configured");
 
         menus.finish(planned(), "start", "false");
 
-        assertThat(story.state().replicas().get(1).ends().replica()).isEqualTo(ReplicationState.FAILED_OVER_WAITING_COMPLETION);
+        assertThat(story.state().replicas().get(1).ends().replica())
+                .isEqualTo(ReplicationState.FAILED_OVER_WAITING_COMPLETION);
         assertThat(story.machine("SQL01@HV02").holdsMemory()).isFalse();
     }
 
@@ -83,7 +87,8 @@ class FailoverWizardsTest {
         });
         CommandWizard wizard = planned();
 
-        assertThat(menus.run(menus.lines(wizard, wizard.defaults()), wizard.asScript())).isNotEmpty();
+        assertThat(menus.run(menus.lines(wizard, wizard.defaults()), wizard.asScript()))
+                .isNotEmpty();
 
         assertThat(story.state().replicas().get(1).failover()).isNull();
     }
@@ -97,7 +102,8 @@ class FailoverWizardsTest {
         });
         CommandWizard wizard = planned();
 
-        assertThat(menus.run(menus.lines(wizard, wizard.defaults()), wizard.asScript())).isNotEmpty();
+        assertThat(menus.run(menus.lines(wizard, wizard.defaults()), wizard.asScript()))
+                .isNotEmpty();
 
         assertThat(story.state().replicas().get(1).failover()).isNull();
     }
@@ -126,7 +132,13 @@ class FailoverWizardsTest {
                 .orElseThrow();
         CommandWizard wizard = menus.open(Things.vm("FILE01@HV02"), "Failover…");
 
-        menus.finish(wizard, "recoveryPoint", wizard.defaults().options(wizard.form().field("recoveryPoint")).getLast().label());
+        menus.finish(
+                wizard,
+                "recoveryPoint",
+                wizard.defaults()
+                        .options(wizard.form().field("recoveryPoint"))
+                        .getLast()
+                        .label());
 
         assertThat(story.first(ReplicaFailoverStarted.class).point()).isEqualTo(oldest);
         assertThat(lyonFaults()).extracting(Action::words).containsExactly("Restore site…");
@@ -139,7 +151,9 @@ class FailoverWizardsTest {
     void aRecoveryPlanSkipsEmptyGroupsAndKeepsItsTextLiteral() {
         CommandWizard wizard = RecoveryPlanWizard.create(story.state());
         String text = "Call O'Neil; $(Stop-VM *)";
-        assertThat(fill(wizard, "SQL01", "Not included", "FILE01", "Not included", "WEB01", "Not included").isValid()).isFalse();
+        assertThat(fill(wizard, "SQL01", "Not included", "FILE01", "Not included", "WEB01", "Not included")
+                        .isValid())
+                .isFalse();
 
         menus.finish(wizard, "SQL01", "Group 3", "WEB01", "Not included", "manualAction", text);
 
@@ -147,6 +161,8 @@ class FailoverWizardsTest {
         assertThat(plan.groups()).hasSize(2);
         assertThat(plan.vms()).containsExactly(story.vm("FILE01"), story.vm("SQL01"));
         assertThat(plan.actions()).extracting(RecoveryAction::name).containsExactly(text);
-        assertThat(fill(RecoveryPlanWizard.create(story.state()), "name", "Plan1").isValid()).isFalse();
+        assertThat(fill(RecoveryPlanWizard.create(story.state()), "name", "Plan1")
+                        .isValid())
+                .isFalse();
     }
 }

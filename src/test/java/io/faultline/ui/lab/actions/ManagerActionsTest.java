@@ -42,7 +42,10 @@ class ManagerActionsTest {
     @Test
     void aRoleKeepsItsSettingsAfterItsHostHasFailed() {
         story.failsPower("HV01");
-        assertThat(actions(Things.vm("SQL01"))).allMatch(Action::isPossible).extracting(Action::words).contains("Settings…");
+        assertThat(actions(Things.vm("SQL01")))
+                .allMatch(Action::isPossible)
+                .extracting(Action::words)
+                .contains("Settings…");
     }
 
     private List<Action> actions(Thing thing) {

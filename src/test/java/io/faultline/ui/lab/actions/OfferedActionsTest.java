@@ -19,7 +19,7 @@ import io.faultline.testing.Story;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.forms.ActionWizards;
 import io.faultline.ui.lab.menus.Doer;
-import io.faultline.ui.lab.menus.FaultMenuActions;
+import io.faultline.ui.lab.menus.ToolbarMenuActions;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Glances;
 import io.faultline.ui.lab.wizards.CommandWizard;
@@ -45,8 +45,9 @@ class OfferedActionsTest {
     private static final Pattern SAFEGUARD = Pattern.compile("^(CantEvictNode|WouldLoseQuorum|LastCopy): ");
 
     /// The only errors with which a wizard may open: it needs input, or the environment lacks what it needs.
-    private static final Pattern NO_VALID_DEFAULT = Pattern.compile("Enter at least one command|No node can host the role"
-            + "|No other (node|host) is available|Not enough available capacity|could not be established");
+    private static final Pattern NO_VALID_DEFAULT =
+            Pattern.compile("Enter at least one command|No node can host the role"
+                    + "|No other (node|host) is available|Not enough available capacity|could not be established");
 
     private final List<String> failures = new ArrayList<>();
     private int actionsRun;
@@ -84,7 +85,9 @@ class OfferedActionsTest {
             Story story = Story.of(start).when(new OperatorCommand.SuspendNode(first, true, false, null));
             check("drained", story.advance(Duration.ofMinutes(10)), Sweep.EXHAUSTIVE);
             // Some clusters refuse this, such as one that needs the node's drives.
-            if (new ActionRunner(story).run(List.of("Remove-ClusterNode " + first + " -Force"), true).isEmpty()) {
+            if (new ActionRunner(story)
+                    .run(List.of("Remove-ClusterNode " + first + " -Force"), true)
+                    .isEmpty()) {
                 check("evicted", story.advance(Duration.ofMinutes(1)), Sweep.EXHAUSTIVE);
             }
         }
@@ -101,12 +104,12 @@ class OfferedActionsTest {
                 continue;
             }
             var driver = new ActionRunner(Story.of(snapshot));
-            Optional<CommandWizard> wizard = ActionWizards.of(action, story.state(), glance.view().now());
+            Optional<CommandWizard> wizard =
+                    ActionWizards.of(action, story.state(), glance.view().now());
             // A wizard gives no lines if its defaults change nothing, or while it shows an error.
             List<String> lines = wizard.map(form -> driver.lines(form, form.defaults()))
                     .orElseGet(() -> List.of(Doer.line(action, glance)));
-            driver.run(lines, wizard.filter(CommandWizard::asScript).isPresent())
-                    .stream()
+            driver.run(lines, wizard.filter(CommandWizard::asScript).isPresent()).stream()
                     .filter(SAFEGUARD.asPredicate().negate())
                     .forEach(error -> failures.add(situation + " | " + action.words() + " | " + lines + " | " + error));
             wizard.flatMap(form -> form.defaults().errorSummary())
@@ -121,18 +124,19 @@ class OfferedActionsTest {
         state.hosts().forEach(host -> things.add(Things.host(host.id().name())));
         state.vms().forEach(vm -> things.add(Things.vm(vm.id().name())));
         state.volumes().forEach(volume -> things.add(Things.volume(volume.id().name())));
-        state.storage().drives().forEach(drive -> things.add(Things.drive(drive.id().name())));
+        state.storage()
+                .drives()
+                .forEach(drive -> things.add(Things.drive(drive.id().name())));
         state.replicas().ground().brokers().forEach(broker -> things.add(Things.broker(broker.name())));
         List<Action> actions = new ArrayList<>();
         things.forEach(thing -> Actions.of(state, thing).forEach(group -> actions.addAll(group.actions())));
         for (Cluster cluster : state.clusters()) {
-            actions.add(ClusterActions.validate(cluster));
-            actions.addAll(ClusterActions.of(state, cluster));
+            actions.addAll(ToolbarMenuActions.of(state, cluster));
         }
         actions.addAll(ClusterActions.validateConfiguration(state));
         actions.addAll(ClusterActions.without(state));
         actions.add(new Action.SaveScript());
-        actions.addAll(FaultMenuActions.of(state));
+        actions.addAll(ToolbarMenuActions.of(state));
         state.replicas().recovery().plans().forEach(plan -> actions.addAll(RecoveryActions.of(state, plan)));
         return actions.stream().filter(Action::isPossible).distinct().toList();
     }

@@ -45,7 +45,8 @@ class ReplicaSetupWizardsTest {
     }
 
     private CommandWizard broker(int cluster) {
-        return menus.open(ClusterActions.of(story.state(), story.state().clusters().get(cluster)), "Configure Replica Broker…");
+        return menus.open(
+                ClusterActions.of(story.state(), story.state().clusters().get(cluster)), "Configure Replica Broker…");
     }
 
     private CommandWizard serverSettings(String host) {
@@ -69,7 +70,8 @@ class ReplicaSetupWizardsTest {
     @Test
     void theDefaultsReplicateBetweenTwoClustersAndFailOverAndBack() {
         assertThat(ActionRunner.find(menus.menu(SQL), ENABLE).unless()).contains("Replica server");
-        assertThat(ActionRunner.find(menus.menu(Things.host("TU01")), SETTINGS).unless()).contains("Broker");
+        assertThat(ActionRunner.find(menus.menu(Things.host("TU01")), SETTINGS).unless())
+                .contains("Broker");
         menus.finish(broker(0));
         menus.finish(broker(1));
 
@@ -97,7 +99,9 @@ class ReplicaSetupWizardsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "ly01", "TURIN", "SQL01", "123", "a; Stop-VM *", "-a", "SIXTEEN-LETTERS1"})
     void aBrokerNeedsAnUnusedComputerName(String name) {
-        assertThat(fill(broker(0), "name", name).errors()).extracting(FormError::key).containsExactly("name");
+        assertThat(fill(broker(0), "name", name).errors())
+                .extracting(FormError::key)
+                .containsExactly("name");
     }
 
     @Test
@@ -112,14 +116,17 @@ class ReplicaSetupWizardsTest {
     @Test
     void anEvictedNodeStoresReplicasOnItsSystemDrive() {
         start(Story.of(Blueprints.shipped("four-nodes-san").state()));
-        assertThat(menus.run(List.of("Suspend-ClusterNode HV04 -Drain -Wait", "Remove-ClusterNode HV04 -Force"), true)).isEmpty();
+        assertThat(menus.run(List.of("Suspend-ClusterNode HV04 -Drain -Wait", "Remove-ClusterNode HV04 -Force"), true))
+                .isEmpty();
         menus.finish(broker(0));
 
-        assertThat(menus.finish(serverSettings("HV04"), "anyServer", "Any authenticated server").getFirst())
+        assertThat(menus.finish(serverSettings("HV04"), "anyServer", "Any authenticated server")
+                        .getFirst())
                 .contains("-DefaultStorageLocation", "C:\\");
         menus.finish(menus.open(SQL, ENABLE));
 
-        assertThat(story.state().vm(replication().replica()).spec().volume().name()).isEqualTo("HV04-C");
+        assertThat(story.state().vm(replication().replica()).spec().volume().name())
+                .isEqualTo("HV04-C");
     }
 
     @Test
@@ -127,7 +134,14 @@ class ReplicaSetupWizardsTest {
         menus.finish(serverSettings("TU09"));
         String group = "it's $(Stop-VM *)";
 
-        menus.finish(serverSettings("TU09"), "primaries", "LY02.contoso.com", "otherServer", "*.fabrikam.com", "trustGroup", group);
+        menus.finish(
+                serverSettings("TU09"),
+                "primaries",
+                "LY02.contoso.com",
+                "otherServer",
+                "*.fabrikam.com",
+                "trustGroup",
+                group);
 
         assertThat(server("TU09").entries())
                 .extracting(entry -> entry.primary() + " " + entry.group())
@@ -150,10 +164,22 @@ class ReplicaSetupWizardsTest {
     @Test
     void thePortAndAuthenticationAreReadFromTheServerAndAClosedFirewallIsReported() {
         menus.finish(broker(0));
-        menus.finish(serverSettings("TU09"), "kerberos", "false", "certificate", "true", "httpsPort", "8443", "firewall", "false");
+        menus.finish(
+                serverSettings("TU09"),
+                "kerberos",
+                "false",
+                "certificate",
+                "true",
+                "httpsPort",
+                "8443",
+                "firewall",
+                "false");
         assertError(menus.open(SQL, ENABLE).defaults(), "server", "firewall");
 
-        assertThat(menus.finish(serverSettings("TU09"))).singleElement().asString().contains("HTTPS Listener");
+        assertThat(menus.finish(serverSettings("TU09")))
+                .singleElement()
+                .asString()
+                .contains("HTTPS Listener");
 
         assertThat(menus.finish(menus.open(SQL, ENABLE)).getFirst())
                 .contains("-ReplicaServerPort 8443 -AuthenticationType Certificate", "-CertificateThumbprint");
@@ -161,7 +187,8 @@ class ReplicaSetupWizardsTest {
 
     @Test
     void workgroupHostsDefaultToCertificates() {
-        start("hosts: [{ name: HV01, domain: WORKGROUP }, { name: HV02, domain: WORKGROUP }]\nvms: [{ name: SQL01, on: HV01 }]");
+        start(
+                "hosts: [{ name: HV01, domain: WORKGROUP }, { name: HV02, domain: WORKGROUP }]\nvms: [{ name: SQL01, on: HV01 }]");
 
         menus.finish(serverSettings("HV02"));
         menus.finish(menus.open(SQL, ENABLE));
@@ -191,12 +218,17 @@ class ReplicaSetupWizardsTest {
     @Test
     void aDataDiskIsExcludedAndTheInitialCopyTravelsOnMedia() {
         start(TwoPlaces.begin());
-        assertThat(menus.run(List.of("New-VHD D:\\Logs\\Temp.vhdx -SizeBytes 10GB -ComputerName HV01", "Add-VMHardDiskDrive SQL01 -Path D:\\Logs\\Temp.vhdx"), false))
+        assertThat(menus.run(
+                        List.of(
+                                "New-VHD D:\\Logs\\Temp.vhdx -SizeBytes 10GB -ComputerName HV01",
+                                "Add-VMHardDiskDrive SQL01 -Path D:\\Logs\\Temp.vhdx"),
+                        false))
                 .isEmpty();
         CommandWizard wizard = menus.open(SQL, ENABLE);
         assertThat(menus.lines(wizard, wizard.defaults()).getFirst()).doesNotContain("Excluded");
 
-        List<String> lines = menus.finish(wizard, fill(wizard, "initialCopy", "Using external media").enter("disks"));
+        List<String> lines = menus.finish(
+                wizard, fill(wizard, "initialCopy", "Using external media").enter("disks"));
         menus.select(Things.vm("SQL01@HV02"), "Import Initial Replica");
 
         assertThat(lines.getFirst()).contains("D:\\Logs\\Temp.vhdx");
@@ -230,18 +262,21 @@ class ReplicaSetupWizardsTest {
     void theSettingsOfAVmChangeOnlyWhatWasEdited() {
         start(TwoPlaces.begin());
         menus.finish(menus.open(SQL, ENABLE), "frequency", "30 seconds", "recoveryPoints", "4", "vssHours", "2");
-        assertThat(replication().settings()).isEqualTo(TwoPlaces.settings(Duration.ofSeconds(30), 4).withPoints(4, 2));
+        assertThat(replication().settings())
+                .isEqualTo(TwoPlaces.settings(Duration.ofSeconds(30), 4).withPoints(4, 2));
         assertThat(menus.finish(menus.open(SQL, SETTINGS))).isEmpty();
 
         assertThat(menus.finish(menus.open(SQL, SETTINGS), "frequency", "5 minutes"))
                 .containsExactly("Set-VMReplication -VMName SQL01 -ReplicationFrequencySec 300 -ComputerName HV01");
         CommandWizard wizard = menus.open(SQL, SETTINGS);
-        menus.finish(wizard, wizard.defaults()
-                .enter("recoveryPoints", "0")
-                .enter("compression", "false")
-                .enter("connection", "Certificate (HTTPS), port 443")
-                .enter("autoResync", "true")
-                .enter("resyncFrom", "20:00"));
+        menus.finish(
+                wizard,
+                wizard.defaults()
+                        .enter("recoveryPoints", "0")
+                        .enter("compression", "false")
+                        .enter("connection", "Certificate (HTTPS), port 443")
+                        .enter("autoResync", "true")
+                        .enter("resyncFrom", "20:00"));
 
         assertThat(replication().settings())
                 .isEqualTo(ReplicationSettings.to("HV02", 443, ReplicationAuthentication.CERTIFICATE)

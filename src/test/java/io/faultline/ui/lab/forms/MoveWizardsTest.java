@@ -42,7 +42,9 @@ class MoveWizardsTest {
     void liveMigrationSelectsTheBestNodeAndExplainsTheOthers() {
         script.set(0, "Suspend-ClusterNode HV02");
         CommandWizard wizard = open("SQL01", "Live Migration…");
-        FieldOption<?> paused = wizard.defaults().options(wizard.form().field("Destination node")).getLast();
+        FieldOption<?> paused = wizard.defaults()
+                .options(wizard.form().field("Destination node"))
+                .getLast();
         assertThat(paused.enabled()).isFalse();
         assertThat(paused.description()).containsIgnoringCase("paused");
         assertThat(finish(wizard, wizard.defaults()).vm("SQL01").owner().name()).isEqualTo("HV03");
@@ -51,7 +53,9 @@ class MoveWizardsTest {
     @Test
     void storageMovesToOneVolumeByItsWindowsPath() {
         CommandWizard wizard = open("SQL01", "Virtual Machine Storage…");
-        assertThat(wizard.defaults().options(wizard.form().field("volume"))).extracting(FieldOption::label).containsExactly("CSV2");
+        assertThat(wizard.defaults().options(wizard.form().field("volume")))
+                .extracting(FieldOption::label)
+                .containsExactly("CSV2");
         assertThat(volumes(finish(wizard, wizard.defaults()).vm("SQL01"))).containsExactly("CSV2", "CSV2", "CSV2");
         assertThat(script.get(1)).contains("C:\\ClusterStorage\\CSV2");
     }
@@ -62,7 +66,8 @@ class MoveWizardsTest {
         FormValues disks = wizard.defaults().enter("What to move", "Move only the VM's virtual hard disks");
         assertThat(disks.errorSummary()).contains("Select another volume for at least one disk.");
         assertThat(disks.enter("disk0", "Tiny").errorSummary().orElseThrow()).contains("not enough space");
-        assertThat(volumes(finish(wizard, disks.enter("disk1", "Tiny")).vm("SQL01"))).containsExactly("CSV1", "CSV1", "Tiny");
+        assertThat(volumes(finish(wizard, disks.enter("disk1", "Tiny")).vm("SQL01")))
+                .containsExactly("CSV1", "CSV1", "Tiny");
         assertThat(script.get(1)).contains("C:\\ClusterStorage\\CSV1\\", "C:\\ClusterStorage\\Tiny\\");
     }
 
@@ -71,14 +76,16 @@ class MoveWizardsTest {
         CommandWizard wizard = open("SQL01", "Virtual Machine Storage…");
         FormValues items = wizard.defaults().enter("What to move", "Move the VM's data to different locations");
         assertThat(items.isValid()).isFalse();
-        assertThat(volumes(finish(wizard, items.enter("configuration", "CSV2")).vm("SQL01"))).containsExactly("CSV2", "CSV1", "CSV1");
+        assertThat(volumes(finish(wizard, items.enter("configuration", "CSV2")).vm("SQL01")))
+                .containsExactly("CSV2", "CSV1", "CSV1");
     }
 
     @Test
     void aVmOnLocalStorageTakesItsFilesToTheOtherHost() {
         CommandWizard wizard = open("APP01", "Another Host…");
         FormValues values = wizard.defaults().enter("Destination host", "OLD2");
-        assertThatThrownBy(() -> values.enter("What to move", "Move only the VM")).hasMessageContaining("OLD2 cannot access OLD1-D");
+        assertThatThrownBy(() -> values.enter("What to move", "Move only the VM"))
+                .hasMessageContaining("OLD2 cannot access OLD1-D");
         Vm moved = finish(wizard, values.enter("Destination volume", "OLD2-E")).vm("APP01");
         assertThat(moved.owner().name()).isEqualTo("OLD2");
         assertThat(volumes(moved)).containsOnly("OLD2-E");
@@ -88,18 +95,19 @@ class MoveWizardsTest {
     @Test
     void theVolumeFollowsTheDestinationHost() {
         CommandWizard wizard = open("APP01", "Another Host…");
-        FormValues values = wizard.defaults()
-                .enter("Destination host", "HV02")
-                .enter("Destination volume", "Tiny");
+        FormValues values = wizard.defaults().enter("Destination host", "HV02").enter("Destination volume", "Tiny");
         assertThat(values.errorSummary().orElseThrow()).contains("not enough space");
-        assertThat(volumes(finish(wizard, values.enter("Destination host", "OLD2")).vm("APP01"))).containsOnly("OLD2-D");
+        assertThat(volumes(
+                        finish(wizard, values.enter("Destination host", "OLD2")).vm("APP01")))
+                .containsOnly("OLD2-D");
     }
 
     @Test
     void aVmOnSharedStorageMovesWithoutItsFilesByDefault() {
         script.addAll(List.of("mstsc /v:HV01", "Remove-ClusterGroup WEB01 -RemoveResources -Force"));
         CommandWizard wizard = open("WEB01", "Another Host…");
-        Vm moved = finish(wizard, wizard.defaults().enter("Destination host", "HV02")).vm("WEB01");
+        Vm moved = finish(wizard, wizard.defaults().enter("Destination host", "HV02"))
+                .vm("WEB01");
         assertThat(moved.owner().name()).isEqualTo("HV02");
         assertThat(script).contains("Move-VM -Name WEB01 -DestinationHost HV02");
     }
@@ -107,12 +115,14 @@ class MoveWizardsTest {
     @Test
     void withoutAPossibleDestinationNothingIsOffered() {
         script.set(0, "Disable-VMMigration -ComputerName OLD1");
-        assertThat(open("APP01", "Another Host…").defaults().errorSummary()).contains("Destination host: No other host is available.");
+        assertThat(open("APP01", "Another Host…").defaults().errorSummary())
+                .contains("Destination host: No other host is available.");
     }
 
     @Test
     void aLabWithoutAMapOffersStorageMigration() {
-        assertThat(ManagerActions.of(run().state(), new Thing("vm", "SQL01")).stream().flatMap(group -> group.actions().stream()))
+        assertThat(ManagerActions.of(run().state(), new Thing("vm", "SQL01")).stream()
+                        .flatMap(group -> group.actions().stream()))
                 .anyMatch(action -> action.line().startsWith("Move-VMStorage"));
     }
 
@@ -139,7 +149,9 @@ class MoveWizardsTest {
 
     /// Returns the volume of the configuration, followed by that of each disk.
     private static List<String> volumes(Vm vm) {
-        return Stream.concat(Stream.of(vm.spec().volume()), VmDrives.of(vm).stream().map(drive -> drive.path().volume()))
+        return Stream.concat(
+                        Stream.of(vm.spec().volume()),
+                        VmDrives.of(vm).stream().map(drive -> drive.path().volume()))
                 .map(VolumeId::name)
                 .toList();
     }

@@ -25,9 +25,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WizardDialogTest {
-    private static final FieldSpec<String> NAME = FormFields.text("name", "Name").withDefault("A");
+    private static final FieldSpec<String> NAME =
+            FormFields.text("name", "Name").withDefault("A");
     private static final CommandWizard RESTART = new CommandWizard(
-            "Restart", "Finish", FormSpec.of(NAME), (values, _) -> List.of("Stop-VM " + values.get(NAME), "Start-VM " + values.get(NAME)));
+            "Restart",
+            "Finish",
+            FormSpec.of(NAME),
+            (values, _) -> List.of("Stop-VM " + values.get(NAME), "Start-VM " + values.get(NAME)));
 
     private final UI ui = new UI();
     private final QuietBench bench = new QuietBench();
@@ -76,9 +80,14 @@ class WizardDialogTest {
         ClusterId cluster = story.state().clusters().getFirst().id();
         List<Action.Value> levels = Stream.of(1, 2)
                 .map(level -> new Action.Value(
-                        "Level " + level, "", new OperatorCommand.SetClusterProperty(cluster, ClusterProperty.RESILIENCY_LEVEL, level), level == 2))
+                        "Level " + level,
+                        "",
+                        new OperatorCommand.SetClusterProperty(cluster, ClusterProperty.RESILIENCY_LEVEL, level),
+                        level == 2))
                 .toList();
-        FormModal dialog = open(ActionWizards.of(new Action.Choose("Level…", "", "Level", levels, ""), story.state(), SimTime.ZERO).orElseThrow());
+        FormModal dialog =
+                open(ActionWizards.of(new Action.Choose("Level…", "", "Level", levels, ""), story.state(), SimTime.ZERO)
+                        .orElseThrow());
         assertThat(dialog.submitButton().isEnabled()).isFalse();
         dialog.panel().setValues(dialog.panel().values().enter("Setting", "Level 1"));
         dialog.submitButton().click();

@@ -79,7 +79,8 @@ class GroundsTest {
 
     private static List<String> frames(MapView map) {
         return Objects.requireNonNull(map.parts()).entrySet().stream()
-                .map(frame -> frame.getValue().order() + " " + frame.getKey() + ": " + frame.getValue().state().word())
+                .map(frame -> frame.getValue().order() + " " + frame.getKey() + ": "
+                        + frame.getValue().state().word())
                 .toList();
     }
 

@@ -30,9 +30,11 @@ class ListRowsTest {
                 .containsExactly("BROKER1", "Running", "HV01", "Medium", "", "Hyper-V Replica Broker");
 
         story.when(new ReplicationCommand.SetBrokerAccount(cluster, false));
-        assertThat(texts(ListRows.largeRoles(Glances.of(story), VmFilter.NONE, Map.of()).getLast()))
+        assertThat(texts(ListRows.largeRoles(Glances.of(story), VmFilter.NONE, Map.of())
+                        .getLast()))
                 .containsExactly("BROKER1", "Failed", "HV01", "Hyper-V Replica Broker", "", "Medium");
-        assertThat(ListRows.roles(Glances.of(story), new VmFilter("no such VM", "", false))).isEmpty();
+        assertThat(ListRows.roles(Glances.of(story), new VmFilter("no such VM", "", false)))
+                .isEmpty();
     }
 
     @Test

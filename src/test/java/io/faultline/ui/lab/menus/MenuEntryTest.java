@@ -54,8 +54,9 @@ class MenuEntryTest {
             List<MenuEntry> menu = MenuEntry.arrange(groups);
             assertThat(menu).hasSizeLessThanOrEqualTo(12);
             assertThat(actions(menu))
-                    .containsExactlyInAnyOrderElementsOf(
-                            groups.stream().flatMap(group -> group.actions().stream()).toList());
+                    .containsExactlyInAnyOrderElementsOf(groups.stream()
+                            .flatMap(group -> group.actions().stream())
+                            .toList());
         });
         assertThat(new BreakMenu(new QuietBench()).entries(state)).hasSizeBetween(1, 16);
     }
@@ -68,7 +69,8 @@ class MenuEntryTest {
                 .extracting(MenuEntry::label)
                 .startsWith("HV01", "HV02");
         assertThat(menu.entries(Story.of(Fabrics.cluster(9)).state()).getFirst())
-                .isInstanceOfSatisfying(Submenu.class, hosts -> assertThat(hosts.entries()).hasSize(9));
+                .isInstanceOfSatisfying(
+                        Submenu.class, hosts -> assertThat(hosts.entries()).hasSize(9));
     }
 
     private static Stream<Action> actions(List<MenuEntry> entries) {

@@ -52,7 +52,8 @@ class NewVolumeDialogTest {
     }
 
     private FormModal dialog(boolean showsTolerance) {
-        return NewVolumeDialog.of(new QuietBench(), Glances.of(story), plan -> previewed = plan, showsTolerance).dialog();
+        return NewVolumeDialog.of(new QuietBench(), Glances.of(story), plan -> previewed = plan, showsTolerance)
+                .dialog();
     }
 
     private static void enter(FormModal dialog, String label, String text) {
@@ -60,6 +61,11 @@ class NewVolumeDialogTest {
     }
 
     private static String forecast(FormModal dialog) {
-        return dialog.getChildren().filter(VolumeForecast.class::isInstance).findFirst().orElseThrow().getElement().getTextRecursively();
+        return dialog.getChildren()
+                .filter(VolumeForecast.class::isInstance)
+                .findFirst()
+                .orElseThrow()
+                .getElement()
+                .getTextRecursively();
     }
 }

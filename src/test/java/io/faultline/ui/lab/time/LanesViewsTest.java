@@ -111,7 +111,9 @@ class LanesViewsTest {
 
     @Test
     void theWindowFitsAShortMigrationAndKeepsItUntilSomethingElseHappens() {
-        story.advance(Duration.ofMinutes(10)).moves("SQL01", "HV03", MigrationType.LIVE).settle();
+        story.advance(Duration.ofMinutes(10))
+                .moves("SQL01", "HV03", MigrationType.LIVE)
+                .settle();
         long end = story.simulation().now().micros();
         story.advance(Duration.ofHours(1));
 

@@ -22,7 +22,9 @@ class BuildClusterTest {
 
     @Test
     void aVmFailsOverAfterItsSiteFails() {
-        menus.form(SiteFaults.of(menus.state(), menus.state().sites().getFirst().id()).getFirst()).finish();
+        menus.form(SiteFaults.of(menus.state(), menus.state().sites().getFirst().id())
+                        .getFirst())
+                .finish();
         menus.open(Things.vm(replication().replica().name()), "Failover…").finish();
         assertRunsOnlyOn("HV03");
     }
@@ -49,7 +51,8 @@ class BuildClusterTest {
         assertThat(menus.cluster().quorum().hasWitness()).isTrue();
 
         menus.open("New Virtual Machine…").check("start").finish();
-        assertThat(menus.state().volume(menus.vm("VM01").spec().volume()).isPooled()).isTrue();
+        assertThat(menus.state().volume(menus.vm("VM01").spec().volume()).isPooled())
+                .isTrue();
 
         menus.open("Configure Replica Broker…").finish();
         menus.open(Things.host("HV03"), "Replication Settings…").finish();

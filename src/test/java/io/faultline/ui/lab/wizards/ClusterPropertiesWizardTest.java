@@ -24,7 +24,9 @@ class ClusterPropertiesWizardTest {
     void everyPropertyOfTheVersionHasAFieldAndNothingChangesByDefault() {
         for (WindowsVersion version : WindowsVersion.values()) {
             Story cluster = Story.of(Fabrics.cluster(2, version, Sizes.gib(64)));
-            assertThat(wizard(cluster).form().fields().stream().map(FieldSpec::key).filter(key -> !key.startsWith("heading:")))
+            assertThat(wizard(cluster).form().fields().stream()
+                            .map(FieldSpec::key)
+                            .filter(key -> !key.startsWith("heading:")))
                     .containsExactlyInAnyOrderElementsOf(Arrays.stream(ClusterProperty.values())
                             .filter(property -> property.existsOn(version))
                             .map(Object::toString)
@@ -36,16 +38,20 @@ class ClusterPropertiesWizardTest {
 
     @Test
     void onlyChangedValuesBecomeCommands() {
-        FormValues values = wizard(story).defaults()
+        FormValues values = wizard(story)
+                .defaults()
                 .enter("SameSubnetThreshold", "20")
-                .enter("ResiliencyLevel", SettingWords.of("ResiliencyLevel").choices().getOrDefault(1, "1"));
+                .enter(
+                        "ResiliencyLevel",
+                        SettingWords.of("ResiliencyLevel").choices().getOrDefault(1, "1"));
         assertThat(lines(story, values))
                 .containsExactly("(Get-Cluster).SameSubnetThreshold = 20", "(Get-Cluster).ResiliencyLevel = 1");
     }
 
     @Test
     void aValueOutOfRangeBlocksAllChanges() {
-        FormValues values = wizard(story).defaults().enter("SameSubnetDelay", "2001").enter("SameSubnetThreshold", "20");
+        FormValues values =
+                wizard(story).defaults().enter("SameSubnetDelay", "2001").enter("SameSubnetThreshold", "20");
         assertThat(values.errorSummary()).contains("SameSubnetDelay: “2001” is not between 250 and 2000.");
         assertThat(lines(story, values)).isEmpty();
         assertThat(lines(story, values.enter("SameSubnetDelay", "500"))).hasSize(2);
@@ -57,7 +63,8 @@ class ClusterPropertiesWizardTest {
                 story.state().clusters().getFirst().id(),
                 List.of(List.of(story.host("HV01")), List.of(story.host("HV02")), List.of(story.host("HV03")))));
         story.advance(Duration.ofSeconds(12));
-        assertThat(lines(story, wizard(story).defaults().enter("SameSubnetThreshold", "20"))).isEmpty();
+        assertThat(lines(story, wizard(story).defaults().enter("SameSubnetThreshold", "20")))
+                .isEmpty();
     }
 
     @Test
@@ -81,7 +88,8 @@ class ClusterPropertiesWizardTest {
     }
 
     private static CommandWizard wizard(Story story) {
-        return ClusterPropertiesWizard.of(story.state(), story.state().clusters().getFirst());
+        return ClusterPropertiesWizard.of(
+                story.state(), story.state().clusters().getFirst());
     }
 
     private static List<String> lines(Story story, FormValues values) {

@@ -49,7 +49,8 @@ class ClusterWizardsTest {
                 .enter("IP address", "10.0.1.50")
                 .enter("storage", "false");
         assertThat(form.finish())
-                .containsExactly("New-Cluster -Name 'O''Neil;$x' -Node DR01,HV02 -StaticAddress '10.0.1.50' -NoStorage");
+                .containsExactly(
+                        "New-Cluster -Name 'O''Neil;$x' -Node DR01,HV02 -StaticAddress '10.0.1.50' -NoStorage");
         assertThat(menus.open("Validate Cluster…").finish()).containsExactly("Test-Cluster -Cluster 'O''Neil;$x'");
         assertThat(menus.open(QUORUM).options("Witness type")).doesNotContain("Disk witness");
     }
@@ -64,7 +65,9 @@ class ClusterWizardsTest {
         "IP address, 192.168.0.5, 10.0.1.0/24"
     })
     void createClusterExplainsAWrongValueAtItsField(String label, String text, String error) {
-        assertThat(menus.open("Create Cluster…").enter(label, text).error()).startsWith(label).contains(error);
+        assertThat(menus.open("Create Cluster…").enter(label, text).error())
+                .startsWith(label)
+                .contains(error);
     }
 
     @Test
@@ -80,21 +83,26 @@ class ClusterWizardsTest {
     void validationRunsTheSelectedTests() {
         var form = menus.open("Validate Configuration…").enter("Testing options", "Run only tests I select");
         assertThat(form.error()).startsWith("Tests:");
-        assertThat(form.enter("Tests", "Network", "System Configuration").check("report").finish())
+        assertThat(form.enter("Tests", "Network", "System Configuration")
+                        .check("report")
+                        .finish())
                 .containsExactly(
                         "Test-Cluster -Node HV01,HV02 -Include Network,'System Configuration' -ReportName ValidationReport");
     }
 
     @ParameterizedTest
-    @CsvSource(quoteCharacter = '"', value = {
-        "File share witness, -FileShareWitness '\\\\FS1\\Witness'",
-        "Cloud witness, -CloudWitness -AccountName witness1 -AccessKey ExampleKey",
-        "No witness, -NodeMajority"
-    })
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {
+                "File share witness, -FileShareWitness '\\\\FS1\\Witness'",
+                "Cloud witness, -CloudWitness -AccountName witness1 -AccessKey ExampleKey",
+                "No witness, -NodeMajority"
+            })
     void quorumChangesTheWitnessAndBack(String type, String parameters) {
         menus.open("Create Cluster…").finish();
         assertThat(menus.open(QUORUM).lines()).isEmpty();
-        assertThat(menus.open(QUORUM).enter("Witness type", type).finish()).containsExactly("Set-ClusterQuorum " + parameters);
+        assertThat(menus.open(QUORUM).enter("Witness type", type).finish())
+                .containsExactly("Set-ClusterQuorum " + parameters);
         assertThat(menus.open(QUORUM).enter("Witness type", type).lines()).isEmpty();
         assertThat(menus.open(QUORUM).enter("Witness type", "Disk witness").finish())
                 .containsExactly("Set-ClusterQuorum -DiskWitness SMALL");
@@ -129,14 +137,20 @@ class ClusterWizardsTest {
                 .containsExactly("File share witness", "Cloud witness", "No witness");
         MenuDriver old = new MenuDriver(SERVERS.replace("2016", "2012R2"));
         old.open("Create Cluster…").enter("Servers", "OLD01").finish();
-        assertThat(old.open(QUORUM).options("Witness type")).containsExactly("Disk witness", "File share witness", "No witness");
+        assertThat(old.open(QUORUM).options("Witness type"))
+                .containsExactly("Disk witness", "File share witness", "No witness");
     }
 
     @Test
     void quorumNamesItsClusterWhileTheConsoleIsOnAnotherOne() {
         MenuDriver two = MenuDriver.shipped("two-sites-two-clusters");
-        two.run(Shell.print(new DirectoryCommand.SignIn(two.state().clusters().getLast().nodes().getFirst())));
-        assertThat(two.open(QUORUM).enter("Witness type", "File share witness").finish().getFirst()).contains("-Cluster LYON");
+        two.run(Shell.print(new DirectoryCommand.SignIn(
+                two.state().clusters().getLast().nodes().getFirst())));
+        assertThat(two.open(QUORUM)
+                        .enter("Witness type", "File share witness")
+                        .finish()
+                        .getFirst())
+                .contains("-Cluster LYON");
     }
 
     @Test
@@ -153,8 +167,11 @@ class ClusterWizardsTest {
         var form = small.open("Enable Storage Spaces Direct…");
         assertThat(form.error()).contains("too few capacity drives");
         assertThat(form.shows("cache")).isFalse();
-        assertThat(form.check("skipChecks").enter("Storage pool name", "My pool").finish())
-                .containsExactly("Enable-ClusterStorageSpacesDirect -PoolFriendlyName 'My pool' -SkipEligibilityChecks");
+        assertThat(form.check("skipChecks")
+                        .enter("Storage pool name", "My pool")
+                        .finish())
+                .containsExactly(
+                        "Enable-ClusterStorageSpacesDirect -PoolFriendlyName 'My pool' -SkipEligibilityChecks");
     }
 
     @Test
@@ -172,7 +189,8 @@ class ClusterWizardsTest {
         MenuDriver pool = clusterWithDrives(nodes, "{ count: 4, media: SSD, size: 4TB }");
         pool.open("Enable Storage Spaces Direct…").finish();
         List<String> offered = pool.open("New Volume…").options("Resiliency");
-        offered.forEach(type -> pool.open("New Volume…").enter("Resiliency", type).finish());
+        offered.forEach(
+                type -> pool.open("New Volume…").enter("Resiliency", type).finish());
         assertThat(pool.state().storage().disks().stream().map(disk -> Spoken.title(disk.resiliency())))
                 .hasSizeGreaterThan(1)
                 .containsExactlyElementsOf(offered);
@@ -183,7 +201,8 @@ class ClusterWizardsTest {
         var form = MenuDriver.shipped("four-nodes-no-san")
                 .open("New Volume…")
                 .enter("Resiliency", Spoken.title(Resiliency.MIRROR_ACCELERATED_PARITY));
-        assertThat(form.enter("Parity percentage", "75").finish().getFirst()).endsWith("-StorageTierSizes 256GB, 768GB");
+        assertThat(form.enter("Parity percentage", "75").finish().getFirst())
+                .endsWith("-StorageTierSizes 256GB, 768GB");
     }
 
     @Test

@@ -54,7 +54,9 @@ final class MenuDriver {
                     boolean checkBox = options.equals(List.of(field.label()));
                     form = form.enter(
                             field.key(),
-                            checkBox ? String.valueOf(random.nextBoolean()) : options.get(random.nextInt(options.size())));
+                            checkBox
+                                    ? String.valueOf(random.nextBoolean())
+                                    : options.get(random.nextInt(options.size())));
                 }
             }
             return form;
@@ -130,7 +132,11 @@ final class MenuDriver {
     }
 
     Action item(Thing thing, String label) {
-        return find(Actions.of(state(), thing).stream().flatMap(group -> group.actions().stream()).toList(), label);
+        return find(
+                Actions.of(state(), thing).stream()
+                        .flatMap(group -> group.actions().stream())
+                        .toList(),
+                label);
     }
 
     Form open(String label) {
@@ -172,6 +178,9 @@ final class MenuDriver {
 
     private static Action find(List<Action> actions, String label) {
         assertThat(actions).extracting(Action::words).contains(label);
-        return actions.stream().filter(action -> action.words().equals(label)).findFirst().orElseThrow();
+        return actions.stream()
+                .filter(action -> action.words().equals(label))
+                .findFirst()
+                .orElseThrow();
     }
 }

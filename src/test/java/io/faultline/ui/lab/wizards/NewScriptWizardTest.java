@@ -16,7 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NewScriptWizardTest {
-    private final FabricState state = Scripted.of("cluster: { nodes: [HV01, HV02] }", "Register-ScheduledTask Script1 -Script Get-VM").state();
+    private final FabricState state = Scripted.of(
+                    "cluster: { nodes: [HV01, HV02] }", "Register-ScheduledTask Script1 -Script Get-VM")
+            .state();
     private final CommandWizard wizard = NewScriptWizard.of(state, SimTime.ZERO);
 
     @Test
@@ -26,7 +28,8 @@ class NewScriptWizardTest {
         String script = "Register-ScheduledTask -TaskName Script2"
                 + " -Script 'Suspend-ClusterNode HV01 -Drain','Start-Sleep 60','Resume-ClusterNode HV01'";
         assertThat(lines(values)).containsExactly(script);
-        assertThat(lines(values.enter("Trigger", "Daily").enter("Time", "6:05"))).containsExactly(script + " -At '06:05'");
+        assertThat(lines(values.enter("Trigger", "Daily").enter("Time", "6:05")))
+                .containsExactly(script + " -At '06:05'");
         FormValues onEvent = values.enter("Trigger", "On an event").enter("Limit to", "HV02");
         assertThat(lines(onEvent)).containsExactly(script + " -OnEvent HostPowerLost -Subject HV02");
         assertThat(lines(onEvent.enter("Trigger", "On demand"))).containsExactly(script);
@@ -37,8 +40,11 @@ class NewScriptWizardTest {
         FormValues valid = wizard.defaults().enter("Commands", "Start-VM SQL01");
         FormValues wrongTime = valid.enter("Trigger", "Daily").enter("Time", "25:00");
         assertThat(wizard.defaults().errors()).extracting(FormError::key).containsExactly("commands");
-        assertThat(valid.enter("Commands", "Strat-VM SQL01").errorSummary().orElseThrow()).contains("Start-VM");
-        assertThat(valid.enter("Name", "Script1").errors()).extracting(FormError::key).containsExactly("name");
+        assertThat(valid.enter("Commands", "Strat-VM SQL01").errorSummary().orElseThrow())
+                .contains("Start-VM");
+        assertThat(valid.enter("Name", "Script1").errors())
+                .extracting(FormError::key)
+                .containsExactly("name");
         assertThat(wrongTime.errors()).extracting(FormError::key).containsExactly("time");
         assertThat(lines(wrongTime)).isEmpty();
         assertThat(lines(wrongTime.enter("Trigger", "On demand"))).hasSize(1);

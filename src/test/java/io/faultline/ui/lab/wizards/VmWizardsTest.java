@@ -30,7 +30,10 @@ class VmWizardsTest {
 
     @Test
     void aNewVmOnAClusterIsHighlyAvailableAndOff() {
-        assertThat(menus.open(NEW_VM).enter("Location", "Volume1").enter("Generation", "Generation 2").finish())
+        assertThat(menus.open(NEW_VM)
+                        .enter("Location", "Volume1")
+                        .enter("Generation", "Generation 2")
+                        .finish())
                 .containsExactly(
                         "New-VHD -Path 'C:\\ClusterStorage\\Volume1\\VM01.vhdx' -SizeBytes 127GB -Dynamic -ComputerName HV01",
                         "New-VM -Name VM01 -Generation 2 -MemoryStartupBytes 1GB -Path 'C:\\ClusterStorage\\Volume1'"
@@ -39,7 +42,11 @@ class VmWizardsTest {
         assertThat(menus.vm("VM01").state()).isEqualTo(VmState.OFF);
         assertThat(menus.warnings()).isEmpty();
         menus.run("New-VM VM02 -Path Volume1 -NewVHDPath VM02.vhdx -NewVHDSizeBytes 1GB");
-        assertThat(menus.warnings()).as("why the wizard uses New-VHD").singleElement().asString().contains("full size");
+        assertThat(menus.warnings())
+                .as("why the wizard uses New-VHD")
+                .singleElement()
+                .asString()
+                .contains("full size");
     }
 
     @ParameterizedTest
@@ -63,7 +70,9 @@ class VmWizardsTest {
         assertThat(vm.spec().guest().dynamic()).extracting("startup").isEqualTo(3 * GB / 2);
         assertThat(vm.spec().hardware().settings().processors()).isEqualTo(4);
         assertThat(vm.spec().hardware().virtualSwitch()).isEqualTo("vSwitch1");
-        assertThat(VmDrives.of(vm)).extracting(drive -> drive.file().fileBytes()).containsExactly(40 * GB);
+        assertThat(VmDrives.of(vm))
+                .extracting(drive -> drive.file().fileBytes())
+                .containsExactly(40 * GB);
         assertThat(menus.warnings()).isEmpty();
     }
 
@@ -79,7 +88,10 @@ class VmWizardsTest {
         "Disk size, 60 TB, not enough space"
     })
     void newVmExplainsAWrongValueAtItsField(String label, String text, String error) {
-        assertThat(menus.open(NEW_VM).enter("Disk type", "Fixed size").enter(label, text).error())
+        assertThat(menus.open(NEW_VM)
+                        .enter("Disk type", "Fixed size")
+                        .enter(label, text)
+                        .error())
                 .startsWith(label)
                 .contains(error);
     }
@@ -100,7 +112,9 @@ class VmWizardsTest {
         var second = menus.open(NEW_VM).enter("Location", "Volume1");
         assertThat(second.lines().getFirst()).contains("VM01-2.vhdx");
         second.enter("disk", "Use an existing virtual hard disk").finish();
-        assertThat(VmDrives.of(menus.vm("VM01"))).extracting(drive -> drive.path().file()).containsExactly("VM01.vhdx");
+        assertThat(VmDrives.of(menus.vm("VM01")))
+                .extracting(drive -> drive.path().file())
+                .containsExactly("VM01.vhdx");
     }
 
     @ParameterizedTest
@@ -113,7 +127,8 @@ class VmWizardsTest {
                 driver.open(menu, NEW_VM).enter("Location", location).finish();
                 Vm vm = driver.state().vms().getLast();
                 assertThat(vm.spec().volumes()).extracting(VolumeId::name).containsExactly(location);
-                assertThat(vm.isClustered()).isEqualTo(driver.state().volume(vm.spec().volume()).cluster() != null);
+                assertThat(vm.isClustered())
+                        .isEqualTo(driver.state().volume(vm.spec().volume()).cluster() != null);
             }
         }
         assertThat(driver.warnings()).isEmpty();
@@ -150,7 +165,8 @@ class VmWizardsTest {
         assertThat(off.enter("Maximum RAM", "2 GB").error()).startsWith("Maximum RAM");
         off.enter("Minimum RAM", "2 GB").enter("Maximum RAM", "8 GB").finish();
         menus.run("Start-VM VM01");
-        assertThat(settings().shows("Startup memory") || settings().shows("Virtual processors")).isFalse();
+        assertThat(settings().shows("Startup memory") || settings().shows("Virtual processors"))
+                .isFalse();
         assertThat(settings().enter("Maximum RAM", "6 GB").error()).contains("only raise");
         assertThat(settings().enter("Minimum RAM", "3 GB").error()).contains("only lower");
         settings().enter("Minimum RAM", "1 GB").enter("Maximum RAM", "16 GB").finish();
@@ -159,7 +175,10 @@ class VmWizardsTest {
 
     @Test
     void aRunningVmCanAddAndExpandOnlyScsiDisks() {
-        menus.open(NEW_VM).enter("Generation", "Generation 1").enter("disk", "Attach a virtual hard disk later").finish();
+        menus.open(NEW_VM)
+                .enter("Generation", "Generation 1")
+                .enter("disk", "Attach a virtual hard disk later")
+                .finish();
         settings().check("addDisk").finish();
         menus.run("Start-VM VM01");
         settings().check("addDisk").enter("Disk size", "10 GB").finish();
@@ -167,7 +186,8 @@ class VmWizardsTest {
         assertThat(settings().enter("Size of VM01-2.vhdx", "5 GB").error()).contains("at least 10 GB");
         settings().enter("Size of VM01-2.vhdx", "20 GB").finish();
         assertThat(VmDrives.of(menus.vm("VM01")))
-                .extracting(drive -> drive.slot() + " " + Units.size(drive.file().bytes()))
+                .extracting(
+                        drive -> drive.slot() + " " + Units.size(drive.file().bytes()))
                 .containsExactly("IDE 0:0 127 GB", "SCSI 0:0 20 GB");
     }
 
@@ -193,7 +213,9 @@ class VmWizardsTest {
     @Test
     void aVmConnectsOnlyToASwitchOfItsHost() {
         menus.open(NEW_VM).finish();
-        menus.open(Things.host("HV02"), "New Virtual Switch…").enter("allNodes", "false").finish();
+        menus.open(Things.host("HV02"), "New Virtual Switch…")
+                .enter("allNodes", "false")
+                .finish();
         assertThat(settings().options("Virtual switch")).containsExactly("Not connected");
         var form = menus.open(Things.host("HV01"), "New Virtual Switch…").enter("Name", "Test");
         assertThat(form.error()).contains("already bound", "HV02");

@@ -37,7 +37,8 @@ class LabProgressTest {
                 lab,
                 List.of(row(2, false), row(1, true)),
                 List.of(stands(1, 80, true), stands(2, 45, false)),
-                List.of(), Set.of());
+                List.of(),
+                Set.of());
         assertThat(progress.open()).map(AttemptRow::id).contains(new AttemptId(2));
         assertThat(progress.soFar()).isEqualTo("45 of 100 points");
         assertThat(progress.best()).hasValue(80);
@@ -47,7 +48,8 @@ class LabProgressTest {
     @Test
     void withEverythingHandedInTheCardShowsTheResultAndOffersToStartAgain() {
         List<String> begun = new ArrayList<>();
-        LabProgress progress = LabProgress.of(lab, List.of(row(1, true)), List.of(stands(1, 80, true)), List.of(), Set.of());
+        LabProgress progress =
+                LabProgress.of(lab, List.of(row(1, true)), List.of(stands(1, 80, true)), List.of(), Set.of());
         LabCard card = LabShelfTest.card(lab, progress, (which, mode) -> begun.add(which.id() + " " + mode));
         assertThat(progress.open()).isEmpty();
         assertThat(Screens.text(card)).contains("Submitted, 80%", "Result", "Start again");

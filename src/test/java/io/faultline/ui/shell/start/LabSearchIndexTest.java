@@ -3,7 +3,6 @@ package io.faultline.ui.shell.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +36,13 @@ class LabSearchIndexTest {
     @Test
     void anAbbreviationFindsEveryLabOnTheFeature() {
         assertThat(search("S2D", true))
-                .containsExactly("no-san", "how-many-may-die", "patch-with-s2d", "the-slow-drive", "two-node-branch", "choose-for-the-scenario");
+                .containsExactly(
+                        "no-san",
+                        "how-many-may-die",
+                        "patch-with-s2d",
+                        "the-slow-drive",
+                        "two-node-branch",
+                        "choose-for-the-scenario");
     }
 
     @ParameterizedTest
@@ -55,7 +60,8 @@ class LabSearchIndexTest {
 
     private static List<String> search(String query, boolean includeContent) {
         return LabShelfTest.PATH.items().stream()
-                .filter(item -> new LabSearchIndex(item, includeContent).match(query).isPresent())
+                .filter(item ->
+                        new LabSearchIndex(item, includeContent).match(query).isPresent())
                 .map(item -> item.lab().id())
                 .toList();
     }

@@ -35,7 +35,8 @@ class LabShelfTest {
 
     /// Returns the card of a lab from a catalog without the optional keys, for a learner.
     static LabCard card(Lab lab, LabProgress progress, LabWays.Begin begin) {
-        var entry = new CatalogEntry(lab.id(), CatalogEntry.Status.ACTIVE, 1, "", "", List.of(), List.of(), CatalogEntry.SearchTags.NONE);
+        var entry = new CatalogEntry(
+                lab.id(), CatalogEntry.Status.ACTIVE, 1, "", "", List.of(), List.of(), CatalogEntry.SearchTags.NONE);
         return new LabCard(
                 new LearningPath.Item(lab, entry),
                 List.of(),

@@ -38,7 +38,9 @@ class PracticeSuggestionTest {
         submit(FIRST, Mode.ASSISTED, 100);
         submit(FIRST, Mode.EXAM, 10);
         withHints.add(submit(FIRST, Mode.CHALLENGE, 100));
-        assertThat(catalog()).contains("Passed with guidance", "0 unaided, 1 with guidance").doesNotContain("Passed unaided");
+        assertThat(catalog())
+                .contains("Passed with guidance", "0 unaided, 1 with guidance")
+                .doesNotContain("Passed unaided");
 
         submit(FIRST, Mode.CHALLENGE, 90);
         assertThat(catalog()).contains("Passed unaided", "1 unaided, 0 with guidance");
@@ -54,7 +56,8 @@ class PracticeSuggestionTest {
 
         // The third lab in the catalog needs the second.
         assertThat(suggested())
-                .containsExactly(path(SECOND, Mode.ASSISTED), path("pull-the-plug", Mode.GUIDED), path(FIRST, Mode.CHALLENGE));
+                .containsExactly(
+                        path(SECOND, Mode.ASSISTED), path("pull-the-plug", Mode.GUIDED), path(FIRST, Mode.CHALLENGE));
     }
 
     @Test
@@ -71,8 +74,10 @@ class PracticeSuggestionTest {
         var owner = new PersonId(1);
         Instant time = Instant.EPOCH.plusSeconds(id.value());
         var receipt = Optional.of(new Receipt("ABCD-1234", time, SimTime.ZERO));
-        attempts.addFirst(new AttemptRow(id, owner, new Task.OfLab(lab), lab, time, time, false, Optional.empty(), mode, receipt, false));
-        standings.add(new Standing(id, owner, lab, mode, "", time, time, false, receipt, points, 100, 0, 0, false, 1, 1, "", time));
+        attempts.addFirst(new AttemptRow(
+                id, owner, new Task.OfLab(lab), lab, time, time, false, Optional.empty(), mode, receipt, false));
+        standings.add(new Standing(
+                id, owner, lab, mode, "", time, time, false, receipt, points, 100, 0, 0, false, 1, 1, "", time));
         return id;
     }
 
@@ -91,7 +96,9 @@ class PracticeSuggestionTest {
     }
 
     private List<String> suggested() {
-        return PracticeSuggestion.find(LabShelfTest.PATH, visitor()).stream().map(PracticeSuggestion::path).toList();
+        return PracticeSuggestion.find(LabShelfTest.PATH, visitor()).stream()
+                .map(PracticeSuggestion::path)
+                .toList();
     }
 
     private static String path(String lab, Mode mode) {

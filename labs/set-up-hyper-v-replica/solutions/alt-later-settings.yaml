@@ -1,8 +1,9 @@
-# Allows any server, and corrects the replication settings afterward.
+# Configures the other node, and corrects the replication settings afterward.
 - answer: { bandwidth: "{{changeRate * 8}}" }
 - answer: { initial-time: "{{double(fileServerSize) * 0.0239}}" }
 - Add-ClusterGroup -Cluster CLU2 -Name BROKER1 -GroupType VMReplicaBroker
-- Set-VMReplicationServer -ComputerName HV12 -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation C:\ClusterStorage\CSV1
+- Set-VMReplicationServer -ComputerName HV12 -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $false
+- New-VMReplicationAuthorizationEntry -ComputerName HV12 -AllowedPrimaryServer '*.contoso.com' -ReplicaStorageLocation C:\ClusterStorage\CSV1 -TrustGroup Contoso
 - Enable-NetFirewallRule -CimSession HV11, HV12 -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'
 - Enable-VMReplication ERP01 BROKER1 80 Kerberos -ReplicationFrequencySec 900 -ComputerName HV01
 - Set-VMReplication ERP01 -ReplicationFrequencySec 30 -RecoveryHistory {{recoveryPoints}} -ComputerName HV01
