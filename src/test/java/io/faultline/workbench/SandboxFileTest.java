@@ -121,6 +121,6 @@ class SandboxFileTest {
 
     private static String save(AttemptId id) {
         return new Sandboxes(BENCH.attempts, BENCH.around)
-                .save(BENCH.around.attempts().find(id).orElseThrow());
+                .history(BENCH.around.attempts().find(id).orElseThrow()).toScriptFile();
     }
 }

@@ -67,8 +67,7 @@ public final class ClusterMenu extends MenuButton {
         actions.add(new Action.Wizard(
                 "Properties…",
                 "(Get-Cluster).<property> = …",
-                current -> ClusterPropertiesWizard.of(current, current.cluster(cluster.id())),
-                ""));
+                current -> ClusterPropertiesWizard.of(current, current.cluster(cluster.id())), cluster.up() ? "" : "the cluster is down"));
         return actions;
     }
 
