@@ -219,3 +219,17 @@
     -AuthenticationType Kerberos; Start-VMInitialReplication ERP01 -ComputerName HV01; settle;
     Invoke-Fault -PowerLoss HV01; Get-VM -ComputerName HV11, HV12 | Start-VMFailover; settle;
     Get-VM -ComputerName HV11, HV12 | Start-VM; settle
+
+- name: recording starts while the fault unfolds
+  blueprint: four-nodes-san
+  setup: Stop-ClusterNode HV03; +1s
+  solution: +3m; Start-ClusterNode HV03; settle
+  task: HV03 is up as a node of CLU1.
+  alternative: Start-ClusterNode HV03; settle
+
+- name: first command while the fault unfolds
+  blueprint: four-nodes-san
+  setup: Stop-ClusterNode HV03; +1s
+  solution: (Get-Cluster).SameSubnetThreshold = 30; +3m; Start-ClusterNode HV03; settle
+  task: HV03 is up as a node of CLU1.
+  alternative: Start-ClusterNode HV03; settle; (Get-Cluster).SameSubnetThreshold = 30; settle

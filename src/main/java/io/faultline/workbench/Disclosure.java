@@ -45,9 +45,12 @@ public record Disclosure(Mode mode, boolean resultsVisible) {
                         || (due && sheet.open().contains(hint.step())));
     }
 
-    /// Returns whether the causes of events may be shown: not while an exam asks for a diagnosis.
+    /// Returns whether the causes of events may be shown: not while an exam, or a lab with a setup, asks for
+    /// a diagnosis.
     boolean explains(Lab lab, Sheet sheet) {
-        return showsPoints()
+        boolean hasSetup = !lab.setup().script().isEmpty();
+        return resultsVisible
+                || (showsPoints() && !hasSetup)
                 || lab.checks().stream()
                         .filter(check -> isGradedQuestion(check) && !check.isPrediction())
                         .filter(check -> sheet.open().contains(check.step()))

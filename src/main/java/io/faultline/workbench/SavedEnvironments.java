@@ -175,6 +175,19 @@ public class SavedEnvironments {
         return sandbox;
     }
 
+    /// Returns the caller's latest sandbox that started from exactly this environment.
+    @ForSignedIn
+    public Optional<AttemptId> findSandbox(EnvironmentDocument document) {
+        return sql.sql("""
+                    select id from attempt
+                    where owner_id = ? and lab_id is null and not replaced and closed_at is null and blueprint = ?
+                    order by id desc fetch first 1 rows only""")
+                .params(owner(), document.yaml())
+                .query(Long.class)
+                .optional()
+                .map(AttemptId::new);
+    }
+
     private static EnvironmentDocument withUnusedName(EnvironmentDocument document, List<String> taken) {
         String name = document.name();
         String stem =

@@ -138,4 +138,22 @@ class LabSetupTest {
         var owner = BENCH.person(UUID.randomUUID().toString());
         return new LabSession(BENCH, BENCH.around.attempts().add(owner, beginning, Optional.empty(), Instant.EPOCH));
     }
+
+    @Test
+    void theCausesAreHiddenUntilTheDiagnosisIsAnswered() {
+        var files = edited("checks:\n", """
+            checks:
+              - { id: cause, step: exercise, points: 5, truth: power, answer: { kind: choice, ask: "Why?",
+                  options: [{ id: power, text: Power }, { id: disk, text: Disk }] } }
+            """);
+        files.merge("text/10-exercise.md", "\n::task[Answer.]{checks=cause}\n", String::concat);
+        var disclosure = new Disclosure(Mode.ASSISTED, false);
+        LabSession session = open(files);
+
+        assertThat(disclosure.explains(read(files), session.sheet())).isFalse();
+        assertThat(disclosure.explains(
+                        read(files), session.answer("cause", "power").sheet()))
+                .isTrue();
+        assertThat(disclosure.explains(read(FILES), open(FILES).sheet())).isTrue();
+    }
 }

@@ -38,7 +38,11 @@ class SavedEnvironmentsTest {
         var stored = environments.find(environments.create(twoHosts)).orElseThrow();
         AttemptId sandbox = environments.start(twoHosts);
 
+        assertThat(environments.findSandbox(stored.document())).contains(sandbox);
+        assertThat(environments.findSandbox(twoHosts.withName("Other"))).isEmpty();
+
         room.atTheDesk();
+        assertThat(environments.findSandbox(twoHosts)).isEmpty();
         assertThat(environments.list()).isEmpty();
         assertThat(environments.find(stored.id())).isEmpty();
         assertThatThrownBy(() -> environments.save(stored, twoHosts.withName("Mine")))

@@ -21,4 +21,22 @@ public record Demonstration(
         setup = List.copyOf(setup);
         solution = List.copyOf(solution);
     }
+
+    /// Returns the demonstration with a start at which the setup has had the effects that the instructor saw.
+    /// Otherwise, the repair of a fault that was still unfolding would not be a difference between start and end.
+    ///
+    /// @param setupSettled when the operations that the setup started are over
+    Demonstration startingAfter(SimTime setupSettled) {
+        if (setup.isEmpty() || solution.isEmpty()) {
+            return this;
+        }
+        long first = solution.getFirst().at().micros();
+        long begin =
+                Math.clamp(setupSettled.micros(), first, solution.getLast().at().micros());
+        long delay = begin - first;
+        List<TimedCommand> delayed = solution.stream()
+                .map(command -> new TimedCommand(command.at().plusMicros(delay), command.text()))
+                .toList();
+        return new Demonstration(blueprint, seed, setup, new SimTime(begin), delayed, end.plusMicros(delay));
+    }
 }

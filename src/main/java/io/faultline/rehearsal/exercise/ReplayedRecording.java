@@ -43,7 +43,6 @@ final class ReplayedRecording {
     private final LabView end;
 
     ReplayedRecording(Demonstration demonstration, Runnable checkpoint) {
-        this.demonstration = demonstration;
         this.checkpoint = checkpoint;
         require(
                 demonstration.solution().size() <= MAX_COMMANDS,
@@ -55,7 +54,10 @@ final class ReplayedRecording {
         blueprint = Blueprint.read("blueprint.yaml", demonstration.blueprint());
         observer = new RecordingObserver(checkpoint);
         Rehearsal run = Rehearsal.of(blueprint, demonstration.seed(), observer);
-        replaySetup(run);
+        replaySetup(run, demonstration);
+        this.demonstration = demonstration.startingAfter(demonstration.setup().isEmpty() ? run.now() : settledAt(run));
+        advance(run, this.demonstration.start());
+        setup.add("at " + Escapes.seconds(run.now().micros()));
         observer.start(run.state(), run.now());
         replaySolution(run);
         run.settle();
@@ -63,16 +65,15 @@ final class ReplayedRecording {
         end = LabView.of(run.state(), run.now());
     }
 
-    private void replaySetup(Rehearsal run) {
-        for (TimedCommand command : demonstration.setup()) {
+    private void replaySetup(Rehearsal run, Demonstration recorded) {
+        for (TimedCommand command : recorded.setup()) {
             advance(run, command.at());
             String line = "at " + Escapes.seconds(run.now().micros()) + " " + command.text();
             if (!execute(run, command).isEmpty()) {
                 setup.add(line);
             }
         }
-        advance(run, demonstration.start());
-        setup.add("at " + Escapes.seconds(run.now().micros()));
+        advance(run, recorded.start());
     }
 
     private void replaySolution(Rehearsal run) {
@@ -114,6 +115,12 @@ final class ReplayedRecording {
         return named == null || issued.size() > 1
                 ? recorded
                 : new TimedCommand(recorded.at(), Shell.print(run.state(), run.now(), named));
+    }
+
+    private static SimTime settledAt(Rehearsal run) {
+        var ahead = run.stage().fork(run.stage().snapshot());
+        ahead.settle(run.now().plus(Rehearsal.SETTLE));
+        return ahead.now();
     }
 
     private static FabricState settled(Rehearsal run) {

@@ -54,7 +54,7 @@ record StateCheck(String collection, List<String> names, Requirement test) {
             return "Not met for {{" + Escapes.cel(names) + ".filter(name, !(" + conditionFor("name") + "))}}.";
         }
         String key = Escapes.cel(names.getFirst());
-        return "Observed for " + Escapes.template(names.getFirst()) + " ("
+        return Escapes.template(names.getFirst()) + " ("
                 + OBSERVED_VALUE
                         .matcher(test.observed().replace(" {", ": {"))
                         .replaceAll(value -> Matcher.quoteReplacement("{{" + key + " in " + collection + " ? dyn("

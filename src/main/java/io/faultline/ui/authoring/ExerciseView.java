@@ -84,7 +84,9 @@ class ExerciseView extends Div implements BeforeEnterObserver {
         var status = new Told();
         status.note("Comparing the environment before and after your solution…", "");
         var main = new Div(status);
-        add(Controls.note("Learners see nothing until you publish the lab on the next page."));
+        add(
+                Controls.note(
+                        "Learners see nothing until you publish the lab on the next page, and assign it or offer it for practice."));
         add(Controls.box("exercise-columns", main, describe(recording)));
         Controls.await(
                 main,

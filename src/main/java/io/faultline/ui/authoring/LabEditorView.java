@@ -249,7 +249,8 @@ class LabEditorView extends Div implements BeforeEnterObserver {
             var waiting =
                     new Waiting(version, checks -> checks.currentFullReport().isPresent(), failure, () -> {
                         var published = publishing.publish(into.id(), lab, version, practice);
-                        Said.done("Revision " + published.revision() + " was published to “" + into.name() + "”.");
+                        Said.done("Revision " + published.revision() + " was published to “" + into.name() + "”."
+                                + (practice ? "" : " Learners see it when you assign it."));
                     });
             waitingPublications.put(into.id(), waiting);
             refresh();

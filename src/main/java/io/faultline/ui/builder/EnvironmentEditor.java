@@ -1,6 +1,7 @@
 package io.faultline.ui.builder;
 
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Header;
@@ -44,6 +45,7 @@ final class EnvironmentEditor extends Div {
     private final Told message = new Told();
     private final NativeButton renameButton = BuilderControls.button("Rename", this::rename);
     private final NativeButton undoButton = new NativeButton("Undo", _ -> undo());
+    private final Anchor continueLink = new Anchor("", "Continue sandbox");
     private final EnvironmentPreview preview;
     private EnvironmentDocument document;
     /// A download reads it without the session lock.
@@ -56,6 +58,7 @@ final class EnvironmentEditor extends Div {
         preview = new EnvironmentPreview(() -> document, this::edit);
         addClassName("builder");
         undoButton.addClassName("btn");
+        continueLink.addClassName("btn");
         status.getElement().setAttribute("role", "status");
         var lists = new Div();
         lists.addClassName("builder-items");
@@ -68,6 +71,7 @@ final class EnvironmentEditor extends Div {
                 renameButton,
                 undoButton,
                 BuilderControls.download(() -> stored),
+                continueLink,
                 BuilderControls.button("Start environment", this::start, "primary"));
         add(new Header(new Div(heading, status), actions, message), lists, preview);
         refresh();
@@ -77,6 +81,9 @@ final class EnvironmentEditor extends Div {
         heading.setText(document.name());
         undoButton.setEnabled(!undoSteps.isEmpty());
         sections.forEach((kind, section) -> section.show(document.items(kind)));
+        var sandbox = environments.findSandbox(document);
+        continueLink.setVisible(sandbox.isPresent());
+        sandbox.ifPresent(id -> continueLink.setHref("/bench/" + id));
         preview.refresh();
         message.hush();
     }

@@ -58,13 +58,14 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
         layout().inspector(inspector);
     }
 
-    /// The history has no sheet, so it explains nothing until an exam is submitted.
+    /// The history has no sheet, so it explains nothing until an exam or a lab with a setup is submitted.
     private static boolean explains(Attempt attempt, Glance glance) {
         return glance.view()
                 .sheet()
                 .map(attempt::explains)
                 .orElseGet(() -> attempt.lab().isEmpty()
-                        || attempt.mode() != Mode.EXAM
+                        || (attempt.mode() != Mode.EXAM
+                                && attempt.lab().get().setup().script().isEmpty())
                         || attempt.isReadOnly()
                         || attempt.handedIn().isPresent());
     }

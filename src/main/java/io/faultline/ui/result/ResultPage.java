@@ -81,7 +81,9 @@ final class ResultPage extends Div {
                 ways.add(link);
             });
             if (result.isPractice()) {
-                NativeButton fresh = new NativeButton("Start again with a new variant", click -> again.run());
+                NativeButton fresh = new NativeButton(
+                        result.lab().variants().areAlike() ? "Start again" : "Start again with a new variant",
+                        click -> again.run());
                 fresh.addClassName("btn");
                 ways.add(fresh);
             }

@@ -21,6 +21,8 @@ final class ClockStops {
 
     private static final Duration LONGEST_STEP = Duration.ofDays(1);
 
+    private static final int MAX_ROUTINE_STEPS = 500;
+
     private final Notices notices;
 
     /// The deadlines before which fast-forwarding and stepping last stopped.
@@ -33,9 +35,24 @@ final class ClockStops {
     }
 
     /// Advances to the next event, but not past the announced timer, a deadline or the end of a script's sleep.
+    /// While a timer is announced, replication cycles before it are no reason to stop.
     ///
     /// @param wakesAt when the sleeping script continues; empty if none sleeps
     void step(Run run, Optional<SimTime> wakesAt, Consumer<SimTime> advanceTo) {
+        for (int skipped = 0; skipped < MAX_ROUTINE_STEPS; skipped++) {
+            long before = run.events();
+            boolean announced = NotableTimers.first(ExpectedTimers.of(run.state(), run.pending()))
+                    .isPresent();
+            stepOnce(run, wakesAt, advanceTo);
+            if (!announced
+                    || run.events() == before
+                    || !run.since(before).stream().allMatch(entry -> NotableTimers.isRoutine(entry.event()))) {
+                return;
+            }
+        }
+    }
+
+    private void stepOnce(Run run, Optional<SimTime> wakesAt, Consumer<SimTime> advanceTo) {
         Optional<SimTime> deadline = nextStop(run, stoppedStepping)
                 .filter(stop -> stop.isAfter(run.now()))
                 .or(() -> deadline(run).map(end -> end.plusMicros(-1)));

@@ -1,5 +1,7 @@
 package io.faultline.workbench.model;
 
+import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.ReplicationEvent;
 import io.faultline.fabric.event.Timer;
 import io.faultline.kernel.Snapshot;
 import java.util.List;
@@ -12,6 +14,12 @@ public final class NotableTimers {
     /// Returns the first timer that is neither random nor routine.
     public static Optional<Snapshot.Pending> first(List<Snapshot.Pending> pending) {
         return pending.stream().filter(timer -> isNotable((Timer) timer.what())).findFirst();
+    }
+
+    /// Returns whether an event recurs while all is well.
+    public static boolean isRoutine(Event event) {
+        return event instanceof ReplicationEvent.ReplicationCycleStarted
+                || event instanceof ReplicationEvent.ChangesReplicated;
     }
 
     private static boolean isNotable(Timer timer) {

@@ -59,7 +59,7 @@ class ExerciseSelectionTest {
         assertThat(Exercises.play(lab, change).verdicts())
                 .singleElement()
                 .returns(0, Verdict::points)
-                .returns("Observed for WEB01 (virtual processor count: 8; online: no).", Verdict::seen);
+                .returns("WEB01 (virtual processor count: 8; online: no).", Verdict::seen);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.workbench.Screen;
 import io.faultline.workbench.TestBench;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.NotableTimers;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Speed;
@@ -168,5 +169,23 @@ class TimeTest {
         bench.pass(Duration.ofHours(1));
         assertThat(bench.sql.queryForObject("select count(*) from attempt_mark", Integer.class))
                 .isBetween(59, 62);
+    }
+
+    @Test
+    void aStepPassesReplicationCyclesOnlyOnTheWayToAnAnnouncedEvent() {
+        var attempt = bench.attempt(bench.open(new Task.FreeBench("second-site")));
+        attempt.subscribe(true, screen);
+        attempt.step();
+        bench.pass(Duration.ofSeconds(1));
+        assertThat(screen.last().now().seconds()).isLessThanOrEqualTo(300);
+
+        attempt.submit("New-VM NEW01 -ComputerName HV01 -NewVHDPath NEW01.vhdx -NewVHDSizeBytes 20GB");
+        attempt.submit("Enable-VMReplication NEW01 HV02 80 Kerberos -ComputerName HV01");
+        attempt.submit("Start-VMInitialReplication NEW01 -ComputerName HV01");
+        attempt.step();
+        bench.pass(Duration.ofSeconds(1));
+
+        assertThat(screen.last().now().seconds()).isGreaterThan(900);
+        assertThat(NotableTimers.first(screen.last().pending())).isEmpty();
     }
 }

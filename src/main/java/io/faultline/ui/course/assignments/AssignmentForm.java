@@ -129,7 +129,7 @@ final class AssignmentForm extends Div {
                 + Count.of(now.points(), "point", "points") + ".");
         boolean scenario = DecisionLab.is(now.id());
         pinned.setVisible(!scenario);
-        seeds.setVisible(!scenario);
+        seeds.setVisible(!scenario && !now.variants().areAlike());
         title.setPlaceholder(now.title());
         Optional<Mode> preferred = preferredMode;
         mode.setItems(now.modes());

@@ -40,12 +40,6 @@ public final class EventLines {
         return events.reversed().stream().map(e -> line(e, given, names)).toList();
     }
 
-    /// Whether it comes again and again while all is well.
-    public static boolean isRoutine(Event event) {
-        return event instanceof ReplicationEvent.ReplicationCycleStarted
-                || event instanceof ReplicationEvent.ChangesReplicated;
-    }
-
     private static EventLine line(Recorded<Event> entry, SortedMap<Integer, CommandLine> given, DisplayNames names) {
         Event event = entry.event();
         CommandLine line = given.get(entry.line());

@@ -264,7 +264,7 @@ public final class EventWords {
                         + (net.isEmpty()
                                 ? " is not connected to a virtual switch"
                                 : " is connected to virtual switch " + net);
-            case HardwareEvent.VmRemoved(var vm, var host) -> vm + " was removed from " + host;
+            case HardwareEvent.VmRemoved(var vm, var host) -> vm.title() + " was removed from " + host;
             case HardwareEvent.VmProcessorCountSet e ->
                 "The number of virtual processors of " + e.vm() + " was set to " + e.processorCount();
             case HardwareEvent.VmAutomaticActionsSet(var vm, var start, var stop) ->

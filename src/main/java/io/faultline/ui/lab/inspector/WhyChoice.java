@@ -11,8 +11,8 @@ import io.faultline.fabric.event.TaskEvent;
 import io.faultline.fabric.event.VmEvent;
 import io.faultline.kernel.Recorded;
 import io.faultline.ui.fabric.text.Concerns;
-import io.faultline.ui.fabric.text.EventLines;
 import io.faultline.ui.fabric.view.Thing;
+import io.faultline.workbench.model.NotableTimers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,9 @@ final class WhyChoice {
             boolean concerns = about.isEmpty()
                     ? !isProgress(entry.event())
                     : Concerns.of(entry.event()).contains(about.get());
-            if (concerns && !(entry.event() instanceof VmEvent.VmLoadChanged) && !EventLines.isRoutine(entry.event())) {
+            if (concerns
+                    && !(entry.event() instanceof VmEvent.VmLoadChanged)
+                    && !NotableTimers.isRoutine(entry.event())) {
                 told.add(entry);
             }
         }

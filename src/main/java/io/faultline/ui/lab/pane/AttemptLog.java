@@ -7,6 +7,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.ui.fabric.text.DisplayNames;
 import io.faultline.ui.fabric.text.EventLine;
 import io.faultline.ui.fabric.text.EventLines;
+import io.faultline.workbench.model.NotableTimers;
 import io.faultline.workbench.model.Stretch;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class AttemptLog {
     public List<EventLine> newest(Glance glance, int most) {
         List<Recorded<Event>> last = glance.events().reversed().stream()
                 .filter(entry -> kept.isEmpty() || entry.at().isAfter(from))
-                .filter(entry -> routine || !EventLines.isRoutine(entry.event()))
+                .filter(entry -> routine || !NotableTimers.isRoutine(entry.event()))
                 .limit(most)
                 .toList()
                 .reversed();

@@ -1,7 +1,7 @@
 package io.faultline.ui.lab.pane;
 
 import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.ui.fabric.text.EventLines;
+import io.faultline.workbench.model.NotableTimers;
 
 /// Shows or hides what comes again and again while all is well: the cycles of Hyper-V Replica. Hidden at first.
 public final class RoutineSwitch extends NativeButton implements Pane {
@@ -27,7 +27,7 @@ public final class RoutineSwitch extends NativeButton implements Pane {
     @Override
     public void show(Glance glance) {
         if (!isVisible()) {
-            setVisible(glance.events().stream().anyMatch(entry -> EventLines.isRoutine(entry.event())));
+            setVisible(glance.events().stream().anyMatch(entry -> NotableTimers.isRoutine(entry.event())));
         }
     }
 }

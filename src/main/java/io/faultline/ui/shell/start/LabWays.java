@@ -44,7 +44,7 @@ final class LabWays extends Div {
         if (progress.isBegun()) {
             var again = new NativeButton("Start again", _ -> begin.begin(lab, progress.mode(lab)));
             again.addClassNames("btn", "small");
-            again.setAriaLabel("Start again with a new variant: " + lab.title());
+            again.setAriaLabel("Start again: " + lab.title());
             back.add(again);
         }
         add(back);
