@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.faultline.authoring.SolutionRecordings;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.RosterMerges;
 import io.faultline.course.assignments.Assignment;
@@ -123,6 +124,9 @@ class ClassRolesTest {
         var roles = Rights.table();
         assertThat(Rights.serviceMethods()
                         .filter(method -> Stream.of(method.getParameterTypes()).anyMatch(ID_TYPES::contains))
+                        // A recording is made in the caller's own sandbox; SolutionRecordingsTest tries those of
+                        // others.
+                        .filter(method -> method.getDeclaringClass() != SolutionRecordings.class)
                         .map(Rights::signature)
                         .filter(signature -> !Objects.requireNonNull(roles.get(signature), signature)
                                 .contains(Rights.Caller.LEARNER)))

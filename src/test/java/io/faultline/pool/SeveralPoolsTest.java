@@ -1,12 +1,11 @@
 package io.faultline.pool;
-import io.faultline.fabric.state.FabricState;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.blueprint.Blueprint;
-
+import io.faultline.fabric.state.FabricState;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

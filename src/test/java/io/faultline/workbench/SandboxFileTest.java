@@ -121,6 +121,7 @@ class SandboxFileTest {
 
     private static String save(AttemptId id) {
         return new Sandboxes(BENCH.attempts, BENCH.around)
-                .history(BENCH.around.attempts().find(id).orElseThrow()).toScriptFile();
+                .history(BENCH.around.attempts().find(id).orElseThrow())
+                .toScriptFile();
     }
 }

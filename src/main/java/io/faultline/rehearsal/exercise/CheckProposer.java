@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class CheckProposer {
 
     private static final int MAX_CHECKS = 40;
+    private static final int MAX_SEPARATE_VMS = 4;
 
     /// Keeps an expression within the length that labs written in the browser may have.
     static final int MAX_GROUP_CHARACTERS = 1_200;
@@ -81,6 +82,14 @@ final class CheckProposer {
                 groups.set(index, new StateCheck(check.collection(), names, check.test()));
             }
         }
-        return groups;
+        return groups.stream().flatMap(CheckProposer::splitFewVms).toList();
+    }
+
+    /// VMs are repaired one by one, so each of a few earns its own points.
+    private static Stream<StateCheck> splitFewVms(StateCheck group) {
+        boolean ofVms = List.of("vms", "replications").contains(group.collection());
+        return ofVms && group.test().recommended() && group.names().size() <= MAX_SEPARATE_VMS
+                ? group.names().stream().map(name -> new StateCheck(group.collection(), List.of(name), group.test()))
+                : Stream.of(group);
     }
 }

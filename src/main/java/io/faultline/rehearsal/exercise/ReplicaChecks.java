@@ -37,6 +37,18 @@ final class ReplicaChecks {
     static void collect(ReplayedRecording recording, List<StateCheck> checks) {
         for (var replication : ObjectChange.all(recording, "replications", LabView::replications, checks)) {
             replication(replication, recording.end());
+            if (!replication.after().failedOver()) {
+                // Enabling replication sets defaults, which the instructor may not care about.
+                boolean chosen = recording.ran(
+                        ReplicationCommand.SetReplication.class,
+                        command -> command.vm().title().equals(replication.name()));
+                replication.alsoRequiring(
+                        replication.after().state().equals("Replicating"),
+                        "$.state == 'Replicating'",
+                        "replication state {$.state}",
+                        "the VM is replicating",
+                        change -> settings(change, chosen));
+            }
             failover(replication, recording.end());
             // Without a reset, health depends on how many cycles were missed, and so on the learner's speed.
             if (recording.ran(ReplicationCommand.ResetReplicationStatistics.class, _ -> true)) {
@@ -81,7 +93,17 @@ final class ReplicaChecks {
         } else {
             change.optional().setting("state", ReplicationView::state, "replication state");
         }
-        change.recommendedIf(change.changed(ReplicationView::interval))
+        if (change.changed(ReplicationView::testVm)) {
+            change.add(
+                    "$.testVm == " + after.testVm(),
+                    "test VM {$.testVm}",
+                    "$ has " + (after.testVm() ? "a" : "no") + " test failover VM.");
+        }
+    }
+
+    private static void settings(ObjectChange<ReplicationView> change, boolean chosen) {
+        ReplicationView after = change.after();
+        change.recommendedIf(chosen && change.changed(ReplicationView::interval))
                 .reached(
                         view -> view.interval() == after.interval(),
                         "$.interval == " + after.interval(),
@@ -89,18 +111,12 @@ final class ReplicaChecks {
                         "The replication frequency of $ is " + Units.duration(Duration.ofSeconds(after.interval()))
                                 + ".");
         if (!change.isNew() || after.recoveryHistory() > 0) {
-            change.recommendedIf(change.changed(ReplicationView::recoveryHistory))
+            change.recommendedIf(chosen && change.changed(ReplicationView::recoveryHistory))
                     .reached(
                             view -> view.recoveryHistory() == after.recoveryHistory(),
                             "$.recoveryHistory == " + after.recoveryHistory(),
                             "additional recovery points {$.recoveryHistory}",
                             "The number of additional recovery points of $ is " + after.recoveryHistory() + ".");
-        }
-        if (change.changed(ReplicationView::testVm)) {
-            change.add(
-                    "$.testVm == " + after.testVm(),
-                    "test VM {$.testVm}",
-                    "$ has " + (after.testVm() ? "a" : "no") + " test failover VM.");
         }
     }
 

@@ -107,7 +107,9 @@ final class PublishPanel extends Section {
     private Div row(CourseClass one, Optional<LabPublication> publication, long draftVersion) {
         boolean upToDate = isUpToDate(publication, draftVersion);
         String state = publication
-                .map(has -> "Revision " + has.revision() + " is published." + (upToDate ? "" : " The draft is newer."))
+                .map(has -> "Revision " + has.revision() + " is published."
+                        + (has.practice() ? "" : " Learners see it in assignments only.")
+                        + (upToDate ? "" : " The draft is newer."))
                 .orElse("Not published.");
         var practice = new Checkbox(
                 "Also offer for practice",

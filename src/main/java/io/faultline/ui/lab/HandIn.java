@@ -72,6 +72,11 @@ final class HandIn extends NativeButton {
                 told,
                 open.questions().size() == 1 ? "This question is not answered" : "These questions are not answered",
                 open.questions());
+        if (!open.steps().isEmpty() && lab.hasFabric()) {
+            told.add(
+                    new Paragraph(
+                            "An operation that is still running, such as a migration or a replication, earns no points until it has finished."));
+        }
         if (commandsQueued) {
             told.add(new Paragraph("Commands are still queued in the console. If you submit now, they will not run."));
         }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,6 +70,28 @@ class ExerciseGeneratorTest {
                         "Get-VM; +40s; " + repair + "; +5s"),
                 task,
                 "+10m; " + repair + "; settle; +1h");
+    }
+
+    @Test
+    void eachReplicatedVmEarnsPointsAndSettingsAloneEarnNone() {
+        String enable =
+                "Remove-VMReplication WEB01 -ComputerName HV02; Enable-VMReplication WEB01 HV02 80 Kerberos -ComputerName HV01";
+        String start = "; Start-VMInitialReplication WEB01 -ComputerName HV01; settle";
+        String resume = "Resume-VMReplication SQL01 -ComputerName HV01; settle; ";
+        Demonstration demonstration = Exercises.record(
+                "second-site",
+                "Suspend-VMReplication SQL01 -ComputerName HV01; Remove-VMReplication WEB01 -ComputerName HV01; +15m",
+                resume + enable + start);
+        Lab lab = Exercises.read(Exercises.generate(demonstration));
+
+        assertThat(Exercises.play(lab, enable).score().earned()).isZero();
+        assertThat(Exercises.play(lab, resume).score().earned()).isEqualTo(50);
+        assertThat(Exercises.play(lab, resume + enable + " -ReplicationFrequencySec 900" + start)
+                        .score()
+                        .earned())
+                .isEqualTo(100);
+        assertThat(Exercises.propose(demonstration).checks())
+                .anyMatch(item -> item.text().endsWith("is 5 min, and the VM is replicating."));
     }
 
     private static void verify(Demonstration demonstration, String task, String alternative) {

@@ -67,7 +67,8 @@ public final class ClusterMenu extends MenuButton {
         actions.add(new Action.Wizard(
                 "Properties…",
                 "(Get-Cluster).<property> = …",
-                current -> ClusterPropertiesWizard.of(current, current.cluster(cluster.id())), cluster.up() ? "" : "the cluster is down"));
+                current -> ClusterPropertiesWizard.of(current, current.cluster(cluster.id())),
+                cluster.up() ? "" : "the cluster is down"));
         return actions;
     }
 
