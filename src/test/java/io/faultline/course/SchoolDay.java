@@ -5,6 +5,7 @@ import io.faultline.account.Database;
 import io.faultline.account.ExternalIdentity;
 import io.faultline.account.Person;
 import io.faultline.authoring.AuthoringRoom;
+import io.faultline.authoring.SolutionRecordings;
 import io.faultline.blueprint.edit.EnvironmentDocument;
 import io.faultline.course.access.ExternalEnrollment;
 import io.faultline.course.assignments.Allowance;
@@ -41,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -75,6 +77,7 @@ public final class SchoolDay {
         workshop();
         room.atTheDesk();
         new AuthoringRoom(room).publishSmallLab();
+        recording();
         exam();
         staff();
         coordination();
@@ -116,6 +119,13 @@ public final class SchoolDay {
             case 11 -> retry();
             default -> throw new AssertionError();
         }
+    }
+
+    private void recording() {
+        var sandbox = room.bench.workbench.open(new Task.FreeBench("two-nodes-san"));
+        var started = room.get(SolutionRecordings.class).start(sandbox);
+        room.bench.commit();
+        var _ = started.orTimeout(1, TimeUnit.MINUTES).join();
     }
 
     private void work(List<String> lines) {
