@@ -10,11 +10,20 @@ export interface ClockView {
   origin: number;
 }
 
-const PATIENCE = 1500; // wall milliseconds: after that, a silent server means a standing clock
+// Wall milliseconds after which a silent server means a standing clock. At ×1, an idle attempt is sent every 5 s, and
+// one that runs on another server every 10 s.
+const PATIENCE = 1500;
+const PATIENCE_IN_REAL_TIME = 12_000;
+
+function isOffline(): boolean {
+  const state = (window as { Vaadin?: { connectionState?: { state: string } } }).Vaadin?.connectionState?.state;
+  return state === 'reconnecting' || state === 'connection-lost';
+}
 
 /** Runs on between two pushes, and never far past the last one. While its element is on the page and time runs, `tick` hears the time. */
 export class RunningClock implements ReactiveController {
   private heard = 0;
+  private patience = PATIENCE;
   private told: ClockView | undefined;
   private beat = 0;
   private readonly tick: (now: number) => void;
@@ -29,6 +38,7 @@ export class RunningClock implements ReactiveController {
 
   hostConnected(): void {
     this.beat = window.setInterval(() => {
+      if (isOffline()) this.patience = Math.min(this.patience, performance.now() - this.heard);
       if (this.runs) this.tick(this.now());
     }, this.every);
   }
@@ -38,18 +48,21 @@ export class RunningClock implements ReactiveController {
   }
 
   hear(clock: ClockView | undefined): void {
-    if (clock && (clock.at !== this.told?.at || clock.pace !== this.told.pace)) this.heard = performance.now();
+    if (clock && (clock.at !== this.told?.at || clock.pace !== this.told.pace)) {
+      this.heard = performance.now();
+      this.patience = clock.pace === 1 ? PATIENCE_IN_REAL_TIME : PATIENCE;
+    }
     this.told = clock;
   }
 
   now(): number {
     if (!this.told) return 0;
-    const wall = Math.min(performance.now() - this.heard, PATIENCE);
+    const wall = Math.min(performance.now() - this.heard, this.patience);
     return this.told.at + wall * 1000 * this.told.pace;
   }
 
   get runs(): boolean {
-    return (this.told?.pace ?? 0) > 0 && performance.now() - this.heard < PATIENCE;
+    return (this.told?.pace ?? 0) > 0 && performance.now() - this.heard < this.patience;
   }
 }
 

@@ -1,4 +1,5 @@
 package io.faultline.grading;
+import io.faultline.lab.view.LabScenes;
 
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
@@ -13,6 +14,7 @@ final class LabViewCache {
     private record Entry(FabricState state, SimTime at, Map<String, Object> values) {}
 
     private final Variant variant;
+private final LabScenes scenes = new LabScenes();
     private @Nullable Entry latest;
 
     LabViewCache(Variant variant) {
@@ -32,7 +34,7 @@ final class LabViewCache {
     private Entry entry(FabricState state, SimTime at) {
         Entry entry = latest;
         if (entry == null || entry.state != state || !entry.at.equals(at)) {
-            entry = new Entry(state, at, LabView.scene(state, at, variant).values());
+            entry = new Entry(state, at, scenes.next(state, at, variant).values());
             latest = entry;
         }
         return entry;

@@ -1,4 +1,7 @@
 package io.faultline.bench;
+import java.util.Locale;
+import java.util.Map;
+import io.faultline.bench.learners.PageOpening;
 
 import io.faultline.bench.learners.DatabaseLoad;
 import io.faultline.bench.learners.Footprint;
@@ -18,13 +21,13 @@ import java.util.concurrent.ExecutionException;
 import org.springframework.util.FileSystemUtils;
 
 /// Measures command latency with a few open pages and with many. `--postgresql` repeats the workload on PostgreSQL,
-/// and `--baseline DIR` on the H2 server of another checkout. The servers run one after another, because each needs
+/// and `--baseline DIR` with another checkout, against which this one also serves twice as many pages.
+/// The servers run one after another, because each needs
 /// more than one core.
 final class ClassSizeBench {
     private static final int FEW = 20;
     private static final double MIB = 1024 * 1024;
-    /// Allows for the noise between two runs of the same build.
-    private static final double NO_SLOWER = 1.15;
+    
 
     private final int many;
     private final Duration length;
@@ -43,15 +46,15 @@ final class ClassSizeBench {
             "learners, cores",
             "heap, MiB",
             "load");
-    private final Table databaseTable = new Table("PostgreSQL", "per second", "per learner and second");
+    private final Table databaseTable = new Table("server", "counter", "per second", "per learner and second");
 
-    private record Result(Observed few, Observed all, double heapPerPageMib) {
+    private record Result(Observed few, Observed all, Optional<Observed> doubled, double heapPerPageMib, double openingMillis, double rowUpdates) {
         double p95() {
             return all.answerWithin(0.95);
         }
 
         int failures() {
-            return all.unanswered() + all.disconnected();
+            return all.unanswered() + all.disconnected() + doubled.map(seen -> seen.unanswered() + seen.disconnected()).orElse(0);
         }
     }
 
@@ -80,10 +83,11 @@ final class ClassSizeBench {
 
     private void compare(boolean withPostgres, Optional<PackagedProgram> baseline) throws Exception {
         Optional<Result> before = baseline.isPresent()
-                ? Optional.of(measure("baseline", baseline.get(), Optional.empty()))
+                ? Optional.of(measure("baseline", baseline.get(), Optional.empty(), false))
                 : Optional.empty();
-        Result h2 = measure("H2", PackagedProgram.current(), Optional.empty());
-        Optional<Result> postgres = withPostgres ? Optional.of(measureOnPostgres()) : Optional.empty();
+        Result h2 = measure("H2", PackagedProgram.current(), Optional.empty(), baseline.isPresent());
+        Optional<Result> postgresBefore = withPostgres && baseline.isPresent() ? Optional.of(measureOnPostgres("baseline, PostgreSQL", baseline.get())) : Optional.empty();
+Optional<Result> postgres = withPostgres ? Optional.of(measureOnPostgres("PostgreSQL", PackagedProgram.current())) : Optional.empty();
         table.print();
         postgres.ifPresent(_ -> databaseTable.print());
         Goal.atMost(
@@ -93,40 +97,43 @@ final class ClassSizeBench {
         Goal.atMost("heap of a page, MiB", h2.heapPerPageMib(), 1);
         Goal.atMost("lines without an answer, pages cut off", h2.failures(), 0);
         before.ifPresent(old -> {
-            Goal.atMost("p95 on H2 beside the baseline", h2.p95() / old.p95(), NO_SLOWER);
+            Goal.atMost("p95 with " + 2 * many + " pages beside the baseline with " + many, h2.doubled().orElseThrow().answerWithin(0.95) / old.p95(), 1);
+Goal.atMost("CPU to open a lab page beside the baseline", h2.openingMillis() / old.openingMillis(), 0.5);
             Goal.atMost(
                     "server CPU on H2 beside the baseline",
                     h2.all().serverCores() / old.all().serverCores(),
-                    NO_SLOWER);
+                    0.5);
         });
         postgres.ifPresent(other -> {
+postgresBefore.ifPresent(old -> Goal.atMost("row updates beside the baseline", other.rowUpdates() / old.rowUpdates(), 0.25));
             Goal.atMost("p95 on PostgreSQL beside H2, " + many + " pages", other.p95() / h2.p95(), 1.5);
             Goal.atMost("lines without an answer, pages cut off, on PostgreSQL", other.failures(), 0);
         });
     }
 
-    private Result measureOnPostgres() throws Exception {
+    private Result measureOnPostgres(String name, PackagedProgram program) throws Exception {
         try (PostgresServer postgres = PostgresServer.start()) {
-            return measure("PostgreSQL", PackagedProgram.current(), Optional.of(DatabaseLoad.prepare(postgres)));
+            return measure(name, program, Optional.of(DatabaseLoad.prepare(postgres)), false);
         }
     }
 
-    private Result measure(String name, PackagedProgram program, Optional<DatabaseLoad> database) throws Exception {
+    private Result measure(String name, PackagedProgram program, Optional<DatabaseLoad> database, boolean alsoDoubled) throws Exception {
         System.out.println("Measuring " + name + " ...");
         Path data = Files.createTempDirectory("faultline-learners");
         List<String> arguments = new ArrayList<>(List.of("--port", "0", "--data", data.toString()));
         database.ifPresent(load -> arguments.addAll(List.of("--database", load.url())));
         try (FaultlineServer server = program.run(LearnersBench.SERVER, arguments)) {
-            return measure(name, server, database);
+            return measure(name, server, database, alsoDoubled);
         } finally {
             FileSystemUtils.deleteRecursively(data);
         }
     }
 
-    private Result measure(String name, FaultlineServer server, Optional<DatabaseLoad> database) throws Exception {
+    private Result measure(String name, FaultlineServer server, Optional<DatabaseLoad> database, boolean alsoDoubled) throws Exception {
         try (Lesson lesson = new Lesson(server, 0)) {
             Footprint footprint = new Footprint(server.process());
-            lesson.fill(1); // A baseline may fail if several learners are the first to open a lab.
+            double opening = PageOpening.cpuMillis(server);
+System.out.printf(Locale.ROOT, "CPU time to open a lab page: %.1f ms%n", opening);
             lesson.fill(FEW);
             lesson.observe(warming);
             long heap = footprint.heapBytes();
@@ -136,9 +143,11 @@ final class ClassSizeBench {
             lesson.observe(length.dividedBy(2));
             database.ifPresent(DatabaseLoad::start);
             Observed all = observe(lesson, name, many, fuller);
-            database.ifPresent(load ->
-                    load.ratesSinceStart().forEach((counter, rate) -> databaseTable.row(counter, rate, rate / many)));
-            return new Result(few, all, (fuller - heap) / MIB / (many - FEW));
+            Map<String, Double> rates = database.map(DatabaseLoad::ratesSinceStart).orElse(Map.of());
+rates.forEach((counter, rate) -> databaseTable.row(name, counter, rate, rate / many));
+Optional<Observed> doubled = Optional.empty();
+if (alsoDoubled) { lesson.fill(2 * many); long fullest = footprint.heapBytes(); lesson.observe(length.dividedBy(2)); doubled = Optional.of(observe(lesson, name, 2 * many, fullest)); }
+return new Result(few, all, doubled, (fuller - heap) / MIB / (many - FEW), opening, rates.getOrDefault("rows updated", Double.NaN));
         } catch (ExecutionException failure) {
             throw new IllegalStateException("A learner could not join:\n" + String.join("\n", server.log()), failure);
         }

@@ -10,10 +10,13 @@ import io.faultline.workbench.replay.Run;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The marks of one attempt: one a wall second, kept as one row a wall minute. The next is due in a second; at ×1
-/// when a virtual second begins, so that what comes back after a kill is the very second that the screen showed.
+/// The clock checkpoints of one attempt, kept as one row per wall minute. One is due every wall second, but is
+/// needed only during a transfer, after something has happened, or after ten simulated seconds.
 final class ClockMarks {
-    private final AttemptId attempt;
+    private static final long LONGEST_IDLE_MICROS = 10_000_000;
+
+private final AttemptId attempt;
+private boolean changed;
     private long number;
     private @Nullable Mark last;
     private long dueAt;
@@ -31,7 +34,13 @@ final class ClockMarks {
         return dueAt;
     }
 
-    Write next(Run run, long lines, Pace pace, Mark.Why why, Wall clock) {
+    /// Notes something that is not an event but that a restart must not undo, such as a missed deadline.
+void changed() { changed = true; }
+
+boolean isNeeded(Run run) { return changed || last == null || last.events() != run.events() || !run.flows().isEmpty() || run.now().microsSince(last.at()) >= LONGEST_IDLE_MICROS; }
+
+Write next(Run run, long lines, Pace pace, Mark.Why why, Wall clock) {
+changed = false;
         long gone = pace.speed() == Speed.X1 ? run.now().micros() % 1_000_000 * 1_000 - Slots.A_LITTLE : 0;
         dueAt = clock.nanos() + Slots.SECOND - gone;
         Instant wall = clock.instant();

@@ -102,7 +102,8 @@ final class ClockStops {
         return false;
     }
 
-    private static Optional<SimTime> deadline(Run run) {
+    /// Returns when the next open task fails by time alone.
+static Optional<SimTime> deadline(Run run) {
         return run.stage().grader().flatMap(Grader::deadline);
     }
 

@@ -1,4 +1,5 @@
 package io.faultline.workbench.live;
+import io.faultline.kernel.SimTime;
 
 import io.faultline.lab.Allow;
 import io.faultline.rehearsal.Play;
@@ -26,7 +27,8 @@ final class LabSide {
     private final Optional<Play> play;
     private final SheetKeeper sheets;
     private @Nullable Receipt receipt;
-    private long keptAt = -1;
+    private Optional<SimTime> keptDeadline = Optional.empty();
+private long keptAt = -1;
 
     LabSide(Opening opening, Beginning beginning, GivenLines given, Wall wall, AccessGate gate) {
         this.gate = gate;
@@ -90,9 +92,9 @@ final class LabSide {
     /// The sheet, when a check has changed since it was last written down.
     Optional<Write> sheet(Run run) {
         long moves = run.events() + given.count();
-        if (moves == keptAt) {
-            return Optional.empty();
-        }
+        Optional<SimTime> deadline = ClockStops.deadline(run);
+if (moves == keptAt && deadline.equals(keptDeadline)) { return Optional.empty(); }
+keptDeadline = deadline;
         keptAt = moves;
         return sheets.changes(opening.id(), run, wall.instant());
     }

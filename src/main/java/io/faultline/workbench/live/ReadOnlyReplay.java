@@ -134,7 +134,7 @@ final class ReadOnlyReplay implements AttemptRole {
         setNotice(Kind.READ_ONLY_REPLAY, true, showing.audience().hasOwner() ? OPEN_ELSEWHERE : WATCHED);
         setNotice(Kind.REPLACED, run.isReplaced(), Notices.REPLACED);
         showing.publish(wall, run, pacer, notices, console);
-        dueAt = Math.min(nextRead, showing.nextAt(wall, run, pacer));
+        dueAt = Math.min(nextRead, showing.nextAt(wall, run, pacer, notices));
     }
 
     private void readIfDue(long wall) {

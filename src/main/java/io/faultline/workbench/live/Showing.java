@@ -1,4 +1,5 @@
 package io.faultline.workbench.live;
+import io.faultline.workbench.model.Speed;
 
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Notice;
@@ -8,13 +9,13 @@ import java.util.List;
 /// What of an attempt its screens have still to be shown, and when. What the learner does is shown at once; what
 /// they only watch has its slots, and fewer of them while the server is late.
 final class Showing {
-    private static final long LIVELY = 5 * Slots.SECOND;
+    
 
     private final AttemptId id;
     private final Surroundings around;
     private final Slots slots;
     private final Audience audience = new Audience();
-    private long lastActed;
+    
     private boolean changed;
     private boolean acted;
 
@@ -22,7 +23,7 @@ final class Showing {
         this.id = id;
         this.around = around;
         this.slots = new Slots(id);
-        this.lastActed = around.wall().nanos() - LIVELY;
+        
     }
 
     Audience audience() {
@@ -33,13 +34,7 @@ final class Showing {
         changed = true;
     }
 
-    /// The learner did something.
-    void acted() {
-        lastActed = around.wall().nanos();
-        answered();
-    }
-
-    /// What they did has had its effect.
+    /// The learner did something, or it has had its effect.
     void answered() {
         acted = true;
         changed = true;
@@ -52,7 +47,7 @@ final class Showing {
         }
         if (welcomed && audience.size() == 1) {
             sent(wall);
-        } else if (nextAt(wall, run, pacer) <= wall) {
+        } else if (nextAt(wall, run, pacer, notices) <= wall) {
             send(false, run, pacer, notices, console);
             sent(wall);
         }
@@ -70,16 +65,15 @@ final class Showing {
     }
 
     /// When there is something to show; never while nobody watches, or nothing moves.
-    long nextAt(long wall, Run run, Pacer pacer) {
+    long nextAt(long wall, Run run, Pacer pacer, Notices notices) {
         if (audience.isEmpty() || !(changed || pacer.isMoving())) {
             return Long.MAX_VALUE;
         }
         if (acted) {
             return wall;
         }
-        boolean lively = changed
-                || wall - lastActed < LIVELY
-                || (pacer.isMoving() && !run.flows().isEmpty());
+        boolean lively = changed || !run.flows().isEmpty();
+if (!lively && pacer.pace().speed() == Speed.X1 && !notices.has(Notice.Kind.WAITING)) { return slots.nextWhileIdle(); }
         return slots.nextAfter(lively && !around.overload().isOn(wall));
     }
 }

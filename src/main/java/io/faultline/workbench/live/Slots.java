@@ -10,7 +10,8 @@ public final class Slots {
     /// What a turn comes later, so that what is due has come.
     static final long A_LITTLE = 2_000_000L;
     private static final long MOVING = 300_000_000L;
-    private static final int MOST = 4;
+    private static final long IDLE = 5 * SECOND;
+private static final int MOST = 4;
 
     private final long phase;
     private final long[] sent = new long[MOST];
@@ -23,13 +24,16 @@ public final class Slots {
 
     /// The next moment at which a view may go out, were one wanted.
     ///
-    /// @param lively something moves, or the learner acted lately
+    /// @param lively something moves
     long nextAfter(boolean lively) {
         long last = sent[(next + MOST - 1) % MOST];
         return Math.max(sent[next] + SECOND, lively ? last + MOVING : inPhase(last + SECOND / 2));
     }
 
-    void sent(long wallNanos) {
+    /// The next moment for a view in which only time has passed. The browser runs its clocks meanwhile.
+long nextWhileIdle() { return inPhase(sent[(next + MOST - 1) % MOST] + IDLE - SECOND / 2); }
+
+void sent(long wallNanos) {
         sent[next] = wallNanos;
         next = (next + 1) % MOST;
     }

@@ -233,10 +233,7 @@ public final class Turns implements AttemptRole {
         followGate(wall);
         SimTime target = pacer.target(run.now(), wall);
         if (target.isAfter(run.now())) {
-            long before = run.events();
-            guarded(() -> advanceClock(target));
-            if (run.events() != before) {
-                showing.changed();
+            long before = run.events(); Optional<SimTime> deadline = ClockStops.deadline(run); guarded(() -> advanceClock(target)); if (run.events() != before || !deadline.equals(ClockStops.deadline(run))) { showing.changed(); marks.changed();
             }
         }
         letter.run();
@@ -324,8 +321,8 @@ public final class Turns implements AttemptRole {
             notices.unwatched(run.now());
             setPace(pacer.pace().paused(), Mark.Why.UNWATCHED, () -> {});
             keepLastView();
-        } else if (wall >= marks.dueAt() && around.journal().isLate()) {
-            marks.postpone(wall); // they would only fill the queue
+        } else if (wall >= marks.dueAt() && (!marks.isNeeded(run) || around.journal().isLate())) {
+marks.postpone(wall); // while the journal is late, they would only fill its queue
         } else if (wall >= marks.dueAt()) {
             run.keepSnapshot();
             mark(pacer.pace(), Mark.Why.CLOCK, () -> {});
@@ -333,7 +330,7 @@ public final class Turns implements AttemptRole {
     }
 
     private void act() {
-        showing.acted();
+        showing.answered(); marks.changed();
         notices.drop(Kind.NOTHING_DUE);
         notices.drop(Kind.PREDICTION);
     }
@@ -388,7 +385,7 @@ public final class Turns implements AttemptRole {
     }
 
     private long nextTurn(long wall) {
-        long shown = showing.nextAt(wall, run, pacer);
+        long shown = showing.nextAt(wall, run, pacer, notices);
         long wakes = given.wakesAt(run).map(at -> pacer.at(wall, run.now(), at)).orElse(Long.MAX_VALUE);
         return pacer.isMoving()
                 ? Math.min(Math.min(shown, wakes), Math.min(marks.dueAt(), pacer.nextDue(wall, run)))

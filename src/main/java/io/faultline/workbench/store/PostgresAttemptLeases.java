@@ -22,14 +22,20 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `attempt_lease`. All times are the database's. Every change is one statement, so a server that
-/// freezes outside a transaction holds no lock.
+/// The tables `attempt_lease` and `server_lease`. All times are the database's. Every change is one statement, so a
+/// server that freezes outside a transaction holds no lock.
 public final class PostgresAttemptLeases implements AttemptLeases {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresAttemptLeases.class);
     private static final String WRITTEN = "attempt-written";
     private static final String SUPERSEDED = "attempt-lease";
     private static final int IDS_PER_NOTIFICATION = 300;
-    private static final RowMapper<AttemptLease> LEASE =
+    /// A lease has its own expiry until its first renewal, and from then on that of its server.
+    private static final String IS_CURRENT = """
+            (lease.expires_at >= clock_timestamp() and (isfinite(lease.expires_at) or exists (
+                select from server_lease holder
+                where holder.server_id = lease.server_id and holder.expires_at >= clock_timestamp())))""";
+
+private static final RowMapper<AttemptLease> LEASE =
             (row, _) -> new AttemptLease(new AttemptId(row.getLong("attempt_id")), row.getLong("token"));
 
     private final JdbcClient sql;
@@ -51,8 +57,7 @@ public final class PostgresAttemptLeases implements AttemptLeases {
                         set token = lease.token + 1, server_id = excluded.server_id,
                             expires_at = excluded.expires_at, owner_since = null
                         where ? or lease.server_id is null or lease.server_id = excluded.server_id
-                            or lease.expires_at < clock_timestamp()
-                        returning attempt_id, token""")
+                            or not\s""" + IS_CURRENT + " returning attempt_id, token")
                 .params(server.serverId(), server.lease().toSeconds(), attempt.value(), claim == Claim.PREEMPT)
                 .query(LEASE)
                 .optional();
@@ -68,9 +73,7 @@ public final class PostgresAttemptLeases implements AttemptLeases {
 
     @Override
     public boolean isHeldElsewhere(AttemptId attempt) {
-        return sql.sql("""
-                        select exists (select from attempt_lease
-                        where attempt_id = ? and server_id <> ? and expires_at >= clock_timestamp())""")
+        return sql.sql("select exists (select from attempt_lease lease where attempt_id = ? and server_id <> ? and " + IS_CURRENT + ")")
                 .params(attempt.value(), server.serverId())
                 .query(Boolean.class)
                 .single();
@@ -113,33 +116,47 @@ public final class PostgresAttemptLeases implements AttemptLeases {
                         .map(Instant::toEpochMilli)
                         .orElse(0L))
                 .toArray();
-        var skipped = new HashSet<>(leases);
+        renewServer();
+        // A lease that this server no longer holds in memory gets its own expiry again.
         sql.sql("""
-                        with unlocked as materialized (
-                            select lease.attempt_id, held.since
-                            from attempt_lease lease join unnest(?, ?, ?) held (attempt_id, token, since)
+                        with changed as materialized (
+                            select lease.attempt_id, held.token, to_timestamp(nullif(held.since, 0) / 1000.0) as since
+                            from attempt_lease lease left join unnest(?, ?, ?) held (attempt_id, token, since)
                                 on lease.attempt_id = held.attempt_id and lease.token = held.token
-                            where lease.server_id = ? for no key update of lease skip locked)
+                            where lease.server_id = ? and (isfinite(lease.expires_at) = (held.token is not null)
+                                or lease.owner_since is distinct from to_timestamp(nullif(held.since, 0) / 1000.0))
+                            for no key update of lease skip locked)
                         update attempt_lease lease
-                        set expires_at = clock_timestamp() + ? * interval '1 second',
-                            owner_since = to_timestamp(nullif(unlocked.since, 0) / 1000.0)
-                        from unlocked where lease.attempt_id = unlocked.attempt_id
-                        returning lease.attempt_id, lease.token""")
+                        set owner_since = changed.since, expires_at = case when changed.token is null
+                            then clock_timestamp() + ? * interval '1 second' else 'infinity' end
+                        from changed where lease.attempt_id = changed.attempt_id""")
                 .params(attemptsOf(leases), tokensOf(leases), sinceMillis)
                 .params(server.serverId(), server.lease().toSeconds())
-                .query(LEASE)
-                .list()
-                .forEach(skipped::remove);
-        return findLost(skipped);
+                .update();
+        return findLost(leases);
+    }
+
+    private void renewServer() {
+        sql.sql("""
+                        with gone as (
+                            delete from server_lease
+                            where server_id <> :id and expires_at < clock_timestamp() - interval '1 day')
+                        insert into server_lease (server_id, expires_at)
+                        values (:id, clock_timestamp() + :seconds * interval '1 second')
+                        on conflict (server_id) do update set expires_at = excluded.expires_at""")
+                .param("id", server.serverId())
+                .param("seconds", server.lease().toSeconds())
+                .update();
     }
 
     @Override
     public void release(Collection<AttemptLease> leases) {
         if (!leases.isEmpty()) {
             sql.sql("""
-                            update attempt_lease lease set server_id = null, owner_since = null
+                            update attempt_lease lease set server_id = null, owner_since = null,
+                                expires_at = least(expires_at, clock_timestamp() + ? * interval '1 second')
                             from unnest(?, ?) held (attempt_id, token)
-                            where lease.attempt_id = held.attempt_id and lease.token = held.token""").params(attemptsOf(leases), tokensOf(leases)).update();
+                            where lease.attempt_id = held.attempt_id and lease.token = held.token""").params(server.lease().toSeconds(), attemptsOf(leases), tokensOf(leases)).update();
         }
     }
 
@@ -159,9 +176,8 @@ public final class PostgresAttemptLeases implements AttemptLeases {
     public Map<AttemptId, Instant> ownersElsewhere(Collection<AttemptId> attempts) {
         Map<AttemptId, Instant> since = new HashMap<>();
         sql.sql("""
-                        select attempt_id, owner_since from attempt_lease
-                        where attempt_id = any(?) and server_id <> ? and expires_at >= clock_timestamp()
-                            and owner_since is not null""").param(ids(attempts.stream())).param(server.serverId()).query(row -> {
+                        select attempt_id, owner_since from attempt_lease lease
+                        where attempt_id = any(?) and server_id <> ? and owner_since is not null and\s""" + IS_CURRENT).param(ids(attempts.stream())).param(server.serverId()).query(row -> {
             since.put(
                     new AttemptId(row.getLong("attempt_id")),
                     row.getObject("owner_since", OffsetDateTime.class).toInstant());

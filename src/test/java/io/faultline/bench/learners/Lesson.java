@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /// A class at one lab. Each learner types a line every 20 seconds, at their own moment.
 public final class Lesson implements AutoCloseable {
-    private static final String LAB = "patch-a-host-without-downtime";
+    static final String LAB = "patch-a-host-without-downtime";
     private static final long EVERY_MILLIS = 20_000;
     /// So many come in at once.
     private static final int DOORS = 3;

@@ -28,7 +28,7 @@ class OpenPageTest extends BrowserlessTest {
             seat.pass(Duration.ofSeconds(10));
             sent.clear();
             seat.pass(Duration.ofSeconds(60));
-            assertThat(sent).hasSizeBetween(50, 70).allSatisfy(message -> {
+            assertThat(sent).hasSizeBetween(11, 13).allSatisfy(message -> {
                 assertThat(message.has("changes")).isFalse();
                 assertThat(message.get("execute")).hasSizeLessThanOrEqualTo(CLOCKS);
                 assertThat(message.toString()).hasSizeLessThan(500);
