@@ -1,6 +1,5 @@
 package io.faultline.advisor;
 
-import io.faultline.advisor.drools.BareReview;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.assessment.Assessor;
 import java.io.IOException;
@@ -11,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.IntSupplier;
 
-/// Reviews one scenario repeatedly, alternating with Drools alone on the same facts. Prints the medians in
-/// microseconds of CPU time, which other processes hardly affect: `review bare assessment`.
+/// Reviews and assesses one scenario repeatedly. Prints the medians in
+/// microseconds of CPU time, which other processes hardly affect: `review assessment`.
 public final class ReviewRun {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final int WARM = 1_500;
@@ -24,20 +23,17 @@ public final class ReviewRun {
     public static void main(String[] args) throws IOException {
         Scenario scenario = ScenarioReader.read(args[0], Files.readString(Path.of(args[0])));
         Advisor advisor = Advisor.shipped().warm();
-        BareReview bare = new BareReview(advisor.compiled(), scenario);
         double[] reviews = new double[TIMES];
-        double[] rules = new double[TIMES];
         for (int i = -WARM; i < TIMES; i++) {
             int at = Math.max(0, i);
             reviews[at] = micros(() -> advisor.review(scenario).options().size());
-            rules[at] = micros(bare::evaluate);
         }
         double[] assessments = new double[ASSESSMENTS];
         Arrays.setAll(
                 assessments,
                 _ -> micros(
                         () -> new Assessor(advisor).assess(scenario).designs().size()));
-        System.out.println(median(reviews) + " " + median(rules) + " " + median(assessments));
+        System.out.println(median(reviews) + " " + median(assessments));
     }
 
     private static double median(double[] times) {

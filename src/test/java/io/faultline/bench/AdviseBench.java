@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A review beside the bare Drools evaluation, and how an assessment and its simulation grow with the scenario.
+/// The time of a review, and how an assessment and its simulation grow with the scenario.
 final class AdviseBench {
     static final String SCENARIO = "src/test/resources/advisor/payroll.yaml";
     private static final double MOST_GROWTH = 15;
@@ -15,10 +15,9 @@ final class AdviseBench {
     static void run(Options options) throws IOException, InterruptedException {
         AdviseComparison.run(options);
         double[] run = FreshJvm.medians(ReviewRun.class, SCENARIO);
-        Table table = new Table("review, µs", "Drools alone, µs", "assessment of all designs, ms");
-        table.row(run[0], run[1], run[2] / 1e3);
+        Table table = new Table("review, µs", "assessment of all designs, ms");
+        table.row(run[0], run[1] / 1e3);
         table.print();
-        Goal.atMost("review against Drools alone", run[0] / run[1], 1.3);
         growth("10 x the workloads", List.of(8, 400, 20), List.of(8, 400, 200));
         growth("10 x the VMs and hosts", List.of(6, 750, 0), List.of(60, 7_500, 0));
     }

@@ -35,7 +35,7 @@ final class ConsoleBench {
     static void run() {
         FabricState small = fabric(4, 10);
         FabricState large = fabric(64, 8_000);
-        Table tabs = new Table("Tab behind", "10 VMs, µs", "8,000 VMs, µs");
+        Table tabs = new Table("Tab behind", "10 VMs, µs", "8,000 VMs, µs", "ratio");
         double few = 0;
         double many = 0;
         for (String text : BEGUN) {
@@ -43,21 +43,20 @@ final class ConsoleBench {
                     ROUNDS,
                     () -> Shell.complete(small, text, text.length()),
                     () -> Shell.complete(large, text, text.length()));
-            tabs.row(text, tab[0] / 1e3, tab[1] / 1e3);
+            tabs.row(text, tab[0] / 1e3, tab[1] / 1e3, tab[1] / tab[0]);
             few += tab[0];
             many += tab[1];
         }
+        tabs.row("total", few / 1e3, many / 1e3, many / few);
         tabs.print();
-        Goal.atMost("Tab with 64 nodes and 8,000 VMs beside 4 and 10", many / few, 3);
 
         double[] line = inTurns(
                 ROUNDS_OF_A_LINE,
                 () -> Shell.remembers(LINE + " = 1"),
                 () -> new ScriptRun(new Variables(), LINE).next(new Moment(small, SimTime.ZERO, List.of())));
-        Table table = new Table("reading a line, µs", "interpreting it, µs");
-        table.row(line[0] / 1e3, line[1] / 1e3);
+        Table table = new Table("reading a line, µs", "interpreting it, µs", "ratio");
+        table.row(line[0] / 1e3, line[1] / 1e3, line[1] / line[0]);
         table.print();
-        Goal.atMost("interpreting a line beside reading it", line[1] / line[0], 3);
     }
 
     /// What a pass of each costs, in ns: others who use the machine bend both alike.

@@ -168,10 +168,6 @@ public final class RuleBase {
                 : facts(scenario);
     }
 
-    KieBase kie() {
-        return base;
-    }
-
     public Judgement judge(Scenario scenario) {
         return judge(facts(scenario), Set.copyOf(scenario.off()));
     }
