@@ -1,0 +1,101 @@
+package io.faultline.advisor;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.testing.GeneratedPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Generates the table of scenario keys from [ScenarioField] and the shipped limits.
+class ScenarioReferenceTest {
+    private static final String INTRODUCTION = """
+            These are the keys under `have` in a [scenario file](advisor.md#scenario-file). Each is optional and accepts `unknown`.
+            A design can propose another value than the default. Without a default, it asks for a value that it needs, lists the one that
+            it [assumed](advisor.md#designs), or lists the subject under Not checked.
+
+            | Type | Examples |
+            |---|---|
+            | Size | `512GB`, `1.5TB`; binary, except drive sizes with `decimalDriveSizes: yes` |
+            | Bandwidth | `200Mbit/s`, `10Gbit/s` |
+            | Data rate | `14MB/s`, `2TB/h`, `500GB/day` |
+            | Duration | `12ms`, `45s`, `5m`, `8h`, `7d` |
+            | Processor | A [processor name](../../labs/blueprints/README.md#processor-names), or `{ maker: intel, generation: Ice Lake }` |
+            """;
+
+    private static final Map<ScenarioField<?>, String> DEFAULTS = Map.ofEntries(
+            planningValue(ScenarioField.HOST_MEMORY_RESERVE, ProductLimit.HOST_MEMORY_RESERVE),
+            planningValue(ScenarioField.GUEST_BOOT, ProductLimit.GUEST_BOOT),
+            planningValue(ScenarioField.DECISION, ProductLimit.FAILOVER_DECISION),
+            planningValue(ScenarioField.CONCURRENT_VM_STARTS, ProductLimit.CONCURRENT_VM_STARTS),
+            planningValue(ScenarioField.DRAIN_WINDOW, ProductLimit.DRAIN_WINDOW),
+            planningValue(ScenarioField.INITIAL_REPLICATION_WINDOW, ProductLimit.INITIAL_REPLICATION_WINDOW),
+            planningValue(ScenarioField.REPLICATION_FREQUENCY, ProductLimit.REPLICA_DEFAULT_FREQUENCY),
+            Map.entry(ScenarioField.HOST_CORE_RESERVE, "0"),
+            Map.entry(ScenarioField.GROWTH_PERCENT, "0"),
+            Map.entry(ScenarioField.GROWTH_YEARS, "1"),
+            Map.entry(ScenarioField.DECIMAL_DRIVE_SIZES, "no"),
+            Map.entry(ScenarioField.MIRROR_PERCENT, "20%"),
+            Map.entry(ScenarioField.RECOVERY_POINTS, "0"),
+            Map.entry(ScenarioField.CLUSTER_NETWORKS, "2"),
+            Map.entry(ScenarioField.RESILIENCY_PERIOD, "As in Windows Server"),
+            Map.entry(ScenarioField.RESILIENCY, "As `New-Volume`"),
+            Map.entry(ScenarioField.TO_AZURE, "`betweenSites`"),
+            Map.entry(ScenarioField.BACKUP_LINK, "The WAN link"),
+            Map.entry(ScenarioField.AVERAGE_WRITES, "`writes`"));
+
+    @Test
+    void theCommittedTableMatchesTheFields() throws IOException {
+        StringBuilder body = new StringBuilder(INTRODUCTION);
+        for (ScenarioField.Group group : ScenarioField.Group.values()) {
+            body.append("\n## " + group.title() + "\n\n| Key | Meaning | Values | Default |\n|---|---|---|---|\n");
+            ScenarioField.all().stream()
+                    .filter(field -> field.group() == group)
+                    .forEach(field -> body.append(row(field)));
+        }
+        GeneratedPage.assertCurrent(getClass(), Path.of("src/docs/scenario-keys.md"), "Scenario keys", body.toString());
+    }
+
+    @Test
+    void theExampleInTheAdvisorGuideIsValid() throws IOException {
+        String guide = Files.readString(Path.of("src/docs/advisor.md"));
+        String example = guide.substring(guide.indexOf("## Scenario file")).split("```(yaml)?", -1)[1];
+
+        assertThat(Scenario.of("advisor.md", example).workloads()).hasSize(2);
+    }
+
+    private static String row(ScenarioField<?> field) {
+        return "| `" + field.key() + "` | " + field.label() + " | " + describe(field.type()) + " | "
+                + DEFAULTS.getOrDefault(field, "") + " |\n";
+    }
+
+    private static <T> String describe(FieldType<T> type) {
+        String values = switch (type.kind()) {
+            case YES_NO, CHOICE -> asCode(type.choices().stream().map(type.writer()));
+            case COUNT -> "Integer";
+            case PERCENT -> "Percentage";
+            case SIZE, DECIMAL_SIZE -> "Size";
+            case BANDWIDTH -> "Bandwidth";
+            case WRITE_RATE -> "Data rate";
+            case DURATION -> "Duration";
+            case PROCESSOR -> "Processor";
+            case PROCESSOR_LIST -> "List of processors";
+            case PURCHASE_LIST -> "`nothing`, or a list of " + asCode(Piece.keys().stream());
+        };
+        return type.range().isEmpty() ? values : values + ", " + type.range();
+    }
+
+    private static String asCode(Stream<String> values) {
+        return values.collect(joining("`, `", "`", "`"));
+    }
+
+    private static <T> Map.Entry<ScenarioField<?>, String> planningValue(
+            ScenarioField<T> field, ProductLimit<T> limit) {
+        T value = ProductLimits.shipped().get(limit);
+        return Map.entry(field, field.type().formatter().apply(value));
+    }
+}
