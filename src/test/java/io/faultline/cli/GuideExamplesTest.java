@@ -48,9 +48,25 @@ class GuideExamplesTest {
     void theReadmeQuotesTheRecommendationForItsScenario(@TempDir Path folder) throws IOException {
         String readme = extract("README.md", folder);
 
-        Ran advise = Ran.by("advise", folder.resolve("scenario.yaml").toString());
+        Ran advise = Ran.by(
+                "advise",
+                folder.resolve("scenario.yaml").toString(),
+                "--policy",
+                folder.resolve("policy.yaml").toString());
 
-        assertThat(readme.lines().filter(line -> line.startsWith("> ")))
+        assertQuotes(readme, advise);
+    }
+
+    @Test
+    void theWorkedWorkshopQuotesItsRecord() throws IOException {
+        String page = Files.readString(Path.of("src/docs/workshop-example.md"));
+        String command = page.substring(page.indexOf("advise src/"), page.indexOf(" > record.md"));
+
+        assertQuotes(page, Ran.by(command.split(" ", -1)));
+    }
+
+    private static void assertQuotes(String page, Ran advise) {
+        assertThat(page.lines().filter(line -> line.startsWith("> ")))
                 .isNotEmpty()
                 .allSatisfy(quote -> assertThat(advise.out()).contains(quote.substring(2)));
     }
