@@ -1,9 +1,7 @@
 package io.faultline.account;
 
+import io.faultline.coordination.JobScheduler;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -24,24 +22,20 @@ final class SignInKeeper implements SmartLifecycle {
 
     private final Visits visits;
     private final TryCounter tries;
-    private final RateLimitTable limits;
-    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
-            2, Thread.ofPlatform().daemon().name("sign-ins").factory());
     private volatile boolean running;
 
-    SignInKeeper(Visits visits, Guesses guesses, RateLimitTable limits) {
+    SignInKeeper(Visits visits, Guesses guesses, RateLimitTable limits, JobScheduler scheduler) {
         this.visits = visits;
         this.tries = guesses.counter();
-        this.limits = limits;
+        scheduler.repeat("SignInSync", OFTEN, OFTEN, () -> attempt(visits::synchronize));
+        scheduler.repeat("RateLimitSync", OFTEN, OFTEN, () -> attempt(tries::save));
+        scheduler.repeat("SignInRenewal", SELDOM, SELDOM, () -> attempt(visits::extendStoredSignIns));
+        scheduler.repeat("RateLimitExpiry", SELDOM, SELDOM, () -> attempt(limits::deleteExpired));
     }
 
     @Override
     public void start() {
         running = true;
-        repeat(OFTEN, visits::synchronize);
-        repeat(OFTEN, tries::save);
-        repeat(SELDOM, visits::extendStoredSignIns);
-        repeat(SELDOM, limits::deleteExpired);
     }
 
     /// Other listeners may close sessions before any bean is stopped.
@@ -55,7 +49,6 @@ final class SignInKeeper implements SmartLifecycle {
     public void stop() {
         running = false;
         visits.keepStoredSignIns();
-        timer.shutdown();
         attempt(visits::completePendingWrites);
         attempt(tries::save);
     }
@@ -63,11 +56,6 @@ final class SignInKeeper implements SmartLifecycle {
     @Override
     public boolean isRunning() {
         return running;
-    }
-
-    private void repeat(Duration period, Runnable job) {
-        var _ = timer.scheduleWithFixedDelay(
-                () -> attempt(job), period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static void attempt(Runnable job) {

@@ -20,6 +20,11 @@ class CoordinationConfiguration {
     }
 
     @Bean
+    JobScheduler jobScheduler() {
+        return new JobScheduler();
+    }
+
+    @Bean
     JobLocks jobLocks(DataSource database, Deployment deployment) {
         return deployment.shared() ? new DatabaseJobLocks(database, deployment) : JobLocks.NONE;
     }

@@ -1,6 +1,7 @@
 package io.faultline.course;
 
 import io.faultline.coordination.JobLocks;
+import io.faultline.coordination.JobScheduler;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
@@ -49,13 +50,9 @@ import org.springframework.core.env.Environment;
 class CourseConfiguration {
 
     @Bean
-    RegradeRunner regradeRunner(RegradeTables tables, Regrader regrader, Labs labs, JobLocks locks) {
-        return new RegradeRunner(
-                tables,
-                regrader,
-                labs,
-                locks,
-                work -> Thread.ofVirtual().name("regrade").start(work));
+    RegradeRunner regradeRunner(
+            RegradeTables tables, Regrader regrader, Labs labs, JobLocks locks, JobScheduler scheduler) {
+        return new RegradeRunner(tables, regrader, labs, locks, work -> scheduler.runOnce("Regrade", work));
     }
 
     @Bean

@@ -1,46 +1,45 @@
 package io.faultline.lti;
 
 import io.faultline.coordination.JobLocks;
+import io.faultline.coordination.JobScheduler;
 import io.faultline.course.access.PeriodicJob;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.CannotCreateTransactionException;
 
-/// Runs the [ScorePublisher] on a thread of its own, so that a slow platform does not delay other periodic jobs.
-/// That thread takes a lock of its own, so one server at a time sends grades.
+/// Runs the [ScorePublisher] in the background, periodically and on request. Each run takes a lock of its own, so
+/// one server at a time sends grades.
 @Component
-final class ScoreJob implements PeriodicJob, DisposableBean {
+final class ScoreJob implements PeriodicJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScoreJob.class);
     private static final String LOCK = "lti-grades";
-    private static final long SHUTDOWN_SECONDS = 2;
 
     private final PlatformRepository platforms;
     private final LaunchRepository launches;
     private final ScorePublisher publisher;
     private final JobLocks locks;
+    private final JobScheduler scheduler;
 
-    /// One run at a time and at most one waiting. The thread exists only while there is work.
-    private final ThreadPoolExecutor worker = new ThreadPoolExecutor(
-            0,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(1),
-            Thread.ofPlatform().daemon().name("lti-grades").factory(),
-            new ThreadPoolExecutor.DiscardPolicy());
+    /// One run at a time and at most one waiting.
+    private final AtomicBoolean waiting = new AtomicBoolean();
 
-    ScoreJob(PlatformRepository platforms, LaunchRepository launches, ScorePublisher publisher, JobLocks locks) {
+    ScoreJob(
+            PlatformRepository platforms,
+            LaunchRepository launches,
+            ScorePublisher publisher,
+            JobLocks locks,
+            JobScheduler scheduler) {
         this.platforms = platforms;
         this.launches = launches;
         this.publisher = publisher;
         this.locks = locks;
+        this.scheduler = scheduler;
     }
 
     @Override
@@ -53,20 +52,19 @@ final class ScoreJob implements PeriodicJob, DisposableBean {
 
     /// Returns at once.
     void start() {
-        worker.execute(this::publish);
-    }
-
-    /// Does not interrupt the thread, because that would close the file of the embedded database.
-    @Override
-    public void destroy() throws InterruptedException {
-        publisher.stop();
-        worker.shutdown();
-        if (!worker.awaitTermination(SHUTDOWN_SECONDS, TimeUnit.SECONDS)) {
-            LOG.debug("A grade that is being sent will be sent again after the next start");
+        if (waiting.compareAndSet(false, true)) {
+            scheduler.runOnce("ScorePublisher", this::publish);
         }
     }
 
-    private void publish() {
+    /// Ends the current run after the grade that is being sent, before the scheduler waits for it.
+    @EventListener(ContextClosedEvent.class)
+    void stop() {
+        publisher.stop();
+    }
+
+    private synchronized void publish() {
+        waiting.set(false);
         try {
             locks.runExclusively(LOCK, publisher::publish);
         } catch (DataAccessException | CannotCreateTransactionException outage) {

@@ -16,9 +16,6 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -33,11 +30,6 @@ final class DailyBackup implements SmartLifecycle {
     private final Optional<PostgresSettings> postgres;
     private final JobLocks locks;
     private final Clock clock;
-    private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-            .daemon()
-            .name("daily-backup")
-            .priority(Thread.MIN_PRIORITY)
-            .factory());
     private volatile boolean running;
     private volatile Optional<String> failure = Optional.empty();
 
@@ -56,19 +48,23 @@ final class DailyBackup implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
-        rounds.scheduleWithFixedDelay(this::round, 2, 30, TimeUnit.MINUTES);
     }
 
     /// Waits for one that is being written.
     @Override
-    public void stop() {
+    public synchronized void stop() {
         running = false;
-        rounds.close();
     }
 
     @Override
     public boolean isRunning() {
         return running;
+    }
+
+    synchronized void runUnlessStopped() {
+        if (running) {
+            round();
+        }
     }
 
     void round() {

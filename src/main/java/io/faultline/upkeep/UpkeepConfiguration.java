@@ -2,10 +2,12 @@ package io.faultline.upkeep;
 
 import io.faultline.account.LostPassword;
 import io.faultline.coordination.JobLocks;
+import io.faultline.coordination.JobScheduler;
 import io.faultline.database.DataFolder;
 import io.faultline.database.PostgresSettings;
 import io.faultline.database.ServerDatabase;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -37,8 +39,15 @@ class UpkeepConfiguration {
     /// A database service usually has backups of its own, so PostgreSQL is backed up only with `--backups`.
     @Bean
     @Nullable
-    DailyBackup dailyBackup(DataFolder data, Optional<PostgresSettings> postgres, JobLocks locks, Clock clock) {
-        return postgres.isEmpty() || data.backupsSpecified() ? new DailyBackup(data, postgres, locks, clock) : null;
+    DailyBackup dailyBackup(
+            DataFolder data, Optional<PostgresSettings> postgres, JobLocks locks, Clock clock, JobScheduler scheduler) {
+        if (postgres.isPresent() && !data.backupsSpecified()) {
+            return null;
+        }
+        // As a dependent bean it stops before the scheduler, so exams go on while a shutdown waits for a backup.
+        var backup = new DailyBackup(data, postgres, locks, clock);
+        scheduler.repeat("DailyBackup", Duration.ofMinutes(2), Duration.ofMinutes(30), backup::runUnlessStopped);
+        return backup;
     }
 
     @Bean

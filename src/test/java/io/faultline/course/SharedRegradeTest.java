@@ -3,6 +3,7 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.coordination.JobLocks;
+import io.faultline.coordination.JobScheduler;
 import io.faultline.course.access.PeriodicJob;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.StartResult;
@@ -88,12 +89,13 @@ class SharedRegradeTest {
         }
         var exclusive = new CountingJob(false, new AtomicInteger());
         var everywhere = new CountingJob(true, new AtomicInteger());
-        var clock = new CourseClock(List.of(exclusive, everywhere), runner(first), locks);
+        List<PeriodicJob> jobs = List.of(exclusive, everywhere);
+        var clock = new CourseClock(jobs, locks, new JobScheduler());
 
         held.add("Deadlines");
-        clock.runJobs();
+        jobs.forEach(clock::run);
         held.add("CountingJob");
-        clock.runJobs();
+        jobs.forEach(clock::run);
 
         assertThat(exclusive.runs()).hasValue(1);
         assertThat(everywhere.runs()).hasValue(2);

@@ -3,6 +3,7 @@ package io.faultline.upkeep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.coordination.JobLocks;
+import io.faultline.coordination.JobScheduler;
 import io.faultline.database.DataFolder;
 import io.faultline.database.PostgresSettings;
 import io.faultline.testing.PostgresServer;
@@ -24,18 +25,19 @@ class PostgresDailyBackupTest {
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2027-01-09T08:00:00Z"), ZoneOffset.UTC);
 
     private final UpkeepConfiguration beans = new UpkeepConfiguration();
+    private final JobScheduler scheduler = new JobScheduler();
 
     @Test
     void oneServerWritesItIfAFolderIsSpecifiedAndAFailureShowsUntilThen(@TempDir Path folder) throws IOException {
         var postgres = Optional.of(PostgresSettings.of(PostgresServer.shared().newMigratedDatabase(), Map.of()));
-        assertThat(beans.dailyBackup(new DataFolder(folder), postgres, JobLocks.NONE, CLOCK))
+        assertThat(beans.dailyBackup(new DataFolder(folder), postgres, JobLocks.NONE, CLOCK, scheduler))
                 .isNull();
         var data = new DataFolder(folder.resolve("data"), folder.resolve("share"));
 
         new DailyBackup(data, postgres, (_, _) -> false, CLOCK).round();
         assertThat(folder).isEmptyDirectory();
 
-        DailyBackup unlucky = Objects.requireNonNull(beans.dailyBackup(data, postgres, JobLocks.NONE, CLOCK));
+        DailyBackup unlucky = Objects.requireNonNull(beans.dailyBackup(data, postgres, JobLocks.NONE, CLOCK, scheduler));
         ServerWarnings warnings = beans.serverWarnings(data, postgres, Optional.of(unlucky));
         Files.createFile(data.backups());
         unlucky.round();

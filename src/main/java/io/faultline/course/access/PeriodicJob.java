@@ -1,7 +1,7 @@
 package io.faultline.course.access;
 
-/// Work that the server does by itself every 15 seconds. All jobs share one thread, on which nobody is signed in,
-/// so a job must return quickly. One that throws is logged and runs again the next time.
+/// Work that the server does by itself every 15 seconds. Jobs run side by side, on threads on which nobody is
+/// signed in. One that throws is logged and runs again the next time.
 ///
 /// Of several servers, one at a time runs a job, under a lock with the simple name of its class. A server that was
 /// frozen may still finish its run after another has begun, so each write must be safe to repeat.
