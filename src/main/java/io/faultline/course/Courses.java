@@ -14,6 +14,7 @@ import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.audit.AuditTerms;
 import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.ClassName;
@@ -142,7 +143,8 @@ public class Courses {
             var fault = accounts.rename(learner, name);
             if (fault.isEmpty()) {
                 var was = member.person().name();
-                audit.append(own, new Note(AuditKind.LEARNER_CHANGED, AuditSubject.of(learner), was, name.strip(), ""));
+                var terms = AuditTerms.ofNames(was, name.strip());
+                audit.append(own, Note.ofIdentity(AuditKind.LEARNER_CHANGED, learner, was, name.strip(), terms));
             }
             return fault;
         });

@@ -13,7 +13,7 @@ import io.faultline.account.SignInResult;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.audit.AuditKind;
-import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.audit.AuditTerms;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.FirstSignInResult;
 import io.faultline.course.classes.JoinCode;
@@ -203,11 +203,9 @@ public class Joining {
                 }
                 var learner = admission.person();
                 tables.enrol(into.id(), learner.id(), clock.instant());
-                audit.append(
-                        into,
-                        learner,
-                        List.of(new Note(
-                                AuditKind.LEARNER_JOINED, AuditSubject.of(learner.id()), "", learner.name(), "")));
+                var joined = Note.ofIdentity(
+                        AuditKind.LEARNER_JOINED, learner.id(), "", learner.name(), AuditTerms.ofNames(learner.name()));
+                audit.append(into, learner, List.of(joined));
                 yield new JoinResult.Joined(admission, key);
             }
             case EnrolResult.NameTaken _ -> new JoinResult.NameTaken();

@@ -11,6 +11,7 @@ import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.audit.AuditTerms;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Identity;
 import io.faultline.course.roster.RosterResult;
@@ -89,7 +90,8 @@ final class RosterWork {
     private void enrol(Person person, Identity identity) {
         enrolments.add(into.id(), person.id(), identity, now);
         places.put(person.id(), new EnrolmentTable.Place(person.id(), now, identity, Optional.empty()));
-        note(AuditKind.LEARNER_ENROLLED, person.id(), "", (person.name() + " " + identity.words()).strip());
+        String became = (person.name() + " " + identity.words()).strip();
+        note(AuditKind.LEARNER_ENROLLED, person.id(), "", became, AuditTerms.of(person.name(), identity));
     }
 
     private void change(RosterPlan.Change change) {
@@ -103,7 +105,7 @@ final class RosterWork {
         var place = place(change.person());
         if (place.leftAt().isPresent()) {
             enrolments.reenroll(into.id(), place.person());
-            note(AuditKind.LEARNER_RETURNED, place.person(), "", "");
+            notes.add(new Note(AuditKind.LEARNER_RETURNED, AuditSubject.of(place.person()), "", "", ""));
         }
         know(place, place.identity().updatedBy(ids), Optional.empty());
     }
@@ -117,7 +119,7 @@ final class RosterWork {
         }
         var taken = accounts.rename(change.person().id(), now);
         if (taken.isEmpty()) {
-            note(AuditKind.LEARNER_CHANGED, change.person().id(), was, now);
+            note(AuditKind.LEARNER_CHANGED, change.person().id(), was, now, AuditTerms.ofNames(was, now));
         }
         return taken;
     }
@@ -126,7 +128,8 @@ final class RosterWork {
         enrolments.updateIdentity(into.id(), place.person(), identity);
         places.put(place.person(), new EnrolmentTable.Place(place.person(), place.since(), identity, leftAt));
         if (!identity.words().equals(place.identity().words())) {
-            note(AuditKind.LEARNER_CHANGED, place.person(), place.identity().words(), identity.words());
+            var terms = AuditTerms.ofIds(place.identity(), identity);
+            note(AuditKind.LEARNER_CHANGED, place.person(), place.identity().words(), identity.words(), terms);
         }
     }
 
@@ -134,7 +137,7 @@ final class RosterWork {
         return Objects.requireNonNull(places.get(person.id()));
     }
 
-    private void note(AuditKind kind, PersonId learner, String was, String became) {
-        notes.add(new Note(kind, AuditSubject.of(learner), was, became, ""));
+    private void note(AuditKind kind, PersonId learner, String was, String became, AuditTerms terms) {
+        notes.add(Note.ofIdentity(kind, learner, was, became, terms));
     }
 }

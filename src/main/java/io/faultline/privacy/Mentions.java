@@ -1,6 +1,7 @@
 package io.faultline.privacy;
 
 import io.faultline.account.PersonName;
+import io.faultline.course.audit.AuditTerms.Term;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,8 +59,8 @@ final class Mentions {
         this.replacement = replacement;
         for (PersonalTerms target : targets) {
             target.names().forEach(name -> add(name, words(name).size() > 1 ? Kind.DISTINCTIVE : Kind.SINGLE_NAME));
-            for (PersonalTerms.Identifier id : target.allIds()) {
-                add(id.label() + " " + id.value(), Kind.DISTINCTIVE);
+            for (Term id : target.allIds()) {
+                add(id.text(), Kind.DISTINCTIVE);
                 if (id.value().length() >= SHORTEST_BARE_ID) {
                     add(id.value(), id.value().contains("@") ? Kind.DISTINCTIVE : Kind.IDENTIFIER);
                 }
@@ -70,8 +71,8 @@ final class Mentions {
         }
         for (PersonalTerms other : others) {
             other.names().forEach(name -> add(name, Kind.KEPT));
-            for (PersonalTerms.Identifier id : other.currentIds()) {
-                add(id.label() + " " + id.value(), Kind.KEPT);
+            for (Term id : other.currentIds()) {
+                add(id.text(), Kind.KEPT);
                 add(id.value(), Kind.KEPT);
             }
         }

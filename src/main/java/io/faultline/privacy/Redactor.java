@@ -5,6 +5,7 @@ import io.faultline.course.access.Audit;
 import io.faultline.course.access.Reason;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
+import io.faultline.course.audit.AuditTerms.Term;
 import io.faultline.course.audit.ClassAuditEntry;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseId;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -62,10 +64,15 @@ final class Redactor {
         String who = learners.contains(entry.whoId()) ? AuditEntry.DELETED_LEARNER : entry.who();
         if (entry.about().learner().filter(learners::contains).isPresent()
                 || (deletedClass.isPresent() && deletedClass.equals(logged.classId()))) {
-            return entry.withTexts(who, blank(entry.was()), blank(entry.became()), blank(entry.reason()));
+            return entry.withTexts(who, blank(entry.was()), blank(entry.became()), blank(entry.reason()))
+                    .withTerms(entry.terms().map(terms -> terms.without(_ -> true)));
         }
-        AuditEntry replaced = replaceMentions(entry, mentionsIn(logged.classId()), directory);
-        return entry.withTexts(
+        Mentions deleted = mentionsIn(logged.classId());
+        AuditEntry replaced = replaceMentions(entry, deleted, directory);
+        // An ID of a deleted learner may have belonged to a classmate before.
+        Predicate<Term> erased = term -> !deleted.inValue(term.text()).equals(term.text());
+        AuditEntry kept = entry.withTerms(entry.terms().map(terms -> terms.without(erased)));
+        return kept.withTexts(
                 who,
                 cut(replaced.was(), Audit.LONGEST_VALUE),
                 cut(replaced.became(), Audit.LONGEST_VALUE),

@@ -51,6 +51,8 @@ class AuditTest {
                 "update audit_entry set made_at = made_at + interval '1' second where seq = 2",
                 "update audit_entry set what = 'LEARNER_LEFT' where seq = 2",
                 "update audit_entry set hash = (select hash from audit_entry where seq = 1) where seq = 2",
+                "update audit_entry set personal_terms = 'somebody else' where seq = 2",
+                "update audit_entry set personal_terms = null where seq = 2",
                 "delete from audit_entry where seq = 2",
                 "delete from audit_entry where seq >= 2"
             })
@@ -68,11 +70,11 @@ class AuditTest {
         room.learners("Zoë");
         var last = room.auditTables.entries(course).getLast();
         var forged = new AuditEntry(
-                course, 2, last.at(), last.whoId(), last.who(), last.what(), last.about(), "", "", "", "");
+                course, 2, last.at(), last.whoId(), last.who(), last.what(), last.about(), "", "", "", last.terms(), "");
         var hash = AuditChain.hash(last.hash(), forged);
         sql.sql("""
                         insert into audit_entry select course_id, 2, made_at, who_id, who_name, what, assignment_id,
-                        learner_id, attempt_id, check_id, '', '', '', :hash, class_id from audit_entry""").param("hash", hash).update();
+                        learner_id, attempt_id, check_id, '', '', '', :hash, class_id, personal_terms from audit_entry""").param("hash", hash).update();
         assertThat(room.audit.verify(course)).isInstanceOf(AuditCheck.Broken.class);
     }
 
@@ -126,6 +128,7 @@ class AuditTest {
                 was,
                 became,
                 "",
+                entry.terms(),
                 "");
     }
 

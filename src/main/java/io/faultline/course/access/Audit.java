@@ -2,11 +2,13 @@ package io.faultline.course.access;
 
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.Person;
+import io.faultline.account.PersonId;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditRedaction;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.audit.AuditTerms;
 import io.faultline.course.audit.ClassAuditEntry;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
@@ -35,7 +37,26 @@ public final class Audit {
     ///
     /// @param was    empty where nothing was before
     /// @param became empty where nothing is left
-    public record Note(AuditKind what, AuditSubject about, String was, String became, String reason) {}
+    public record Note(
+            AuditKind what, AuditSubject about, String was, String became, String reason, Optional<AuditTerms> terms) {
+
+        public Note {
+            if (what.recordsIdentity() && terms.isEmpty()) {
+                throw new IllegalArgumentException(what + " needs the learner's names and IDs; use Note.ofIdentity.");
+            }
+        }
+
+        public Note(AuditKind what, AuditSubject about, String was, String became, String reason) {
+            this(what, about, was, became, reason, Optional.empty());
+        }
+
+        /// Returns a note that sets or changes a learner's name or IDs.
+        ///
+        /// @param terms all names and IDs in `was` and `became`
+        public static Note ofIdentity(AuditKind what, PersonId learner, String was, String became, AuditTerms terms) {
+            return new Note(what, AuditSubject.of(learner), was, became, "", Optional.of(terms));
+        }
+    }
 
     private final AuditTables tables;
     private final CurrentPerson current;
@@ -119,6 +140,7 @@ public final class Audit {
                     StoredText.of(cut(note.was())),
                     StoredText.of(cut(note.became())),
                     StoredText.of(note.reason()),
+                    note.terms(),
                     "");
             before = AuditChain.hash(before, entry);
             entries.add(entry.withHash(before));
@@ -166,7 +188,7 @@ public final class Audit {
         return tables.entriesWithClass(course);
     }
 
-    /// Changes the texts of entries, and hashes the chain again. The caller must append the result as an entry.
+    /// Changes the texts and terms of entries, and hashes the chain again. The caller must append the result as an entry.
     ///
     /// A broken chain stays broken at the same entries: one that did not match its hash keeps that hash.
     public AuditRedaction redact(CourseId course, Function<ClassAuditEntry, AuditEntry> redaction) {
@@ -180,7 +202,8 @@ public final class Audit {
         for (var stored : all(course)) {
             var old = stored.entry();
             var texts = redaction.apply(stored);
-            var entry = old.withTexts(texts.who(), texts.was(), texts.became(), texts.reason());
+            var entry = old.withTexts(texts.who(), texts.was(), texts.became(), texts.reason())
+                    .withTerms(texts.terms());
             redacted += entry.equals(old) ? 0 : 1;
             if (AuditChain.hash(oldBefore, old).equals(old.hash())) {
                 entry = entry.withHash(AuditChain.hash(newBefore, entry));

@@ -8,6 +8,7 @@ import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.audit.AuditTerms;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Identity;
@@ -100,8 +101,8 @@ public final class ExternalEnrollment {
             var admission = accounts.create(identity, into.scope(), name);
             Person learner = admission.person();
             enrollments.add(into.id(), learner.id(), details, clock.instant());
-            var joined =
-                    new Audit.Note(AuditKind.LEARNER_JOINED, AuditSubject.of(learner.id()), "", learner.name(), "");
+            var joined = Audit.Note.ofIdentity(
+                    AuditKind.LEARNER_JOINED, learner.id(), "", learner.name(), AuditTerms.ofNames(learner.name()));
             audit.append(into, learner, List.of(joined));
             return new Result.Admitted(admission);
         });

@@ -133,6 +133,11 @@ public enum AuditKind {
         };
     }
 
+    /// Returns whether entries of this kind set or change a learner's name or IDs, and so need [AuditTerms].
+    public boolean recordsIdentity() {
+        return this == LEARNER_ENROLLED || this == LEARNER_JOINED || this == LEARNER_CHANGED;
+    }
+
     /// As in "Ines … ": `overrode a check`.
     public String words() {
         return words;

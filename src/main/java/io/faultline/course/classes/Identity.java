@@ -8,13 +8,18 @@ import java.util.stream.Stream;
 
 /// How other systems know a learner; each is empty where nothing is known.
 ///
-/// @param studentId Moodle's "ID number", Canvas's "SIS User ID"
+/// @param studentId Moodle's STUDENT_ID_LABEL, Canvas's "SIS User ID"
 /// @param login     Moodle's "Username", Canvas's "SIS Login ID"
 /// @param canvasId  Canvas's own number of a person, its "ID"
 /// @param surname   from an imported roster, if it cannot be derived from the name
 public record Identity(String studentId, String login, String email, String section, String canvasId, String surname) {
 
     public static final Identity NONE = new Identity("", "", "", "", "");
+
+    public static final String STUDENT_ID_LABEL = "ID number";
+    public static final String LOGIN_LABEL = "username";
+    public static final String EMAIL_LABEL = "email";
+    public static final String CANVAS_ID_LABEL = "Canvas ID";
 
     public Identity {
         // The stored undo record of a merge may lack it.
@@ -84,11 +89,11 @@ public record Identity(String studentId, String login, String email, String sect
     /// What is new or another than it was, each in words.
     public List<String> changesSince(Identity was) {
         return Stream.of(
-                        change("ID number", was.studentId, studentId),
-                        change("username", was.login, login),
-                        change("email", was.email, email),
+                        change(STUDENT_ID_LABEL, was.studentId, studentId),
+                        change(LOGIN_LABEL, was.login, login),
+                        change(EMAIL_LABEL, was.email, email),
                         change("section", was.section, section),
-                        change("Canvas ID", was.canvasId, canvasId),
+                        change(CANVAS_ID_LABEL, was.canvasId, canvasId),
                         change("surname", was.surname, surname))
                 .filter(change -> !change.isEmpty())
                 .toList();
@@ -105,10 +110,10 @@ public record Identity(String studentId, String login, String email, String sect
     public String words() {
         var words = new StringJoiner(", ");
         add(words, "ID number", studentId);
-        add(words, "username", login);
-        add(words, "email", email);
+        add(words, LOGIN_LABEL, login);
+        add(words, EMAIL_LABEL, email);
         add(words, "section", section);
-        add(words, "Canvas ID", canvasId);
+        add(words, CANVAS_ID_LABEL, canvasId);
         return words.toString();
     }
 

@@ -5,6 +5,7 @@ import io.faultline.course.audit.AuditEntry;
 import io.faultline.kernel.Sha256;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,10 @@ public final class AuditChain {
     /// @param entry its own hash does not count
     public static String hash(String before, AuditEntry entry) {
         var text = new StringBuilder();
-        for (var field : fields(before, entry)) {
+        var fields = new ArrayList<>(fields(before, entry));
+        // Only if present, so that the entries of earlier releases keep their hashes.
+        entry.terms().ifPresent(terms -> fields.add(terms.stored()));
+        for (var field : fields) {
             text.append(field.codePointCount(0, field.length()))
                     .append(':')
                     .append(field)

@@ -5,6 +5,7 @@ import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
+import io.faultline.course.audit.AuditTerms;
 import io.faultline.course.audit.ClassAuditEntry;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
@@ -24,7 +25,7 @@ public final class AuditTables {
 
     private static final String COLUMNS = """
             select course_id, seq, made_at, who_id, who_name, what, assignment_id, learner_id, attempt_id, check_id,
-            was, became, reason, hash, class_id from audit_entry
+            was, became, reason, personal_terms, hash, class_id from audit_entry
             """;
 
     /// The number and the hash of the last entry of a course.
@@ -66,8 +67,8 @@ public final class AuditTables {
         batches.batchUpdate(
                 """
                 insert into audit_entry (course_id, seq, made_at, who_id, who_name, what, assignment_id, learner_id,
-                attempt_id, check_id, was, became, reason, hash, class_id)
-                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
+                attempt_id, check_id, was, became, reason, personal_terms, hash, class_id)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
                     coalesce(cast(? as bigint), (select class_id from assignment where id = ?)))""", entries.stream().map(entry -> row(classId, entry)).toList());
     }
 
@@ -85,18 +86,19 @@ public final class AuditTables {
                 .list();
     }
 
-    /// Overwrites the texts and hashes of stored entries.
+    /// Overwrites the texts, terms and hashes of stored entries.
     public void rewrite(List<AuditEntry> entries) {
         batches.batchUpdate("""
-                update audit_entry set who_name = ?, was = ?, became = ?, reason = ?, hash = ?
+                update audit_entry set who_name = ?, was = ?, became = ?, reason = ?, hash = ?, personal_terms = ?
                 where course_id = ? and seq = ?""", entries, 1_000, (statement, entry) -> {
             statement.setString(1, entry.who());
             statement.setString(2, entry.was());
             statement.setString(3, entry.became());
             statement.setString(4, entry.reason());
             statement.setString(5, entry.hash());
-            statement.setLong(6, entry.course().value());
-            statement.setLong(7, entry.seq());
+            statement.setString(6, entry.terms().map(AuditTerms::stored).orElse(null));
+            statement.setLong(7, entry.course().value());
+            statement.setLong(8, entry.seq());
         });
     }
 
@@ -146,6 +148,7 @@ public final class AuditTables {
             entry.was(),
             entry.became(),
             entry.reason(),
+            entry.terms().map(AuditTerms::stored).orElse(null),
             entry.hash(),
             classId.map(ClassId::value).orElse(null),
             about.assignment().map(AssignmentId::value).orElse(null)
@@ -168,6 +171,7 @@ public final class AuditTables {
                 row.getString("was"),
                 row.getString("became"),
                 row.getString("reason"),
+                Optional.ofNullable(row.getString("personal_terms")).map(AuditTerms::new),
                 row.getString("hash"));
     }
 

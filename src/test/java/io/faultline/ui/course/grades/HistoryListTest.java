@@ -12,6 +12,7 @@ import io.faultline.ui.shell.LocalTimes;
 import io.faultline.workbench.model.AttemptId;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HistoryListTest {
@@ -70,7 +71,7 @@ class HistoryListTest {
         var about = AuditSubject.of(new AssignmentId(1), new PersonId(2), new AttemptId(3), check);
         return HistoryList.words(
                 new AuditEntry(
-                        new CourseId(1), 1, Instant.EPOCH, new PersonId(1), "Ines", what, about, was, became, "", ""),
+                        new CourseId(1), 1, Instant.EPOCH, new PersonId(1), "Ines", what, about, was, became, "", Optional.empty(), ""),
                 _ -> "Move SQL01");
     }
 }
