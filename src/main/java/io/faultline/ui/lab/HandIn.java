@@ -8,7 +8,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
-import io.faultline.ui.lab.forms.SafeDialog;
+import io.faultline.ui.course.Question;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
@@ -40,14 +40,15 @@ final class HandIn extends NativeButton {
     private void ask() {
         Sheet sheet = last;
         if (sheet != null) {
-            new SafeDialog(
+            new Question(
                             "Submit this attempt?",
                             told(
                                     OpenWork.of(attempt.lab().orElse(lab), sheet),
                                     OpenWork.undoneTasks(attempt.lab().orElse(lab), sheet, Telling.of(attempt, false))),
-                            "Submit lab",
                             "Keep working",
+                            "Submit lab",
                             this::handIn)
+                    .primary()
                     .open();
         }
     }

@@ -1,21 +1,21 @@
 package io.faultline.ui.course.assignments;
 
 import com.vaadin.flow.component.checkbox.Checkbox;
-import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.course.assignments.RubricPreview;
 import io.faultline.ui.course.Count;
+import io.faultline.ui.course.Question;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Shows what a rubric edit means for existing scores before it is saved.
-final class RubricChangeDialog extends Dialog {
+final class RubricChangeDialog {
 
     private final Div effects = new Div();
+    private final Question dialog;
     private RubricPreview.Ready change;
 
     /// @param previews returns the preview with or without keeping reworded items selected
@@ -25,10 +25,10 @@ final class RubricChangeDialog extends Dialog {
             boolean released,
             Consumer<RubricPreview.Ready> save) {
         change = first;
-        addClassNames("question", "rubric-change");
-        setHeaderTitle("Change the rubric after grading has begun?");
+        String title = "Change the rubric after grading has begun?";
+        dialog = new Question(title, effects, "Cancel", "Change rubric", () -> save.accept(change)).primary();
+        dialog.addClassNames("question", "rubric-change");
         effects.getElement().setAttribute("role", "status");
-        add(effects);
         if (!first.rewordings().isEmpty()) {
             var keep = new Checkbox("These items mean the same as before; keep them selected");
             keep.addValueChangeListener(_ -> {
@@ -41,25 +41,16 @@ final class RubricChangeDialog extends Dialog {
             first.rewordings()
                     .forEach(pair ->
                             pairs.add(new ListItem("“" + pair.item().text() + "” is now “" + pair.text() + "”")));
-            add(keep, pairs);
+            dialog.add(keep, pairs);
         }
         if (released) {
-            add(new Paragraph("The grades have been released, so learners see the new rubric at once."));
+            dialog.add(new Paragraph("The grades have been released, so learners see the new rubric at once."));
         }
-        var cancel = new NativeButton("Cancel", _ -> close());
-        cancel.addClassName("btn");
-        var confirm = new NativeButton("Change rubric", _ -> {
-            close();
-            save.accept(change);
-        });
-        confirm.addClassNames("btn", "primary");
-        getFooter().add(cancel, confirm);
-        addOpenedChangeListener(event -> {
-            if (event.isOpened()) {
-                cancel.focus();
-            }
-        });
         showEffects();
+    }
+
+    void open() {
+        dialog.open();
     }
 
     private void showEffects() {

@@ -1,11 +1,11 @@
 package io.faultline.ui.lab.menus;
 
 import io.faultline.console.Shell;
+import io.faultline.ui.course.Question;
 import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.forms.ActionWizards;
 import io.faultline.ui.lab.forms.CpuTable;
 import io.faultline.ui.lab.forms.LogonTable;
-import io.faultline.ui.lab.forms.SafeDialog;
 import io.faultline.ui.lab.forms.WizardDialog;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
@@ -69,13 +69,12 @@ public final class Doer {
     }
 
     private void confirm(String title, Action.Warning warning, List<String> lines) {
-        new SafeDialog(
+        new Question(
                         title,
                         new AskedText(warning.text(), lines),
-                        warning.act(),
                         warning.refuse(),
+                        warning.act(),
                         () -> lines.forEach(bench::type))
-                .hot()
                 .open();
     }
 }

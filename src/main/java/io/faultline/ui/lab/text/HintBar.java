@@ -9,7 +9,7 @@ import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
-import io.faultline.ui.lab.forms.SafeDialog;
+import io.faultline.ui.course.Question;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.verdict.Points;
 import java.time.Duration;
@@ -73,13 +73,14 @@ final class HintBar extends Div {
             return;
         }
         String cost = Points.of(offer.cost());
-        new SafeDialog(
+        new Question(
                         "Show this hint for " + cost + "?",
                         new Paragraph("The hint stays visible in the instructions. It costs " + cost + " of the "
                                 + lab.points() + " that this lab is worth."),
-                        "Show hint for " + cost,
                         "Cancel",
+                        "Show hint for " + cost,
                         () -> bench.hint(hint.step(), hint.number()))
+                .primary()
                 .open();
     }
 }

@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.notification.Notification;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Step;
-import io.faultline.ui.lab.forms.SafeDialog;
+import io.faultline.ui.course.Question;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.shell.Later;
 import io.faultline.workbench.Attempt;
@@ -73,7 +73,7 @@ public final class RetryDialogs {
         text.add(new Paragraph("The current try becomes read-only, and you can compare the two. Console variables "
                 + "are cleared, and the clock is paused."));
         UI ui = UI.getCurrent();
-        new SafeDialog(title, text, action, "Cancel", () -> start(ui, point)).open();
+        new Question(title, text, "Cancel", action, () -> start(ui, point)).primary().open();
     }
 
     private void start(UI ui, RetryPoint point) {
