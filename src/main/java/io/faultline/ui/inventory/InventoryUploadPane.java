@@ -14,11 +14,14 @@ import io.faultline.inventory.Inventory;
 import io.faultline.inventory.reader.ColumnMapping;
 import io.faultline.inventory.reader.ImportResult;
 import io.faultline.inventory.reader.InventoryFile;
+import io.faultline.inventory.reader.InventoryLimits;
 import io.faultline.inventory.reader.InventoryReader;
 import io.faultline.inventory.reader.TablePreview;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import io.faultline.ui.field.FileButton;
 import io.faultline.ui.inventory.ImportCapacity.Reservation;
+import io.faultline.units.Units;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -63,14 +66,31 @@ public final class InventoryUploadPane extends Div {
         addClassName("inventory-upload");
         status.getElement().setAttribute("role", "status");
         errors.getElement().setAttribute("role", "alert");
-        var button = new InventoryUploadButton(this::receive, this::showProblems, () -> {
+        add(uploadButton(), status, errors, mappingStep, sources());
+        addDetachListener(_ -> reset());
+    }
+
+    private FileButton uploadButton() {
+        Runnable failed = () -> {
             // The server may have ended the request itself, and said why.
             if (errors.getComponentCount() == 0) {
                 showUploadFailure();
             }
-        });
-        add(button, status, errors, mappingStep, sources());
-        addDetachListener(_ -> reset());
+        };
+        int maxBytes = Math.toIntExact(InventoryLimits.TOTAL_BYTES);
+        return FileButton.forBatch(
+                        "Upload inventory", InventoryLimits.FILES, maxBytes, this::receive, this::showLimit, failed)
+                .primary()
+                .withDropZone("Select or drop one or several files: xlsx, CSV, JSON or zip, up to "
+                        + Units.size(maxBytes) + ".");
+    }
+
+    private void showLimit(int files, long bytes) {
+        try {
+            InventoryLimits.check(files, bytes);
+        } catch (ProblemException exceeded) {
+            showProblems(exceeded);
+        }
     }
 
     private static UnorderedList sources() {

@@ -1,20 +1,17 @@
 package io.faultline.ui.course.roster;
 
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.component.textfield.TextArea;
-import com.vaadin.flow.component.upload.Upload;
 import com.vaadin.flow.data.value.ValueChangeMode;
-import com.vaadin.flow.server.streams.UploadHandler;
 import io.faultline.course.roster.RosterFile;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.SavedText;
 import io.faultline.source.SavedText.CodePage;
 import io.faultline.ui.course.Told;
+import io.faultline.ui.field.FileButton;
 import java.util.function.Consumer;
 
 /// Where a list is pasted, or a file of one is dropped.
@@ -50,22 +47,11 @@ final class ListForm extends Div {
         add(text, upload(), letters, told, hints());
     }
 
-    private Upload upload() {
-        var upload = new Upload();
-        upload.setUploadHandler(UploadHandler.inMemory((_, bytes) -> {
-            load(bytes);
-            upload.clearFileList(); // the next one may come
-        }));
-        upload.setAcceptedFileTypes(".xlsx", ".csv", ".txt", ".tsv", "text/csv", "text/plain");
-        upload.setMaxFiles(1);
-        upload.setMaxFileSize(RosterFile.MAX_BYTES);
-        var choose = new NativeButton("Choose a file…");
-        choose.addClassName("btn");
-        upload.setUploadButton(choose);
-        upload.setDropLabel(new Span("or drop it here"));
-        upload.addFileRejectedListener(
-                _ -> refuse("Use an Excel workbook (.xlsx), a CSV file or a text file of at most 2 MB."));
-        return upload;
+    private FileButton upload() {
+        String limits = "Use an Excel workbook (.xlsx), a CSV file or a text file of at most 2 MB.";
+        return new FileButton("Choose a file…", RosterFile.MAX_BYTES, limits, (_, bytes) -> load(bytes), this::refuse)
+                .accepting(".xlsx", ".csv", ".txt", ".tsv", "text/csv", "text/plain")
+                .withDropZone("or drop it here");
     }
 
     void load(byte[] bytes) {
