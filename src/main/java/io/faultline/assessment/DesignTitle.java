@@ -8,6 +8,7 @@ import io.faultline.assessment.sizing.PoolBreakdown;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -86,7 +87,7 @@ final class DesignTitle {
                         .orElse("");
         String changes = assessed.changes().isEmpty()
                 ? ""
-                : Phrases.count(assessed.changes().size(), "required change");
+                : Plural.of(assessed.changes().size(), "required change");
         String every = all == 1 ? "the requirement" : all == 2 ? "both requirements" : "all " + all + " requirements";
         long unmet = assessed.count(VerdictState.NOT_MET);
         int questions = assessed.questions().size();
@@ -95,7 +96,7 @@ final class DesignTitle {
             case MET_IF -> use + ", which meets " + every + " after " + changes + ".";
             case UNKNOWN ->
                 use + (changes.isEmpty() ? "" : " with " + changes) + ", subject to "
-                        + Phrases.count(questions, "open question") + ".";
+                        + Plural.of(questions, "open question") + ".";
             case NOT_MET ->
                 unmet == all
                         ? assessed.title() + " does not meet " + (all == 1 ? "the requirement." : "the requirements.")

@@ -7,9 +7,9 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.assessment.check.VerdictState;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,7 +56,7 @@ public record RequirementVerdict(
                         CheckOutcome.FAILED,
                         DesignTopic.OTHER,
                         "The target was missed in " + result.missed() + " of "
-                                + Phrases.count(result.runs(), "simulated run") + "."))
+                                + Plural.of(result.runs(), "simulated run") + "."))
                 : reasons;
         return new RequirementVerdict(
                 group,

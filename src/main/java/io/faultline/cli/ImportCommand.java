@@ -12,6 +12,7 @@ import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,8 +79,8 @@ final class ImportCommand implements Callable<Integer> {
                     .mapToInt(InventoryClusters.Summary::hosts)
                     .sum();
             System.err.println("Read " + inventory.source().title() + ": "
-                    + (hosts == 0 ? "" : count(hosts, "host") + ", ")
-                    + count(inventory.vms().size(), "VM") + ".");
+                    + (hosts == 0 ? "" : Plural.grouped(hosts, "host") + ", ")
+                    + Plural.grouped(inventory.vms().size(), "VM") + ".");
             environments.getFirst().platformNotice().ifPresent(System.err::println);
             // These are the names that --cluster takes; those in the blueprint are valid computer names.
             SequencedMap<String, Environment> byName = new LinkedHashMap<>();
@@ -123,11 +124,11 @@ final class ImportCommand implements Callable<Integer> {
         long disks = environment.vms().stream().mapToLong(DesignVm::diskBytes).sum();
         List<InventoryVm> rows =
                 environment.vms().stream().map(environment::sourceOf).toList();
-        System.err.println(name + ": " + count(environment.hosts().size(), "host")
+        System.err.println(name + ": " + Plural.grouped(environment.hosts().size(), "host")
                 + (environment.questions().contains(ScenarioField.HOSTS) ? " (assumed)" : "")
                 + " with " + total(hostMemory) + " of memory"
                 + assumed(environment.hosts(), host -> !host.memoryKnown())
-                + "; " + count(rows.size(), "VM") + " with " + total(memory) + " of memory"
+                + "; " + Plural.grouped(rows.size(), "VM") + " with " + total(memory) + " of memory"
                 + assumed(rows, vm -> vm.memoryBytes() == null)
                 + " and " + total(disks) + " of storage"
                 + assumed(
@@ -137,7 +138,7 @@ final class ImportCommand implements Callable<Integer> {
                 + "; " + processors(rows) + ".");
         environment.omitted().stream()
                 .collect(Collectors.groupingBy(Environment.OmittedVm::reason, TreeMap::new, Collectors.counting()))
-                .forEach((reason, vms) -> System.err.println("  Left out: " + count(vms, "VM") + " (" + reason + ")"));
+                .forEach((reason, vms) -> System.err.println("  Left out: " + Plural.grouped(vms, "VM") + " (" + reason + ")"));
     }
 
     /// Adds the whole GB to a size in TB or PB, so that it can be compared with the sum of a column.
@@ -157,9 +158,9 @@ final class ImportCommand implements Callable<Integer> {
                 .mapToInt(Integer::intValue)
                 .summaryStatistics();
         if (known.getCount() == vms.size()) {
-            return count(known.getSum(), "vCPU");
+            return Plural.grouped(known.getSum(), "vCPU");
         }
-        return known.getCount() == 0 ? "vCPUs unknown" : "at least " + count(known.getSum(), "vCPU");
+        return known.getCount() == 0 ? "vCPUs unknown" : "at least " + Plural.grouped(known.getSum(), "vCPU");
     }
 
     /// Prints each sentence once, with the clusters that it applies to unless it applies to all.
@@ -173,9 +174,5 @@ final class ImportCommand implements Callable<Integer> {
         });
         titles.forEach((sentence, clusters) -> System.err.println(label
                 + (clusters.size() == all.size() ? "" : " (" + String.join(", ", clusters) + ")") + ": " + sentence));
-    }
-
-    private static String count(long count, String noun) {
-        return Units.count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 }

@@ -7,6 +7,7 @@ import io.faultline.rehearsal.LabLint;
 import io.faultline.source.Nearest;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import io.faultline.units.Plural;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,7 +109,7 @@ final class LintCommand implements Callable<Integer> {
     }
 
     private static String summary(int count) {
-        return count == 0 ? "valid" : count == 1 ? "1 finding" : count + " findings";
+        return count == 0 ? "valid" : Plural.of(count, "finding");
     }
 
     /// `labs/patch-a-host-without-downtime/` names the same lab as its id.

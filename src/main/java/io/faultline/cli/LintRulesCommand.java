@@ -3,6 +3,7 @@ package io.faultline.cli;
 import io.faultline.advisor.library.RuleFinding;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.advisor.lint.RuleLint;
+import io.faultline.units.Plural;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class LintRulesCommand implements Callable<Integer> {
         int count = findings.size() - warnings;
         int all = rules.cards().size();
         out.println((all == 1 ? "1 rule: " : all + " rules: ")
-                + (count == 0 ? "valid" : count == 1 ? "1 finding" : count + " findings")
+                + (count == 0 ? "valid" : Plural.of(count, "finding"))
                 + (warnings == 0 ? "" : warnings == 1 ? ", 1 warning" : ", " + warnings + " warnings"));
         return count;
     }

@@ -1,5 +1,6 @@
 package io.faultline.console;
 
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +42,7 @@ final class ReportText {
     private static String count(Rows report, String result, String word) {
         long count =
                 report.cells().stream().filter(row -> row.get(2).equals(result)).count();
-        return count + " " + word + (count == 1 ? "" : "s");
+        return Plural.of(count, word);
     }
 
     private static void wrap(String text, List<String> lines) {

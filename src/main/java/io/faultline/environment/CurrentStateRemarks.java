@@ -4,6 +4,7 @@ import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.proof.SimulationCoverage;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +31,7 @@ final class CurrentStateRemarks {
             }
         }
         if (!balanced.isEmpty()) {
-            remarks.assume("The inventory names no known host for " + ImportRemarks.count(balanced.size(), "VM")
+            remarks.assume("The inventory names no known host for " + Plural.grouped(balanced.size(), "VM")
                     + ". The simulation places each on the host with the most free memory.");
         }
         if (!moved.isEmpty()) {

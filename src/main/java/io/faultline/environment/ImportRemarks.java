@@ -1,7 +1,7 @@
 package io.faultline.environment;
 
 import io.faultline.advisor.ScenarioField;
-import io.faultline.units.Units;
+import io.faultline.units.Plural;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,12 +42,8 @@ final class ImportRemarks {
 
     /// Returns a count with the first names: `5 VMs (A, B, C, …)`.
     static String some(List<String> names, String noun) {
-        return count(names.size(), noun) + " ("
+        return Plural.grouped(names.size(), noun) + " ("
                 + String.join(", ", names.subList(0, Math.min(NAMES_SHOWN, names.size())))
                 + (names.size() > NAMES_SHOWN ? ", …)" : ")");
-    }
-
-    static String count(int count, String noun) {
-        return Units.count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 }

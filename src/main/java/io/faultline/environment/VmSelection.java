@@ -15,6 +15,7 @@ import io.faultline.environment.Environment.OmittedVm;
 import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.inventory.InventoryVm.Status;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -218,7 +219,7 @@ final class VmSelection {
             remarks.ask(total);
             String subject = total == WRITES ? "write rate" : total == VM_MEMORY ? "memory" : "disk size";
             String each = total == WRITES ? Units.byteRate(figure.filler()) : Units.size(figure.filler());
-            remarks.assume("The " + subject + " of " + ImportRemarks.count(figure.gaps(), "VM")
+            remarks.assume("The " + subject + " of " + Plural.grouped(figure.gaps(), "VM")
                     + (figure.isKnown()
                             ? " is an equal share of what the stated total leaves: " + each + " each."
                             : " is unknown. " + each + " each is simulated."));

@@ -1,8 +1,8 @@
 package io.faultline.report;
 
-import io.faultline.assessment.check.Phrases;
 import io.faultline.report.BillOfMaterials.Item;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.math.BigDecimal;
 import java.text.DecimalFormat;
@@ -59,7 +59,7 @@ public final class BillOfMaterialsText {
         }
         return List.of("GB", "TB").contains(item.unit())
                 ? Units.count(item.quantity()) + " " + item.unit()
-                : Phrases.count(item.quantity(), item.unit());
+                : Plural.of(item.quantity(), item.unit());
     }
 
     /// Returns the total with what it lacks, or says why there is none.

@@ -12,6 +12,7 @@ import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.text.ScenarioTerms;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -133,7 +134,7 @@ record DesignRisks(AssessedDesign assessed) {
         }
         long count = groups.stream().mapToLong(VmGroup::vmCount).sum();
         return count > 1 && groups.stream().allMatch(VmGroup::countStated)
-                ? "all " + Phrases.count(count, "VM")
+                ? "all " + Plural.of(count, "VM")
                 : "all VMs";
     }
 }

@@ -3,7 +3,6 @@ package io.faultline.report;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.design.DesignHost;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
@@ -13,6 +12,7 @@ import io.faultline.design.VmGroup;
 import io.faultline.report.ReportBlock.Diagram;
 import io.faultline.report.ReportBlock.DiagramLayer;
 import io.faultline.report.ReportBlock.DiagramSite;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +91,7 @@ final class DiagramBuilder {
         boolean counted = !groups.isEmpty() && groups.stream().allMatch(VmGroup::countStated);
         return new DiagramLayer(
                 counted
-                        ? Phrases.count(
+                        ? Plural.of(
                                 groups.stream().mapToLong(VmGroup::vmCount).sum(), "VM")
                         : "VMs",
                 detail,
@@ -109,7 +109,7 @@ final class DiagramBuilder {
                 + (memory.getMin() == memory.getMax() ? "" : " to " + Units.size(memory.getMax()))
                 + " of memory" + (memory.getCount() > 1 ? " each" : "") + (stated ? "" : ASSUMED);
         return new DiagramLayer(
-                Phrases.count(memory.getCount(), "host") + (design.values().isStated(count) ? "" : ASSUMED),
+                Plural.of(memory.getCount(), "host") + (design.values().isStated(count) ? "" : ASSUMED),
                 arrangement.isEmpty() ? size : arrangement + ", " + size,
                 (int) memory.getCount());
     }

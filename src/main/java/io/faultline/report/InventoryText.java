@@ -1,8 +1,8 @@
 package io.faultline.report;
 
-import io.faultline.assessment.check.Phrases;
 import io.faultline.environment.Environment;
 import io.faultline.inventory.Inventory;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,8 @@ final class InventoryText {
     }
 
     static String size(Environment environment) {
-        return Phrases.count(environment.hosts().size(), listsHosts(environment) ? "host" : "assumed host") + " and "
-                + Phrases.count(environment.vms().size(), "VM");
+        return Plural.of(environment.hosts().size(), listsHosts(environment) ? "host" : "assumed host") + " and "
+                + Plural.of(environment.vms().size(), "VM");
     }
 
     static boolean listsHosts(Environment environment) {

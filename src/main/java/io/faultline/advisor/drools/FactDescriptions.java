@@ -3,6 +3,7 @@ package io.faultline.advisor.drools;
 import io.faultline.advisor.Sizes;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 
 /// Describes the facts that a rule matched, for display as the inputs of its message.
@@ -48,19 +49,19 @@ final class FactDescriptions {
                         + ", network between the hosts: "
                         + (writes.network() == 0 ? Told.UNKNOWN.words() : writes.wire());
             case ClusterVotes votes ->
-                votes.cluster() + ": " + votes.held() + " of " + count(votes.total(), "vote") + " available, "
+                votes.cluster() + ": " + votes.held() + " of " + Plural.of(votes.total(), "vote") + " available, "
                         + votes.needed() + " required";
             case Standing standing -> describeQuorum(standing);
             case Parts parts ->
                 parts.cluster()
                         + (parts.parts() == 1 ? ": no network partition" : ": network partition " + parts.listed());
             case Ports ports ->
-                ports.node() + ": connected to " + count(ports.networks(), "network") + " (highest in the cluster: "
+                ports.node() + ": connected to " + Plural.of(ports.networks(), "network") + " (highest in the cluster: "
                         + ports.most() + ")";
             case Machine vm ->
                 vm.vm() + " on " + vm.host() + (vm.clustered() ? ", clustered" : ", not clustered")
                         + ": can fail over to " + vm.restarts() + " and live migrate to " + vm.moves() + " of "
-                        + count(vm.others(), "other node");
+                        + Plural.of(vm.others(), "other node");
             case LostNode node ->
                 node.node() + " uses " + node.gigabytes(node.needs()) + " of memory for VMs; the other nodes have "
                         + node.gigabytes(node.free()) + " free";
@@ -88,7 +89,7 @@ final class FactDescriptions {
             case Shortcoming issue ->
                 issue.machines() + ", replicated to " + issue.place() + ": " + label(issue.kind());
             case Unshipped vms ->
-                vms.place() + ": " + count(vms.shipped(), "VM") + " replicated"
+                vms.place() + ": " + Plural.of(vms.shipped(), "VM") + " replicated"
                         + (vms.others().isEmpty() ? "" : "; not replicated: " + vms.others());
             case Receiver server ->
                 server.place() + " accepts replication from "
@@ -132,7 +133,7 @@ final class FactDescriptions {
     private static String describeTests(Drill tests) {
         String never = tests.never().isEmpty() ? "" : tests.never() + " never tested";
         String oldest =
-                tests.oldest().isEmpty() ? "" : tests.oldest() + " last tested " + count(tests.days(), "day") + " ago";
+                tests.oldest().isEmpty() ? "" : tests.oldest() + " last tested " + Plural.of(tests.days(), "day") + " ago";
         return "Test failovers on " + tests.place() + ": " + never + (never.isEmpty() || oldest.isEmpty() ? "" : "; ")
                 + oldest;
     }
@@ -170,9 +171,5 @@ final class FactDescriptions {
             case FROM_NEWER -> "the Replica server runs an older Windows Server version";
             case SAME_SITE -> "primary and replica in the same site";
         };
-    }
-
-    private static String count(int count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
     }
 }

@@ -8,6 +8,7 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.design.DesignHost;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.units.Plural;
 import java.util.LongSummaryStatistics;
 
 /// The memory of the hosts at one site of a design, which differs between hosts only if they are from an inventory.
@@ -33,7 +34,7 @@ public record HostSizes(InfrastructureDesign design, boolean primarySite) {
         LongSummaryStatistics sizes = sizes();
         String smallest = Phrases.size(sizes.getMin());
         String largest = Phrases.size(sizes.getMax());
-        return Phrases.count(sizes.getCount(), "host") + " of " + smallest
+        return Plural.of(sizes.getCount(), "host") + " of " + smallest
                 + (smallest.equals(largest) ? "" : " to " + largest);
     }
 
@@ -47,7 +48,7 @@ public record HostSizes(InfrastructureDesign design, boolean primarySite) {
         boolean unknown = !design.values().isStated(field());
         String hosts = !actual.hasHostsAt(primarySite) || (smaller == sizes().getCount() && !unknown)
                 ? "each host" + where
-                : (unknown ? "each host" : "the " + Phrases.count(smaller, "host")) + where + " with less than "
+                : (unknown ? "each host" : "the " + Plural.of(smaller, "host")) + where + " with less than "
                         + Phrases.size(bytes);
         return Change.of(
                 Piece.MEMORY, "Upgrade " + hosts + " to " + Phrases.size(bytes) + " of memory", field(), bytes);

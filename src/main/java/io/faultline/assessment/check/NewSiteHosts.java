@@ -15,6 +15,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.design.DesignVm;
 import io.faultline.design.HostMemoryReserve;
 import io.faultline.design.VmGroup;
+import io.faultline.units.Plural;
 
 /// The hosts that a design provides for a second site that has none. One change states their number and size.
 public record NewSiteHosts(CheckContext context) {
@@ -53,7 +54,7 @@ public record NewSiteHosts(CheckContext context) {
         boolean withCores = cores() > 0 && !context.topology.stretched();
         Change change = Change.of(
                         context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS,
-                        "Provide " + Phrases.count(hosts, "host") + " of " + Phrases.size(memoryBytes)
+                        "Provide " + Plural.of(hosts, "host") + " of " + Phrases.size(memoryBytes)
                                 + (withCores ? " and " + cores() + " cores" : "") + " at the second site",
                         SECOND_SITE_HOSTS,
                         hosts)

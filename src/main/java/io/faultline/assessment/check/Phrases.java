@@ -11,11 +11,6 @@ public final class Phrases {
 
     private Phrases() {}
 
-    /// Returns `1 host` or `3 hosts`.
-    public static String count(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
-    }
-
     /// Returns `a, b and c`.
     public static String list(List<String> items) {
         int last = items.size() - 1;

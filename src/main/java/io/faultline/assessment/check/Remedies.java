@@ -29,6 +29,7 @@ import io.faultline.advisor.Times;
 import io.faultline.design.Topology;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,8 +119,8 @@ public final class Remedies {
         String text = context.values
                 .given()
                 .get(field)
-                .map(now -> "Add " + Phrases.count(total - now, "host") + size + where + " (" + total + " in total)")
-                .orElse("Provide " + Phrases.count(total, "host") + size + where);
+                .map(now -> "Add " + Plural.of(total - now, "host") + size + where + " (" + total + " in total)")
+                .orElse("Provide " + Plural.of(total, "host") + size + where);
         return Change.of(
                 !primarySite && context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS, text, field, total);
     }
@@ -190,7 +191,7 @@ public final class Remedies {
                 kept.size() < present.size()
                         ? Change.of(
                                 Piece.PROCESSORS,
-                                "Replace the " + (others == 0 ? "hosts" : Phrases.count(others, "host"))
+                                "Replace the " + (others == 0 ? "hosts" : Plural.of(others, "host"))
                                         + " of the other processor vendor with " + model + " hosts",
                                 PROCESSORS,
                                 kept)

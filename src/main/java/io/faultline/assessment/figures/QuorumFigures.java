@@ -9,10 +9,10 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.QuorumVotes;
 import io.faultline.assessment.check.CheckContext;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.fabric.Witness;
 import io.faultline.quorum.QuorumPlan;
+import io.faultline.units.Plural;
 import java.util.Optional;
 
 /// Counts the votes of a cluster, and those that remain after the loss of a node or a site.
@@ -44,7 +44,7 @@ final class QuorumFigures {
         int atPrimary = context.design
                 .hostIndexes(host -> host.votes() && host.primarySite())
                 .size();
-        String members = Phrases.count(votes.nodes(), "voting node")
+        String members = Plural.of(votes.nodes(), "voting node")
                 + (votes.witness() ? " and a " + witness : ", no witness")
                 + (votes.total() < votes.nodes() + (votes.witness() ? 1 : 0)
                         ? "; dynamic quorum removes one vote to keep the total odd"
@@ -62,6 +62,6 @@ final class QuorumFigures {
                 votes.lostInTurn(),
                 context.any(requirement -> requirement.spansSites() && requirement.need() == Need.SITE_DISASTER),
                 members,
-                Phrases.count(votes.lostAtOnce(), "node") + (votes.lostAtOnce() == 1 ? " fails" : " fail at once"));
+                Plural.of(votes.lostAtOnce(), "node") + (votes.lostAtOnce() == 1 ? " fails" : " fail at once"));
     }
 }

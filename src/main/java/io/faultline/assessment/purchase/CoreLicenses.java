@@ -11,9 +11,9 @@ import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,10 +102,10 @@ final class CoreLicenses {
 
     private static String describeHosts(SiteHosts site) {
         long reused = site.ifCounted(site.owned().size());
-        return (reused == 0 ? "Reused ESXi hosts" : Phrases.count(reused, "reused ESXi host"))
+        return (reused == 0 ? "Reused ESXi hosts" : Plural.of(reused, "reused ESXi host"))
                 + (site.bought().isEmpty()
                         ? ""
-                        : " and " + Phrases.count(site.bought().size(), "new host"));
+                        : " and " + Plural.of(site.bought().size(), "new host"));
     }
 
     private static long packs(SiteHosts site, DesignHost host) {

@@ -11,6 +11,7 @@ import io.faultline.advisor.TargetHardware;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,13 +32,13 @@ record HostSpecification(SiteHosts site, DesignHost host) {
         int cores = site.cores(host);
         Optional<Integer> sockets = site.sockets(host).filter(count -> cores % count == 0);
         if (cores == 0) {
-            return sockets.map(count -> Phrases.count(count, "socket") + ", cores not specified")
+            return sockets.map(count -> Plural.of(count, "socket") + ", cores not specified")
                     .orElse("Sockets and cores not specified");
         }
         // Processors of fewer than 8 cores would need more licenses than the bill lists.
         int count = sockets.orElse(cores >= 16 && cores % 4 == 0 ? HostPurchases.SOCKETS : 1);
-        return Phrases.count(count, "socket") + (sockets.isPresent() ? "" : " (assumed)") + " × "
-                + Phrases.count(cores / count, "core");
+        return Plural.of(count, "socket") + (sockets.isPresent() ? "" : " (assumed)") + " × "
+                + Plural.of(cores / count, "core");
     }
 
     private Optional<ProcessorName> processor() {

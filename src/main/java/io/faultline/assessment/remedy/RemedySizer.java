@@ -25,13 +25,13 @@ import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.VmRestriction;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.CheckContext;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.Remedies;
 import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.fabric.MigrationAuthentication;
 import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.spaces.MediaType;
+import io.faultline.units.Plural;
 import java.util.List;
 
 /// Turns the remedy that a rule names into changes. A remedy that does not fit the design gives none.
@@ -167,7 +167,7 @@ public final class RemedySizer {
     private Change balanceVotes() {
         int extra = context.topology.primaryHosts() - context.topology.secondaryHosts();
         String site = extra > 0 ? "primary site" : "second site";
-        String removal = "0 on " + Phrases.count(Math.abs(extra), "node") + " at the " + site;
+        String removal = "0 on " + Plural.of(Math.abs(extra), "node") + " at the " + site;
         boolean weighted = context.design.hosts().stream()
                 .anyMatch(host -> !context.design.layout().host(host.name()).votes());
         return Change.of(

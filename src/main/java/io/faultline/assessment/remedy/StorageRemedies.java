@@ -18,6 +18,7 @@ import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.Remedies;
 import io.faultline.pool.VolumeLimits;
 import io.faultline.spaces.Resiliency;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -136,7 +137,7 @@ final class StorageRemedies {
         int count = Math.min(
                 most.volumes(), Math.ceilDiv(volumes, context.topology.poolServers()) * context.topology.poolServers());
         return Change.of(
-                Piece.SETTING, "Divide the capacity into " + Phrases.count(count, "volume"), SHARED_VOLUMES, count);
+                Piece.SETTING, "Divide the capacity into " + Plural.of(count, "volume"), SHARED_VOLUMES, count);
     }
 
     List<Change> moreAtSecondSite() {

@@ -18,6 +18,7 @@ import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.assessment.check.Phrases;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,9 +36,9 @@ final class HardwareText {
                 .ifPresent(cores -> parts.add(model.get(HOST_SOCKETS)
                         .filter(sockets -> cores % sockets == 0)
                         .map(sockets -> sockets + " × " + cores / sockets + " cores")
-                        .orElse(Phrases.count(cores, "core"))));
+                        .orElse(Plural.of(cores, "core"))));
         model.get(HOST_MEMORY).ifPresent(bytes -> parts.add(Phrases.size(bytes) + " of memory"));
-        return Phrases.count(count, "host") + (parts.isEmpty() ? "" : " with " + Phrases.list(parts));
+        return Plural.of(count, "host") + (parts.isEmpty() ? "" : " with " + Phrases.list(parts));
     }
 
     static Holdings secondSiteModel(Holdings hardware) {

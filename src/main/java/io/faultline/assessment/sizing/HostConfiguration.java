@@ -30,6 +30,7 @@ import io.faultline.assessment.purchase.Purchases;
 import io.faultline.design.DesignHost;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,7 +80,7 @@ public record HostConfiguration(InfrastructureDesign design, List<Change> change
     public String summary() {
         String hosts = design.values().isStated(HOST_MEMORY)
                 ? new HostSizes(design, true).describe()
-                : Phrases.count(design.get(HOSTS), "host");
+                : Plural.of(design.get(HOSTS), "host");
         int second = design.topology().secondaryHosts();
         return hosts
                 + (second > 0 && design.values().isStated(SECOND_SITE_HOSTS)
@@ -129,7 +130,7 @@ public record HostConfiguration(InfrastructureDesign design, List<Change> change
                 stated.display(GROWTH_PERCENT)
                         .map(rate -> rate
                                 + stated.get(GROWTH_YEARS)
-                                        .map(years -> " a year for " + Phrases.count(years, "year"))
+                                        .map(years -> " a year for " + Plural.of(years, "year"))
                                         .orElse(""))
                         .orElse("None"));
         return rows;

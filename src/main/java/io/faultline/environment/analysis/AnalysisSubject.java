@@ -20,6 +20,7 @@ import io.faultline.fabric.VmId;
 import io.faultline.proof.DesignBlueprint;
 import io.faultline.proof.Fabric;
 import io.faultline.proof.FailureSimulator;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -80,15 +81,15 @@ public final class AnalysisSubject {
     /// Returns a few words that tell it from other subjects, such as `Least cost, 4 hosts`.
     public String caption() {
         if (design.isCurrent()) {
-            return FailureSummary.count(
+            return Plural.grouped(
                             environment.hosts().size(), design.values().isStated(HOSTS) ? "host" : "assumed host")
-                    + ", " + FailureSummary.count(runningVms(), "VM");
+                    + ", " + Plural.grouped(runningVms(), "VM");
         }
         return Stream.concat(
                         assessed.aims().isEmpty()
                                 ? Stream.of("Without purchases")
                                 : assessed.aims().stream().map(DesignAim::title),
-                        Stream.of(FailureSummary.count(design.hosts().size(), "host")))
+                        Stream.of(Plural.grouped(design.hosts().size(), "host")))
                 .collect(Collectors.joining(" · "));
     }
 
@@ -181,7 +182,7 @@ public final class AnalysisSubject {
         }
         int off = design.vms().size() - runningVms();
         if (off > 0) {
-            notes.add("Not counted: " + FailureSummary.count(off, "VM") + " for which the hosts have no memory.");
+            notes.add("Not counted: " + Plural.grouped(off, "VM") + " for which the hosts have no memory.");
         }
         return notes;
     }

@@ -1,6 +1,7 @@
 package io.faultline.environment.analysis;
 
 import io.faultline.assessment.check.Phrases;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,18 +24,18 @@ public final class FailureSummary {
         List<String> phrases = new ArrayList<>();
         long lost = vms.stream().filter(VmOutcome::isLost).count();
         if (lost > 0) {
-            phrases.add(count(lost, "VM") + (lost == 1 ? " does" : " do") + " not return");
+            phrases.add(Plural.grouped(lost, "VM") + (lost == 1 ? " does" : " do") + " not return");
         }
         long unsimulated = result.notSimulated();
         if (unsimulated > 0) {
-            phrases.add(count(unsimulated, "VM") + (unsimulated == 1 ? " needs" : " need")
+            phrases.add(Plural.grouped(unsimulated, "VM") + (unsimulated == 1 ? " needs" : " need")
                     + " a recovery that is not simulated");
         }
         List<VmOutcome> recovered = vms.stream().filter(VmOutcome::isRecovered).toList();
         if (!recovered.isEmpty()) {
             Duration time = longest(recovered.stream().flatMap(vm -> vm.recovery().stream()));
             Duration loss = longest(recovered.stream().map(VmOutcome::dataLoss));
-            phrases.add(count(recovered.size(), "VM") + (recovered.size() == 1 ? " returns" : " return") + " within "
+            phrases.add(Plural.grouped(recovered.size(), "VM") + (recovered.size() == 1 ? " returns" : " return") + " within "
                     + time(time)
                     + (loss.isZero() ? "" : " with up to " + time(loss) + " of data loss"));
         }
@@ -45,7 +46,7 @@ public final class FailureSummary {
     public static Optional<String> targets(FailureResult result) {
         long missed = result.missedTargets();
         if (missed > 0) {
-            return Optional.of(count(missed, "VM") + (missed == 1 ? " misses its target" : " miss their targets"));
+            return Optional.of(Plural.grouped(missed, "VM") + (missed == 1 ? " misses its target" : " miss their targets"));
         }
         if (result.isUnconfirmed()) {
             return Optional.of("the targets are not confirmed");
@@ -65,11 +66,6 @@ public final class FailureSummary {
     static String sentence(FailureResult result) {
         return String.join(", and ", phrases(result))
                 + targets(result).map(targets -> "; " + targets).orElse("") + ".";
-    }
-
-    /// Returns a number with its noun, such as `1 VM` or `1,200 VMs`.
-    public static String count(long count, String noun) {
-        return Units.count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
     /// Formats a simulated time like its target: `36.4 s`, `1 min 55 s`, `1 h 12 min`.

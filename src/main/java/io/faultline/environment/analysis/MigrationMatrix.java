@@ -6,6 +6,7 @@ import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentHost;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.processor.CpuCompatibility;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -28,7 +29,7 @@ public record MigrationMatrix(List<ProcessorGroup> groups) {
             String name = processor
                     .map(one -> one.known().isPresent() ? one.words() : one.maker() + ", generation unknown")
                     .orElse("Processor unknown");
-            return hosts.isEmpty() ? name : name + " (" + FailureSummary.count(hosts.size(), "host") + ")";
+            return hosts.isEmpty() ? name : name + " (" + Plural.grouped(hosts.size(), "host") + ")";
         }
 
         public String hostNames() {

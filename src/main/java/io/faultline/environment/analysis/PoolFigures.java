@@ -8,7 +8,6 @@ import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.STRETCHED;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
-import static io.faultline.environment.analysis.FailureSummary.count;
 import static io.faultline.environment.analysis.SizingFigures.missing;
 import static io.faultline.environment.analysis.SizingFigures.unknown;
 
@@ -21,6 +20,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.environment.Environment;
 import io.faultline.spaces.MediaType;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,8 +68,8 @@ final class PoolFigures {
         if (pool.isEmpty()) {
             int fewestServers = limits.get(ProductLimit.S2D_MINIMUM_NODES);
             String reason = servers < fewestServers
-                    ? "A pool needs at least " + count(fewestServers, "server") + " at one site."
-                    : "The volume resiliency is not possible on " + count(servers, "server") + ".";
+                    ? "A pool needs at least " + Plural.grouped(fewestServers, "server") + " at one site."
+                    : "The volume resiliency is not possible on " + Plural.grouped(servers, "server") + ".";
             return List.of(new SizingFigure(RAW, Optional.of("Not possible"), reason, false));
         }
         // The efficiency of parity depends on the drives; that of a mirror does not.
@@ -123,14 +123,14 @@ final class PoolFigures {
                 RAW,
                 Optional.of(Units.size(pool.footprint(vmBytes))),
                 Units.size(vmBytes) + " of virtual disks with " + pool.resiliency() + " resiliency on "
-                        + count(servers, "server") + ", without the reserve for repairs."
+                        + Plural.grouped(servers, "server") + ", without the reserve for repairs."
                         + (used.size() == actual.vms().size() && usedBytes < vmBytes
                                 ? " The " + Units.size(usedBytes) + " in use would take "
                                         + Units.size(pool.footprint(usedBytes)) + "."
                                 : "")
                         + (stretched ? " Each site needs such a pool." : "")
                         + (hosts > servers
-                                ? " A pool has at most " + count(servers, "server") + ", so " + count(hosts, "host")
+                                ? " A pool has at most " + Plural.grouped(servers, "server") + ", so " + Plural.grouped(hosts, "host")
                                         + " need more than one cluster."
                                 : ""),
                 false);
@@ -154,7 +154,7 @@ final class PoolFigures {
         return new SizingFigure(
                 DRIVES,
                 Optional.of(each + " × " + size + " per server"),
-                count((long) each * servers, "capacity drive") + " in " + count(servers, "server")
+                Plural.grouped((long) each * servers, "capacity drive") + " in " + Plural.grouped(servers, "server")
                         + ", including the reserve for repairs and at least " + fewestDrives + " per server.",
                 have.get(CAPACITY_DRIVES).filter(present -> present < each).isPresent());
     }

@@ -12,7 +12,6 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 import static io.faultline.advisor.ScenarioField.WRITES;
-import static io.faultline.environment.analysis.FailureSummary.count;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
@@ -31,6 +30,7 @@ import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentHost;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.quorum.QuorumPlan;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,8 +102,8 @@ public final class SizingFigures {
                 return new SizingFigure(
                         topic,
                         Optional.of(votes(with)),
-                        count(nodes, "voting node") + ". It is unknown whether there is a witness. Quorum survives "
-                                + count(with.lostInTurn(), "sequential node failure") + " with one, and "
+                        Plural.grouped(nodes, "voting node") + ". It is unknown whether there is a witness. Quorum survives "
+                                + Plural.grouped(with.lostInTurn(), "sequential node failure") + " with one, and "
                                 + without.lostInTurn() + " without.",
                         false);
             }
@@ -114,16 +114,16 @@ public final class SizingFigures {
         return new SizingFigure(
                 topic,
                 Optional.of(votes(plan)),
-                count(nodes, "voting node") + (plan.witness() ? " and a witness" : " and no witness")
+                Plural.grouped(nodes, "voting node") + (plan.witness() ? " and a witness" : " and no witness")
                         + (have.has(WINDOWS) ? "" : ", on Windows Server 2012 R2 or later") + ". "
                         + (plan.lostAtOnce() == 0
                                 ? "The failure of one node can stop the cluster."
-                                : "Quorum survives the loss of any " + count(plan.lostAtOnce(), "node") + " at once."),
+                                : "Quorum survives the loss of any " + Plural.grouped(plan.lostAtOnce(), "node") + " at once."),
                 plan.lostAtOnce() == 0 || (!plan.witness() && nodes % 2 == 0));
     }
 
     private static String votes(QuorumPlan plan) {
-        return plan.needed() + " of " + count(plan.total(), "vote") + " required";
+        return plan.needed() + " of " + Plural.grouped(plan.total(), "vote") + " required";
     }
 
     private SizingFigure headroom() {
@@ -144,7 +144,7 @@ public final class SizingFigures {
                         + Units.size(memory.requiredBytes()) + " of VMs. Each host keeps "
                         + Units.size(memory.reserveBytes()) + " for itself."
                         + (spare >= 0 && memory.unplacedVms() > 0
-                                ? " Even so, no remaining host can start " + count(memory.unplacedVms(), "VM") + "."
+                                ? " Even so, no remaining host can start " + Plural.grouped(memory.unplacedVms(), "VM") + "."
                                 : ""),
                 spare < 0 || memory.unplacedVms() > 0);
     }
@@ -168,7 +168,7 @@ public final class SizingFigures {
                 topic,
                 Optional.of(String.format(Locale.ROOT, "%.1f vCPUs per core", cpu.vcpusPerCore())
                         + (measured ? ", " + Math.round(cpu.loadPercent()) + "% load" : "")),
-                "With the largest host down, " + count(cpu.vcpus(), "vCPU") + " share " + count(cpu.cores(), "core")
+                "With the largest host down, " + Plural.grouped(cpu.vcpus(), "vCPU") + " share " + Plural.grouped(cpu.cores(), "core")
                         + "." + (measured ? "" : " The CPU load is unknown and not assessed."),
                 cpu.vcpusPerCore() > ratio || cpu.loadPercent() > limits.get(ProductLimit.CPU_LOAD_PERCENT));
     }
@@ -237,13 +237,13 @@ public final class SizingFigures {
         long physical = hosts.stream().mapToLong(host -> host.cores().orElse(0)).sum();
         return new SizingFigure(
                 topic,
-                Optional.of((withoutSockets > 0 ? "At least " : "") + count(licensed, "core")),
-                count(physical, "physical core") + " in " + count(hosts.size(), "host") + ". Windows Server 2016 and "
+                Optional.of((withoutSockets > 0 ? "At least " : "") + Plural.grouped(licensed, "core")),
+                Plural.grouped(physical, "physical core") + " in " + Plural.grouped(hosts.size(), "host") + ". Windows Server 2016 and "
                         + "later need at least " + LICENSES_PER_PROCESSOR + " core licenses per processor and "
                         + LICENSES_PER_SERVER + " per server. Datacenter edition then covers any number of Windows "
                         + "Server VMs; Standard covers two per host."
                         + (withoutSockets > 0
-                                ? " Missing: the number of processors of " + count(withoutSockets, "host") + "."
+                                ? " Missing: the number of processors of " + Plural.grouped(withoutSockets, "host") + "."
                                 : ""),
                 false);
     }

@@ -7,6 +7,7 @@ import io.faultline.environment.migration.VmReadiness.Support;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.inventory.InventoryVm.Firmware;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +154,7 @@ final class MigrationPlanner {
         boolean listed = environment.hosts().stream()
                         .anyMatch(host -> host.source().memoryBytes() != null)
                 || scope.members().stream().anyMatch(vm -> !vm.source().host().isEmpty());
-        return listed ? count(environment.hosts().size(), "ESXi host") : "the ESXi hosts";
+        return listed ? Plural.grouped(environment.hosts().size(), "ESXi host") : "the ESXi hosts";
     }
 
     private void addFirmware() {
@@ -180,7 +181,7 @@ final class MigrationPlanner {
         if (!unknown.isEmpty()) {
             work.add(new MigrationTask(
                     kind,
-                    "Check " + count(unknown.size(), "VM") + " for " + disks,
+                    "Check " + Plural.grouped(unknown.size(), "VM") + " for " + disks,
                     "The inventory does not say whether they have any.",
                     unknown.size() == vms.size() ? List.of() : unknown));
         }
@@ -194,8 +195,8 @@ final class MigrationPlanner {
                 "Convert " + conversion(),
                 "There is no live migration from ESXi, so each VM has an outage. Virtual Machine Manager needs the VM "
                         + "off for the whole copy."
-                        + (off == 0 ? "" : " The count includes " + count(off, "powered-off VM") + ".")
-                        + (unsized == 0 ? "" : " The disk size of " + count(unsized, "VM") + " is unknown."));
+                        + (off == 0 ? "" : " The count includes " + Plural.grouped(off, "powered-off VM") + ".")
+                        + (unsized == 0 ? "" : " The disk size of " + Plural.grouped(unsized, "VM") + " is unknown."));
     }
 
     private String conversion() {
@@ -204,7 +205,7 @@ final class MigrationPlanner {
                 .mapToLong(Long::longValue)
                 .summaryStatistics();
         String amount = (sizes.getCount() < vms.size() ? "at least " : "") + Units.size(sizes.getSum());
-        return count(vms.size(), "VM") + (sizes.getCount() == 0 ? "" : " with " + amount + " of disks");
+        return Plural.grouped(vms.size(), "VM") + (sizes.getCount() == 0 ? "" : " with " + amount + " of disks");
     }
 
     private List<String> names(Predicate<InventoryVm> selected) {
@@ -224,11 +225,7 @@ final class MigrationPlanner {
 
     private void addFor(List<String> names, Kind kind, String action, String noun, String detail) {
         if (!names.isEmpty()) {
-            work.add(new MigrationTask(kind, action + " " + count(names.size(), noun), detail, names));
+            work.add(new MigrationTask(kind, action + " " + Plural.grouped(names.size(), noun), detail, names));
         }
-    }
-
-    private static String count(int count, String noun) {
-        return Units.count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 }

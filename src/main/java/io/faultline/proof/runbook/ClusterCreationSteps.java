@@ -1,7 +1,6 @@
 package io.faultline.proof.runbook;
 
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.ClusterSettings;
@@ -11,6 +10,7 @@ import io.faultline.proof.FailureSimulator;
 import io.faultline.source.Quantity;
 import io.faultline.spaces.MediaType;
 import io.faultline.spaces.Resiliency;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -112,7 +112,7 @@ final class ClusterCreationSteps {
 
     private StepPlan manualStorage() {
         String action = common.hasPool()
-                ? "Run Enable-ClusterStorageSpacesDirect, and create " + Phrases.count(volumes.size(), "volume")
+                ? "Run Enable-ClusterStorageSpacesDirect, and create " + Plural.of(volumes.size(), "volume")
                         + " as " + context.design().get(ScenarioField.RESILIENCY) + " with New-Volume."
                 : "Add the shared disks with Add-ClusterDisk and Add-ClusterSharedVolume.";
         return StepPlan.manual(

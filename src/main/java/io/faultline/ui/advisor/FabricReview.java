@@ -14,6 +14,7 @@ import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.FindingList;
 import io.faultline.ui.advisor.link.Asking;
 import io.faultline.ui.advisor.simulation.Breaking;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,7 +59,7 @@ public final class FabricReview extends Dialog {
         if (bad + cost == 0) {
             return "No problems found.";
         }
-        return (bad == 0 ? "No problems" : bad == 1 ? "1 problem" : bad + " problems")
+        return (bad == 0 ? "No problems" : Plural.of(bad, "problem"))
                 + (cost == 0 ? " found." : " found, " + cost + (cost == 1 ? " trade-off." : " trade-offs."));
     }
 

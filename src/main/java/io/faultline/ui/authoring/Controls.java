@@ -11,8 +11,8 @@ import com.vaadin.flow.server.streams.DownloadHandler;
 import com.vaadin.flow.server.streams.DownloadResponse;
 import io.faultline.authoring.AuthoringException;
 import io.faultline.authoring.LabDrafts;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.shell.Later;
+import io.faultline.units.Plural;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +81,7 @@ final class Controls {
         if (skipped.isEmpty()) {
             return "";
         }
-        return "Skipped " + Count.of(skipped.size(), "file", "files") + " that a lab cannot use: "
+        return "Skipped " + Plural.of(skipped.size(), "file", "files") + " that a lab cannot use: "
                 + String.join(", ", skipped.subList(0, Math.min(5, skipped.size()))) + (skipped.size() > 5 ? "…" : ".")
                 + " Pictures must be .svg files.";
     }

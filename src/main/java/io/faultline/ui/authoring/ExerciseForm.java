@@ -6,12 +6,12 @@ import io.faultline.rehearsal.exercise.ExerciseProposal;
 import io.faultline.rehearsal.exercise.ExerciseQuestion;
 import io.faultline.rehearsal.exercise.ExerciseSelection;
 import io.faultline.rehearsal.exercise.ExerciseSelection.SelectedCheck;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.form.FieldOption;
 import io.faultline.ui.form.FieldSpec;
 import io.faultline.ui.form.FormFields;
 import io.faultline.ui.form.FormSpec;
 import io.faultline.ui.form.FormValues;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -202,9 +202,9 @@ final class ExerciseForm {
     String summarize(FormValues values) {
         ExerciseSelection selection = selection(values);
         int total = total(selection);
-        return Count.of(selection.checks().size(), "check", "checks") + ", "
-                + Count.of(selection.questions().size(), "question", "questions") + ", "
-                + Count.of(total, "point", "points")
+        return Plural.of(selection.checks().size(), "check", "checks") + ", "
+                + Plural.of(selection.questions().size(), "question", "questions") + ", "
+                + Plural.of(total, "point", "points")
                 + (total == TOTAL_POINTS ? "" : " (" + TOTAL_POINTS + " recommended)");
     }
 

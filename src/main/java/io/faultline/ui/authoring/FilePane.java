@@ -17,10 +17,10 @@ import io.faultline.authoring.DraftLimits;
 import io.faultline.authoring.LabDrafts;
 import io.faultline.authoring.LintReport;
 import io.faultline.authoring.SaveResult;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
+import io.faultline.units.Plural;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -138,7 +138,7 @@ final class FilePane extends Div {
                     .setAttribute("aria-current", String.valueOf(path.equals(editor.path())))
                     .setAttribute("data-findings", count == 0 ? "" : String.valueOf(count))
                     .setAttribute(
-                            "aria-label", count == 0 ? path : path + ", " + Count.of(count, "finding", "findings"));
+                            "aria-label", count == 0 ? path : path + ", " + Plural.of(count, "finding", "findings"));
         });
     }
 
@@ -244,7 +244,7 @@ final class FilePane extends Div {
 
     private void confirmDelete() {
         DraftFile file = drafts.read(lab, editor.path());
-        String size = "It has " + Count.of(file.text().lines().count(), "line", "lines")
+        String size = "It has " + Plural.of(file.text().lines().count(), "line", "lines")
                 + ". Published revisions do not change.";
         new Question("Delete “" + file.path() + "”?", size, "Cancel", "Delete file", () -> delete(file)).open();
     }

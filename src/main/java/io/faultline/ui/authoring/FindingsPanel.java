@@ -13,7 +13,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.dom.Element;
 import io.faultline.authoring.DraftChecks;
 import io.faultline.authoring.LintReport;
-import io.faultline.ui.course.Count;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -47,8 +47,8 @@ final class FindingsPanel extends Section {
         summary.setText(
                 checking
                         ? "Checking…"
-                        : Count.of(errors, "error", "errors") + ", "
-                                + Count.of(report.findings().size() - errors, "warning", "warnings"));
+                        : Plural.of(errors, "error", "errors") + ", "
+                                + Plural.of(report.findings().size() - errors, "warning", "warnings"));
         summary.setClassName(checking ? "dim" : errors > 0 ? "down" : "up");
         fullCheck.setText(describeFullCheck(checks));
         var running = checks.full().filter(DraftChecks.Run::isPending);

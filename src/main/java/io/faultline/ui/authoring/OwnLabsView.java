@@ -29,7 +29,6 @@ import io.faultline.authoring.LabUsage;
 import io.faultline.authoring.SolutionRecordings;
 import io.faultline.course.classes.UndoableAction;
 import io.faultline.lab.Lab;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Nothing;
 import io.faultline.ui.course.Question;
@@ -38,6 +37,7 @@ import io.faultline.ui.course.Told;
 import io.faultline.ui.field.FileButton;
 import io.faultline.ui.shell.Ago;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.time.Instant;
@@ -235,7 +235,7 @@ public class OwnLabsView extends Div implements BeforeEnterObserver {
         LabUsage usage = publishing.usage(lab.id());
         String text = (usage.classes() == 0
                         ? "It is not published. "
-                        : "It will be withdrawn from " + Count.of(usage.classes(), "class", "classes") + ". ")
+                        : "It will be withdrawn from " + Plural.of(usage.classes(), "class", "classes") + ". ")
                 + PublishPanel.describeKept(usage) + " You can restore it for 24 hours under Deleted on this page.";
         Runnable delete = () -> change(() -> publishing.delete(lab.id()), "“" + lab.title() + "” was deleted.");
         new Question("Delete “" + lab.title() + "”?", text, "Cancel", "Delete lab", delete).open();

@@ -15,11 +15,11 @@ import io.faultline.authoring.LabUsage;
 import io.faultline.course.Undo;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.UndoNotice;
+import io.faultline.units.Plural;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -64,8 +64,8 @@ final class PublishPanel extends Section {
         if (usage.assignments() == 0 && usage.attempts() == 0) {
             return "No assignment and no attempt of a learner uses it.";
         }
-        return Count.of(usage.assignments(), "assignment", "assignments") + " and "
-                + Count.of(usage.attempts(), "attempt", "attempts") + " of learners use it. They keep working.";
+        return Plural.of(usage.assignments(), "assignment", "assignments") + " and "
+                + Plural.of(usage.attempts(), "attempt", "attempts") + " of learners use it. They keep working.";
     }
 
     /// Shows the classes, and says beside each publish button what happens next.

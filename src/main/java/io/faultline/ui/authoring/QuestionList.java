@@ -8,10 +8,10 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.rehearsal.exercise.ExerciseQuestion;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.form.FormError;
 import io.faultline.ui.form.FormModal;
 import io.faultline.ui.form.FormValues;
+import io.faultline.units.Plural;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ final class QuestionList extends Section {
                 Controls.button("Edit…", edit, "small"),
                 Controls.button("Remove", () -> change(() -> questions.remove(index)), "small"));
         actions.getElement().setAttribute("role", "group").setAttribute("aria-label", question.ask());
-        String facts = Count.of(question.points(), "point", "points") + " · " + describeAnswer(question);
+        String facts = Plural.of(question.points(), "point", "points") + " · " + describeAnswer(question);
         return new ListItem(new Div(new Span(question.ask()), Controls.note(facts)), actions);
     }
 

@@ -7,10 +7,10 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.authoring.SolutionRecording;
 import io.faultline.authoring.SolutionRecordings;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.units.Plural;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.CommandLine;
 import java.util.Collection;
@@ -79,7 +79,7 @@ public final class RecordingBar extends Section implements Pane {
                             command.number() > start && command.task().isEmpty())
                     .count();
             describe(
-                    "Recording: " + Count.of(count, "command", "commands"),
+                    "Recording: " + Plural.of(count, "command", "commands"),
                     "Solve the exercise with the menus or the console. Only the result is graded.",
                     "Stop recording");
         } else {

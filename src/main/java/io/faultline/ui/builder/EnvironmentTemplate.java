@@ -3,7 +3,7 @@ package io.faultline.ui.builder;
 import io.faultline.blueprint.Blueprints;
 import io.faultline.blueprint.edit.EnvironmentDocument;
 import io.faultline.blueprint.edit.ItemKind;
-import io.faultline.ui.course.Count;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ record EnvironmentTemplate(String blueprint, String title, String description) {
         EnvironmentDocument document = read(blueprint);
         String description = Stream.of(ItemKind.SITE, ItemKind.HOST, ItemKind.CLUSTER, ItemKind.VM)
                 .filter(kind -> !document.names(kind).isEmpty())
-                .map(kind -> Count.of(document.names(kind).size(), kind.noun(), kind.noun() + "s"))
+                .map(kind -> Plural.of(document.names(kind).size(), kind.noun(), kind.noun() + "s"))
                 .collect(Collectors.joining(" · "));
         return new EnvironmentTemplate(
                 blueprint,

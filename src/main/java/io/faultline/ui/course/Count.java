@@ -1,5 +1,6 @@
 package io.faultline.ui.course;
 
+import io.faultline.units.Plural;
 import java.math.BigDecimal;
 
 /// Numbers with what they count, as one says them.
@@ -9,11 +10,11 @@ public final class Count {
 
     /// `1 learner`, `12 learners`.
     public static String of(long number, String one, String many) {
-        return number + " " + (number == 1 ? one : many);
+        return Plural.of(number, one, many);
     }
 
     public static String learners(long number) {
-        return of(number, "learner", "learners");
+        return Plural.of(number, "learner");
     }
 
     /// `12.5`, `12`: no nought that says nothing.

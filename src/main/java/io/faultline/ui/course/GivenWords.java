@@ -7,6 +7,7 @@ import io.faultline.course.assignments.SeedKind;
 import io.faultline.lab.Mode;
 import io.faultline.ui.exam.DurationText;
 import io.faultline.ui.shell.Ago;
+import io.faultline.units.Plural;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +55,7 @@ public final class GivenWords {
 
     /// `3 attempts, worth 100, 80 and 60 %`.
     public static String attempts(AttemptRule rule) {
-        var many = rule.most() == 0 ? "unlimited attempts" : Count.of(rule.most(), "attempt", "attempts");
+        var many = rule.most() == 0 ? "unlimited attempts" : Plural.of(rule.most(), "attempt", "attempts");
         return many + worth(rule, 1);
     }
 

@@ -15,10 +15,10 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.EquivalentFailures;
 import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.FailureSummary;
 import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.environment.analysis.SingleFailure.Kind;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import io.faultline.workshop.analysis.FailureSweeps;
 import io.faultline.workshop.analysis.SweepProgress;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ final class FailureComparison extends Section {
                     prepared ? "Simulating: " + done + " of " + total + " failures." : "Preparing the simulation…");
         } else {
             status.setText(
-                    (finished ? "Simulated " : "Cancelled after ") + FailureSummary.count(done, "failure") + ".");
+                    (finished ? "Simulated " : "Cancelled after ") + Plural.grouped(done, "failure") + ".");
         }
         bar.setVisible(running);
         bar.getElement().setProperty("value", prepared && total > 0 ? (double) done / total : 0);

@@ -17,6 +17,7 @@ import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.FailureSummary;
 import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.EnumMap;
 import java.util.List;
@@ -133,7 +134,7 @@ final class FailureDialog extends Dialog {
                 matching.isEmpty()
                         ? "No VM matches the filter."
                         : Units.count(from + 1) + " to " + Units.count(to) + " of "
-                                + FailureSummary.count(matching.size(), "VM"));
+                                + Plural.grouped(matching.size(), "VM"));
         // A disabled button would lose the keyboard focus.
         previous.getElement().setAttribute("aria-disabled", String.valueOf(page == 0));
         next.getElement().setAttribute("aria-disabled", String.valueOf(page == last));

@@ -6,10 +6,10 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.FailureSummary;
 import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -86,7 +86,7 @@ final class PlaybackPanel extends Div {
                 Pieces.span("playback-clock", "+" + clock),
                 offline == 0
                         ? Pieces.span("up", "All VMs online")
-                        : Pieces.span("down", FailureSummary.count(offline, "VM") + " offline"));
+                        : Pieces.span("down", Plural.grouped(offline, "VM") + " offline"));
     }
 
     private static long offline(FailureResult result, Duration time) {

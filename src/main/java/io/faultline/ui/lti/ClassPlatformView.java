@@ -28,6 +28,7 @@ import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.course.UndoNotice;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
 
@@ -125,7 +126,7 @@ class ClassPlatformView extends Div implements BeforeEnterObserver {
     private void confirmUnlink(CourseClass courseClass, PlatformStatus status) {
         long unsent = status.count(ScoreState.PENDING) + status.count(ScoreState.FAILED);
         String text = Count.learners(status.learners()) + " can no longer sign in from the course, and "
-                + Count.of(unsent, "unsent grade is", "unsent grades are")
+                + Plural.of(unsent, "unsent grade is", "unsent grades are")
                 + " not sent. Their work and the grades in the"
                 + " platform are kept. " + UndoNotice.HINT;
         new Question("Unlink “" + status.courseTitle() + "”?", text, "Cancel", "Unlink", () -> {

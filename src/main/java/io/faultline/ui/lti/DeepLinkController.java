@@ -5,7 +5,7 @@ import io.faultline.course.assignments.AssignmentId;
 import io.faultline.lti.DeepLinking;
 import io.faultline.lti.Launches;
 import io.faultline.lti.LtiException;
-import io.faultline.ui.course.Count;
+import io.faultline.units.Plural;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -94,7 +94,7 @@ class DeepLinkController {
                                 assignment.title())
                         .appendElement("small")
                         .text(assignment.mode().shown() + ", "
-                                + Count.of(assignment.lab().possible(), "point", "points"));
+                                + Plural.of(assignment.lab().possible(), "point", "points"));
             }
         }
         Element buttons = form.appendElement("div").addClass("act");

@@ -22,7 +22,6 @@ import io.faultline.lti.Platform;
 import io.faultline.lti.PlatformSettings;
 import io.faultline.lti.PlatformUrls;
 import io.faultline.lti.Platforms;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Deed;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Question;
@@ -30,6 +29,7 @@ import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.shell.CopyButton;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +117,7 @@ public class PlatformsView extends Div implements BeforeEnterObserver {
         Platform platform = registration.platform();
         PlatformSettings settings = platform.settings();
         var details = new Paragraph(settings.issuer() + " · Client ID " + settings.clientId() + " · "
-                + Count.of(registration.linkedClasses(), "linked class", "linked classes")
+                + Plural.of(registration.linkedClasses(), "linked class", "linked classes")
                 + (platform.enabled() ? "" : " · Disabled: no launches, and no grades are sent"));
         details.addClassName("dim");
         var actions = new Div(

@@ -16,6 +16,7 @@ import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.course.UndoNotice;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,7 +39,7 @@ final class RosterDialog extends Dialog {
         }
         if (!changes.returning().isEmpty()) {
             reenroll.setLabel(
-                    "Re-enroll " + Count.of(changes.returning().size(), "removed learner", "removed learners"));
+                    "Re-enroll " + Plural.of(changes.returning().size(), "removed learner", "removed learners"));
             content.add(reenroll, new Paragraph("Active in the platform: " + namesOf(changes.returning())));
         }
         if (!changes.leaving().isEmpty()) {

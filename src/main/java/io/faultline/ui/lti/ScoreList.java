@@ -19,6 +19,7 @@ import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Figures;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,7 @@ final class ScoreList extends Section {
             Said.done(
                     grades == 0
                             ? "No grades are pending or failed."
-                            : "Sending " + Count.of(grades, "grade", "grades") + ". Select Refresh to see the result.");
+                            : "Sending " + Plural.of(grades, "grade", "grades") + ". Select Refresh to see the result.");
         } catch (LtiException refused) {
             Said.done(refused.getMessage());
         }

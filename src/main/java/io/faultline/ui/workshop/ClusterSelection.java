@@ -7,6 +7,7 @@ import com.vaadin.flow.component.select.Select;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.environment.InventoryClusters;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ final class ClusterSelection extends Div {
         cluster.setLabel("Cluster");
         cluster.addClassName("wide");
         cluster.setItemLabelGenerator(one ->
-                one.name() + " (" + Controls.count(one.hosts(), "host") + ", " + Controls.count(one.vms(), "VM") + ")");
+                one.name() + " (" + Plural.grouped(one.hosts(), "host") + ", " + Plural.grouped(one.vms(), "VM") + ")");
         secondSite.setLabel("Imported second site");
         secondSite.addClassName("wide");
         secondSite.setItemLabelGenerator(name -> name.isEmpty() ? "Where the replicas are, if any" : name);

@@ -14,7 +14,6 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.course.Question;
-import io.faultline.units.Units;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -83,10 +82,6 @@ final class Controls {
                 .setAttribute("tabindex", "0")
                 .setAttribute("aria-label", label);
         return region;
-    }
-
-    static String count(long count, String noun) {
-        return Units.count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
     /// Returns a VM's name, followed by its name in the inventory if the import changed that.

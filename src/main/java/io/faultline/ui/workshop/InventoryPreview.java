@@ -16,6 +16,7 @@ import io.faultline.environment.EnvironmentHost;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +40,7 @@ final class InventoryPreview extends Div {
         add(Controls.section(
                 "Read",
                 Controls.hint("Source: " + inventory.source().title() + ", with "
-                        + Controls.count(inventory.vms().size(), "VM") + " in all. The workshop uses:"),
+                        + Plural.grouped(inventory.vms().size(), "VM") + " in all. The workshop uses:"),
                 totals(environment),
                 new NativeDetails("Hosts", hosts(environment))));
         addList("Warnings", environment.warnings());

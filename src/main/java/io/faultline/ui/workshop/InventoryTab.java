@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.InventoryClusters;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.inventory.InventoryUploadPane;
+import io.faultline.units.Plural;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.List;
@@ -83,7 +84,7 @@ final class InventoryTab extends Div implements LivePart {
         int sandboxes = context.facilitation().sandboxes(context.id()).size();
         return "This also deletes what contains its data: the VM assignments and rules of tiers, the scope, "
                 + "the values of the clusters that are not selected, "
-                + Controls.count(records, "decision record") + " and " + sandboxes
+                + Plural.grouped(records, "decision record") + " and " + sandboxes
                 + (sandboxes == 1 ? " sandbox" : " sandboxes") + ". It cannot be undone.";
     }
 

@@ -12,6 +12,7 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.course.QrCode;
 import io.faultline.ui.course.WayIn;
 import io.faultline.ui.shell.CopyButton;
+import io.faultline.units.Plural;
 import io.faultline.workshop.Facilitation;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.Workshop.Participant;
@@ -140,7 +141,7 @@ final class PeopleTab extends Div implements LivePart {
                                 "Delete workshop",
                                 "Delete the workshop?",
                                 () -> "This deletes its inventory, positions, actions, sandboxes and "
-                                        + Controls.count(records, "decision record") + ". It cannot be undone.",
+                                        + Plural.grouped(records, "decision record") + ". It cannot be undone.",
                                 () -> {
                                     context.forgetSimulations();
                                     context.facilitation().delete(context.id());

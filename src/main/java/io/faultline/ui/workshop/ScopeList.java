@@ -16,6 +16,7 @@ import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
 import io.faultline.environment.migration.VmScope;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -176,7 +177,7 @@ final class ScopeList extends Div {
     }
 
     private static void nameButton(NativeButton button, String verb, int count, String noun) {
-        button.setText(count == 0 ? verb : verb + " " + Controls.count(count, noun));
+        button.setText(count == 0 ? verb : verb + " " + Plural.grouped(count, noun));
         button.setEnabled(count > 0);
     }
 
@@ -187,7 +188,7 @@ final class ScopeList extends Div {
             return;
         }
         status.attempt(
-                (out ? "Left out " : "Included ") + Controls.count(names.size(), "VM") + ".",
+                (out ? "Left out " : "Included ") + Plural.grouped(names.size(), "VM") + ".",
                 () -> context.editScenario(
                         scenario -> out ? VmScope.leaveOut(scenario, names) : scope.include(scenario, names)));
         selected.clear();

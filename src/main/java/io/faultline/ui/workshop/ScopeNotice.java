@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmScope;
+import io.faultline.units.Plural;
 import io.faultline.workshop.WorkshopInputs;
 
 /// Says beside the designs what their required changes do not cover.
@@ -26,7 +27,7 @@ final class ScopeNotice extends Div implements LivePart {
                         .flatMap(MigrationPlan::of)
                         .map(plan -> plan.summary() + " ")
                         .orElse("")
-                + (leftOut == 0 ? "" : "The designs leave out " + Controls.count(leftOut, "VM") + ". ");
+                + (leftOut == 0 ? "" : "The designs leave out " + Plural.grouped(leftOut, "VM") + ". ");
         removeAll();
         add(new Paragraph(new Span(text), new Anchor("/" + WorkshopTab.SCOPE.path(context.id()), "Review the scope")));
         setVisible(!text.isEmpty());

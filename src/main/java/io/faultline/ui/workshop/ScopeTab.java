@@ -13,6 +13,7 @@ import io.faultline.environment.migration.MigrationTask;
 import io.faultline.environment.migration.VmReadiness;
 import io.faultline.environment.migration.VmScope;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.List;
@@ -66,7 +67,7 @@ final class ScopeTab extends Div implements LivePart {
         VmScope scope = VmScope.of(environment);
         Optional<MigrationPlan> plan = MigrationPlan.of(environment);
         overview.add(new Paragraph("In scope: " + Units.count(scope.inScope().size()) + " of "
-                + Controls.count(scope.members().size(), "VM")
+                + Plural.grouped(scope.members().size(), "VM")
                 + ". VMs that you leave out stay in the current state, but no design has capacity for them."));
         List<VmReadiness> appliances = plan.map(MigrationPlan::appliances).orElse(List.of());
         if (!appliances.isEmpty()) {
@@ -77,7 +78,7 @@ final class ScopeTab extends Div implements LivePart {
                             .collect(Collectors.joining(", "))
                     + "."));
             List<String> names = appliances.stream().map(VmReadiness::name).toList();
-            String counted = Controls.count(names.size(), "appliance");
+            String counted = Plural.grouped(names.size(), "appliance");
             actions.add(action(
                     "Leave out " + counted,
                     "Left out " + counted + ".",

@@ -15,6 +15,7 @@ import io.faultline.environment.ListedVm;
 import io.faultline.environment.TierMatcher;
 import io.faultline.environment.Tiers;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import io.faultline.workshop.TierRule;
 import io.faultline.workshop.WorkshopInputs;
@@ -142,8 +143,8 @@ final class TierAssignment extends Div {
     private void nameButton() {
         assign.setText(
                 selected.isEmpty()
-                        ? "Assign " + Controls.count(matching.size(), filter.isEmpty() ? "VM" : "matching VM")
-                        : "Assign " + Controls.count(selected.size(), "selected VM"));
+                        ? "Assign " + Plural.grouped(matching.size(), filter.isEmpty() ? "VM" : "matching VM")
+                        : "Assign " + Plural.grouped(selected.size(), "selected VM"));
         assign.setEnabled(!matching.isEmpty());
     }
 
@@ -153,7 +154,7 @@ final class TierAssignment extends Div {
                 ? () -> context.facilitation().addTierRule(context.id(), rule(target))
                 : () -> context.editScenario(scenario -> Tiers.assign(scenario, target, selected));
         int count = selected.isEmpty() ? matching.size() : selected.size();
-        status.attempt("Assigned " + Controls.count(count, "VM") + " to " + target + ".", change);
+        status.attempt("Assigned " + Plural.grouped(count, "VM") + " to " + target + ".", change);
         selected.clear();
         draw();
     }

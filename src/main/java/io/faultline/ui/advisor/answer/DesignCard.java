@@ -14,6 +14,7 @@ import io.faultline.report.text.VerdictText;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.Verdict;
 import io.faultline.ui.advisor.element.VerdictBadge;
+import io.faultline.units.Plural;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -136,7 +137,7 @@ final class DesignCard extends Article {
                 "Unknown",
                 questions == 0
                         ? List.of()
-                        : List.of(questions + (questions == 1 ? " open question" : " open questions")));
+                        : List.of(Plural.of(questions, "open question")));
         return terms;
     }
 

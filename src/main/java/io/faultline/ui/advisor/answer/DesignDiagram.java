@@ -10,6 +10,7 @@ import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -108,7 +109,7 @@ final class DesignDiagram extends Div {
 
     private String siteName(String site, ScenarioField<Integer> hosts) {
         int count = design.get(hosts);
-        return site + ", " + count + (count == 1 ? " host" : " hosts")
+        return site + ", " + Plural.of(count, "host")
                 + (design.values().isStated(hosts) ? "" : " (assumed)");
     }
 

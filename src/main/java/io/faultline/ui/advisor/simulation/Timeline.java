@@ -9,6 +9,7 @@ import io.faultline.proof.Outcome;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.text.BrokenWords;
 import io.faultline.ui.fabric.text.EventWords;
+import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -46,6 +47,6 @@ final class Timeline extends OrderedList {
     }
 
     private static String away(int count) {
-        return count == 0 ? "all VMs online" : count == 1 ? "1 VM down" : count + " VMs down";
+        return count == 0 ? "all VMs online" : Plural.of(count, "VM down", "VMs down");
     }
 }

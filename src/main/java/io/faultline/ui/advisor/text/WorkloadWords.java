@@ -8,6 +8,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import io.faultline.report.text.ScenarioTerms;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class WorkloadWords {
     /// `SQL Server, writes 2 MB/s, 64 GB of memory; Site failure (RPO 30 s)`.
     public static String all(Workload one) {
         List<String> parts = new ArrayList<>(List.of(ScenarioTerms.kind(one.kind())));
-        one.vms().optional().ifPresent(count -> parts.add(count + (count == 1 ? " VM" : " VMs")));
+        one.vms().optional().ifPresent(count -> parts.add(Plural.of(count, "VM")));
         if (one.writes() instanceof Answer.Known<Long>(Long bytes)) {
             parts.add("writes " + QuantityFormat.format(FieldType.WRITE_RATE, bytes));
         }

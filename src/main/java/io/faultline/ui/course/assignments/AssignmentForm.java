@@ -17,12 +17,12 @@ import io.faultline.course.exams.ExamSettings;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.DecisionLab;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.course.exam.ExamFields;
 import io.faultline.ui.field.FigureField;
 import io.faultline.ui.field.FormField;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -126,7 +126,7 @@ final class AssignmentForm extends Div {
     private void chosen(Lab now) {
         pinned.setText("The assignment uses revision " + now.revision()
                 + ". Later revisions apply only if you regrade. " + now.minutes() + " min, level " + now.level() + ", "
-                + Count.of(now.points(), "point", "points") + ".");
+                + Plural.of(now.points(), "point", "points") + ".");
         boolean scenario = DecisionLab.is(now.id());
         pinned.setVisible(!scenario);
         seeds.setVisible(!scenario && !now.variants().areAlike());

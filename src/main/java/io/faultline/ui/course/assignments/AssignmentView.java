@@ -22,12 +22,12 @@ import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.DecisionLab;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.course.grades.AttemptLabs;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
 import java.util.List;
@@ -129,7 +129,7 @@ class AssignmentView extends Div implements BeforeEnterObserver, HasDynamicTitle
     }
 
     private static Paragraph terms(Assignment given) {
-        var points = Count.of(given.lab().possible(), "point", "points");
+        var points = Plural.of(given.lab().possible(), "point", "points");
         var mode = given.mode().shown().toLowerCase(Locale.ROOT);
         var words = DecisionLab.is(given.lab().id())
                 ? List.of("Scenario", points, mode)

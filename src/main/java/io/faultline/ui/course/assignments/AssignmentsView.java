@@ -16,11 +16,11 @@ import io.faultline.course.Attendance;
 import io.faultline.course.assignments.Turnout;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Nothing;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
 
@@ -66,7 +66,7 @@ class AssignmentsView extends Div implements BeforeEnterObserver {
         zone.addClassNames("dim", "xs");
         var grow = new Span();
         grow.addClassName("grow");
-        var tools = new Div(new H3(Count.of(given.size(), "assignment", "assignments")), zone, grow);
+        var tools = new Div(new H3(Plural.of(given.size(), "assignment", "assignments")), zone, grow);
         if (editable) {
             tools.add(fresh(one));
         }

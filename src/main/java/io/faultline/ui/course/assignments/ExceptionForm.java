@@ -19,6 +19,7 @@ import io.faultline.ui.course.Told;
 import io.faultline.ui.field.FigureField;
 import io.faultline.ui.field.FormField;
 import io.faultline.ui.field.SuggestionField;
+import io.faultline.units.Plural;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,7 @@ final class ExceptionForm extends Div {
         selection.setText(Count.learners(selected) + " selected."
                 + (replaced.isEmpty()
                         ? ""
-                        : " Saving replaces " + Count.of(replaced.size(), "existing exception", "existing exceptions")
+                        : " Saving replaces " + Plural.of(replaced.size(), "existing exception", "existing exceptions")
                                 + "."));
         remove.setVisible(!replaced.isEmpty());
         if (selected == 1 && Stream.of(extraTime, attempts, reason).allMatch(TextField::isEmpty)) {

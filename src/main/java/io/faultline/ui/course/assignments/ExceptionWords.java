@@ -5,6 +5,7 @@ import io.faultline.course.assignments.Dates;
 import io.faultline.course.classes.Member;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ final class ExceptionWords {
         }
         allowance
                 .attempts()
-                .ifPresent(most -> parts.add(most == 0 ? "unlimited attempts" : Count.of(most, "attempt", "attempts")));
+                .ifPresent(most -> parts.add(most == 0 ? "unlimited attempts" : Plural.of(most, "attempt", "attempts")));
         return parts.isEmpty() ? "no changes" : String.join(", ", parts);
     }
 
@@ -54,7 +55,7 @@ final class ExceptionWords {
     static String length(int minutes) {
         var parts = new ArrayList<String>();
         if (minutes >= DAY) {
-            parts.add(Count.of(minutes / DAY, "day", "days"));
+            parts.add(Plural.of(minutes / DAY, "day", "days"));
         }
         if (minutes % DAY >= HOUR) {
             parts.add(minutes % DAY / HOUR + " h");

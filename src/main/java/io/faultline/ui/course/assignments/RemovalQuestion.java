@@ -6,10 +6,10 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.RemovalCounts;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.lab.Mode;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.ReasonQuestion;
 import io.faultline.ui.course.UndoNotice;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,10 +45,10 @@ final class RemovalQuestion {
         sentences.add(
                 counts.begun() == 0
                         ? "No attempts have been started."
-                        : Count.of(counts.begun(), "attempt", "attempts") + " started, " + counts.submitted()
+                        : Plural.of(counts.begun(), "attempt", "attempts") + " started, " + counts.submitted()
                                 + " submitted, " + counts.graded() + " fully graded.");
         if (counts.overridden() > 0) {
-            sentences.add(Count.of(counts.overridden(), "final grade was", "final grades were") + " set manually.");
+            sentences.add(Plural.of(counts.overridden(), "final grade was", "final grades were") + " set manually.");
         }
         sentences.add(counts.released() ? "The grades have been released." : "The grades have not been released.");
         sentences.add("The assignment will be hidden and excluded from grades, and its dates keep running.");

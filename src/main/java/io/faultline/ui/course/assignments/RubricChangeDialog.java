@@ -6,8 +6,8 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.course.assignments.RubricPreview;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Question;
+import io.faultline.units.Plural;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -55,11 +55,11 @@ final class RubricChangeDialog {
 
     private void showEffects() {
         effects.removeAll();
-        effects.add(new Paragraph(Count.of(change.scored(), "answer has", "answers have")
+        effects.add(new Paragraph(Plural.of(change.scored(), "answer has", "answers have")
                 + " a score. No points change. "
                 + (change.flagged() == 0
                         ? "No score will be flagged for review."
-                        : Count.of(change.flagged(), "score selects", "scores select")
+                        : Plural.of(change.flagged(), "score selects", "scores select")
                                 + " a changed or removed item and will be flagged for review.")));
         if (!change.retiredItems().isEmpty()) {
             effects.add(new Paragraph("Changed or removed:"), RubricPane.list(change.retiredItems()));

@@ -26,6 +26,7 @@ import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.course.grades.CheckNames;
 import io.faultline.ui.field.LinesField;
+import io.faultline.units.Plural;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,7 @@ final class RubricPane extends Section {
             String path = Desk.path(
                     courseClass, "marking", given.id(), question.check().id());
             add(new Paragraph(new Anchor(
-                    path, "Review " + Count.of(question.toReview(), "score", "scores") + " from an earlier rubric")));
+                    path, "Review " + Plural.of(question.toReview(), "score", "scores") + " from an earlier rubric")));
         }
     }
 
@@ -94,7 +95,7 @@ final class RubricPane extends Section {
     }
 
     private Div head() {
-        var summary = new Span(Count.of(question.check().points(), "point", "points")
+        var summary = new Span(Plural.of(question.check().points(), "point", "points")
                 + (question.isEdited() ? " · edited for this assignment" : ""));
         summary.addClassNames("dim", "s");
         var head = new Div(new H4(step().isEmpty() ? "Rubric" : "Rubric: " + step()), summary);

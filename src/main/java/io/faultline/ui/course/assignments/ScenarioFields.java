@@ -10,8 +10,8 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.RubricItem;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.source.ProblemException;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.field.LinesField;
+import io.faultline.units.Plural;
 import java.math.BigDecimal;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -63,7 +63,7 @@ final class ScenarioFields extends Section {
             BigDecimal sum = RubricItem.total(DecisionLab.rubric(rubric.getValue()));
             return RubricPane.totalNote(sum, sum.intValue())
                     .map(note -> note + " A question is always worth whole points.")
-                    .orElse("The decision record is worth " + Count.of(sum.intValue(), "point", "points") + ".");
+                    .orElse("The decision record is worth " + Plural.of(sum.intValue(), "point", "points") + ".");
         } catch (ProblemException unreadable) {
             return unreadable.problems().getFirst().message();
         }

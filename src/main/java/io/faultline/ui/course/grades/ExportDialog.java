@@ -19,6 +19,7 @@ import io.faultline.course.export.ExportShape;
 import io.faultline.course.export.GradeExport;
 import io.faultline.course.grades.GradeMatrix;
 import io.faultline.ui.course.Count;
+import io.faultline.units.Plural;
 import java.io.ByteArrayInputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,7 +128,7 @@ final class ExportDialog extends Dialog {
         // The file decides, because another instructor may have hidden grades since this dialog opened.
         warnIfUnreleased(file.unreleased());
         if (file.incomplete() > 0) {
-            warn(Count.of(file.incomplete(), "grade is", "grades are")
+            warn(Plural.of(file.incomplete(), "grade is", "grades are")
                     + " incomplete because written answers wait for grading.");
         }
         if (!file.leftOut().isEmpty()) {

@@ -12,6 +12,7 @@ import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.ReasonQuestion;
 import io.faultline.ui.course.Said;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,7 +78,7 @@ final class Releasing {
                         : " " + Count.learners(couldStart) + " could still start one, and will need a make-up.")
                 + (sitting == 0
                         ? ""
-                        : " " + Count.of(sitting, "attempt is", "attempts are")
+                        : " " + Plural.of(sitting, "attempt is", "attempts are")
                                 + " in progress and can be finished while others see the correct answers.");
     }
 

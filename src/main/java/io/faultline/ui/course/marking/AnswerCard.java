@@ -7,7 +7,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Scenario;
 import io.faultline.lab.reader.SubmittedRecord;
-import io.faultline.ui.course.Count;
+import io.faultline.units.Plural;
 import java.util.Optional;
 
 /// A question, and what one learner wrote.
@@ -23,8 +23,8 @@ final class AnswerCard extends Article {
         name.addClassName("who");
         var answer = place.item().answer();
         record = SubmittedRecord.parse(answer);
-        var words = new Span(record.map(parsed -> Count.of(words(parsed.ownWords()), "own word", "own words"))
-                .orElseGet(() -> Count.of(words(answer), "word", "words")));
+        var words = new Span(record.map(parsed -> Plural.of(words(parsed.ownWords()), "own word", "own words"))
+                .orElseGet(() -> Plural.of(words(answer), "word", "words")));
         words.addClassNames("dim", "num", "xs");
         var head = new Div(name, words);
         head.addClassName("answer-head");

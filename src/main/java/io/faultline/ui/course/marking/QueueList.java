@@ -16,6 +16,7 @@ import io.faultline.ui.course.grades.CheckNames;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.verdict.Asking;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,7 +44,7 @@ final class QueueList extends Nav {
             add(questions);
         }
         var count = new Span(at.queue().items().size() - at.queue().unmarked() + " of "
-                + Count.of(at.queue().items().size(), "answer", "answers") + " graded"
+                + Plural.of(at.queue().items().size(), "answer", "answers") + " graded"
                 + (at.queue().toReview() == 0 ? "" : ", " + at.queue().toReview() + " to review"));
         count.addClassNames("xs", "dim", "queue-count");
         var list = new OrderedList();

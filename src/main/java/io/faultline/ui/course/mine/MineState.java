@@ -7,6 +7,7 @@ import io.faultline.course.assignments.MyAttempt;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;
@@ -85,7 +86,7 @@ record MineState(Optional<String> act, String why, String left) {
         int left = Math.max(0, given.rule().most() - given.tried().size());
         return left == 0
                 ? "no attempts left"
-                : Count.of(left, "attempt", "attempts") + " left of "
+                : Plural.of(left, "attempt", "attempts") + " left of "
                         + given.rule().most() + worth;
     }
 

@@ -13,6 +13,7 @@ import io.faultline.course.grades.ReportCard;
 import io.faultline.course.grades.WeightedTotal;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -60,7 +61,7 @@ final class ReportCardSection extends Section {
         return total.percent().isEmpty()
                 ? "No total yet: no released grade counts so far."
                 : (total.provisional() ? "Provisional total, " : "Total, ") + total.counted() + " of "
-                        + Count.of(total.weighted(), "released assignment", "released assignments") + " counted";
+                        + Plural.of(total.weighted(), "released assignment", "released assignments") + " counted";
     }
 
     private static NativeTableHeaderCell assignment(ReportCard.Entry entry, LocalTimes times, Instant now) {

@@ -25,6 +25,7 @@ import io.faultline.ui.exam.DurationText;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.Receipt;
 import java.time.Instant;
@@ -187,7 +188,7 @@ final class YourCard extends Article {
             case StartResult.Unavailable(var why) -> told.refuse("This assignment is not available.", why);
             case StartResult.NoneLeft(int most) ->
                 told.refuse(
-                        "You have no attempts left.", "The limit is " + Count.of(most, "attempt", "attempts") + ".");
+                        "You have no attempts left.", "The limit is " + Plural.of(most, "attempt", "attempts") + ".");
             case StartResult.OurFault(var why) ->
                 told.note(
                         "The lab cannot be opened because of an internal error. This does not affect your grade.", why);

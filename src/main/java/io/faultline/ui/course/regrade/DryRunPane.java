@@ -14,13 +14,13 @@ import io.faultline.course.regrades.RegradePolicy;
 import io.faultline.course.regrades.RegradeResult;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Figures;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.ReasonQuestion;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.grades.CheckNames;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 
@@ -154,8 +154,8 @@ final class DryRunPane extends Section {
             case RegradeResult.Done(var job, int changed) -> {
                 Said.done(
                         switch (job.state()) {
-                            case PUBLISHED -> "Published: " + Count.of(changed, "grade", "grades") + " changed.";
-                            case UNDONE -> "Undone: " + Count.of(changed, "grade", "grades") + " restored.";
+                            case PUBLISHED -> "Published: " + Plural.of(changed, "grade", "grades") + " changed.";
+                            case UNDONE -> "Undone: " + Plural.of(changed, "grade", "grades") + " restored.";
                             case RUNNING, READY, DISCARDED -> "The preview was discarded.";
                         });
                 Desk.again();

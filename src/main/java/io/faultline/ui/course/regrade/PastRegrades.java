@@ -10,9 +10,9 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.course.Regrades;
 import io.faultline.course.regrades.RegradeJob;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.ReasonQuestion;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import java.time.Instant;
 import java.util.List;
 
@@ -33,7 +33,7 @@ final class PastRegrades extends Section {
     private static ListItem item(Regrades regrades, RegradeJob job, boolean undoable, LocalTimes times, Instant now) {
         var when = new Span(times.words(job.publishedAt().orElse(job.begunAt()), now));
         when.addClassNames("num", "xs", "faint");
-        var what = new Paragraph(RegradeWords.told(job) + ", " + Count.of(job.total(), "attempt", "attempts") + ", "
+        var what = new Paragraph(RegradeWords.told(job) + ", " + Plural.of(job.total(), "attempt", "attempts") + ", "
                 + job.policy().kind().words());
         var told = new Div(what);
         if (!job.reason().isBlank()) {

@@ -2,7 +2,7 @@ package io.faultline.ui.course.regrade;
 
 import io.faultline.course.regrades.RegradeJob;
 import io.faultline.course.regrades.RegradePolicy;
-import io.faultline.ui.course.Count;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,19 +28,19 @@ final class RegradeWords {
         long stay = lines.size() - up - down - kept - diverged;
         var parts = new ArrayList<String>();
         if (up > 0) {
-            parts.add(Count.of(up, "grade goes up", "grades go up"));
+            parts.add(Plural.of(up, "grade goes up", "grades go up"));
         }
         if (down > 0) {
-            parts.add(Count.of(down, "grade goes down", "grades go down"));
+            parts.add(Plural.of(down, "grade goes down", "grades go down"));
         }
         if (stay > 0) {
-            parts.add(Count.of(stay, "stays the same", "stay the same"));
+            parts.add(Plural.of(stay, "stays the same", "stay the same"));
         }
         if (kept > 0) {
-            parts.add(Count.of(kept, "would go down and is kept", "would go down and are kept"));
+            parts.add(Plural.of(kept, "would go down and is kept", "would go down and are kept"));
         }
         if (diverged > 0) {
-            parts.add(Count.of(diverged, "cannot be replayed and is kept", "cannot be replayed and are kept"));
+            parts.add(Plural.of(diverged, "cannot be replayed and is kept", "cannot be replayed and are kept"));
         }
         return parts.isEmpty() ? "No attempts have been submitted." : String.join(", ", parts) + ".";
     }

@@ -8,8 +8,8 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.progressbar.ProgressBar;
 import io.faultline.course.Regrades;
 import io.faultline.course.regrades.RegradeJob;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Said;
+import io.faultline.units.Plural;
 
 /// A dry run under way. No figure is shown before all of them are there.
 final class RunningPane extends Section {
@@ -35,7 +35,7 @@ final class RunningPane extends Section {
         bar.setMin(0);
         bar.setMax(Math.max(1, job.total()));
         bar.setValue(Math.min(job.judged(), Math.max(1, job.total())));
-        words.setText(job.judged() + " of " + Count.of(job.total(), "attempt", "attempts")
+        words.setText(job.judged() + " of " + Plural.of(job.total(), "attempt", "attempts")
                 + (job.diverged() == 0 ? "" : ", " + job.diverged() + " not replayable"));
     }
 }

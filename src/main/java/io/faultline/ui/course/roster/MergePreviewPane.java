@@ -11,6 +11,7 @@ import io.faultline.course.classes.Identity;
 import io.faultline.course.membership.LearnerStatus;
 import io.faultline.course.membership.MergePreview;
 import io.faultline.ui.course.Count;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -51,7 +52,7 @@ final class MergePreviewPane extends Div {
                     + "This can change their credit.");
         }
         if (preview.extraAttempts() > 0) {
-            effects.add(Count.of(preview.extraAttempts(), "attempt is", "attempts are") + " beyond the limit and will "
+            effects.add(Plural.of(preview.extraAttempts(), "attempt is", "attempts are") + " beyond the limit and will "
                     + (preview.request().countExtraAttempts()
                             ? "count like any other."
                             : "be overridden with 0 points."));
@@ -93,7 +94,7 @@ final class MergePreviewPane extends Div {
     }
 
     private static NativeTableCell cell(MergePreview.Result result, int possible) {
-        var attempts = new Div(Count.of(result.attempts(), "attempt", "attempts"));
+        var attempts = new Div(Plural.of(result.attempts(), "attempt", "attempts"));
         attempts.addClassNames("dim", "xs");
         String points = result.points()
                 .map(value -> Count.points(value) + " of " + possible)

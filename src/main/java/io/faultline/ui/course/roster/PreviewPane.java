@@ -9,9 +9,9 @@ import io.faultline.course.roster.RosterChoices;
 import io.faultline.course.roster.RosterChoices.Choice;
 import io.faultline.course.roster.RosterPreview;
 import io.faultline.course.roster.RosterRow;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.course.UndoNotice;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -53,7 +53,7 @@ final class PreviewPane extends Div {
         }
         var group = new Group(
                 "problems",
-                Count.of(preview.problems().size(), "invalid row", "invalid rows"),
+                Plural.of(preview.problems().size(), "invalid row", "invalid rows"),
                 preview.problems().size() == 1 ? "This row will be skipped." : "These rows will be skipped.");
         preview.problems().forEach(problem -> group.add(problem.line(), problem.message(), problem.maybe()));
         add(group);

@@ -27,6 +27,7 @@ import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Nothing;
 import io.faultline.ui.course.Poster;
 import io.faultline.ui.course.Said;
+import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 import java.io.ByteArrayInputStream;
 import java.time.InstantSource;
@@ -127,7 +128,7 @@ class RosterView extends Div implements BeforeEnterObserver {
                 .filter(row -> row.status() == LearnerStatus.NOT_SIGNED_IN)
                 .count();
         if (waiting > 0) {
-            var count = new Span(Count.of(waiting, "learner has", "learners have") + " not signed in yet");
+            var count = new Span(Plural.of(waiting, "learner has", "learners have") + " not signed in yet");
             count.addClassName("dim");
             line.add(count);
             actions.ifPresent(allowed -> line.add(button("Issue new codes…", () -> allowed.issueUnusedCodes(waiting))));

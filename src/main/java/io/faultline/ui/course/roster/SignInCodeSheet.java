@@ -15,11 +15,11 @@ import com.vaadin.flow.server.streams.DownloadResponse;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.export.SpreadsheetCsv;
 import io.faultline.course.roster.RosterResult.NewLearner;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.WayIn;
 import io.faultline.ui.shell.CopyButton;
 import io.faultline.ui.shell.signin.JoinView;
+import io.faultline.units.Plural;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.util.List;
@@ -46,7 +46,7 @@ final class SignInCodeSheet extends Div {
     }
 
     private void show(String server, boolean reachable) {
-        var title = new H3(Count.of(codes.size(), "new sign-in code", "new sign-in codes"));
+        var title = new H3(Plural.of(codes.size(), "new sign-in code", "new sign-in codes"));
         title.getElement().setAttribute("tabindex", "-1").executeJs("this.focus()");
         var help = new Paragraph("Codes are shown only once. Give each learner their own code or link. It works once, "
                 + "and gives the learner a recovery phrase that only they know.");

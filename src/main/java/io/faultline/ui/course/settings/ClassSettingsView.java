@@ -29,6 +29,7 @@ import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.privacy.DeleteClassButton;
+import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 
 /// The Settings tab of a class. Each section appears only for the roles that can use it.
@@ -142,7 +143,7 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
                 courses.roster(courseClass.id()).stream().filter(Member::isIn).count();
         long unreleased =
                 all.stream().filter(assignment -> !assignment.isReleased()).count();
-        String text = "It has " + Count.learners(learners) + " and " + Count.of(all.size(), "assignment", "assignments")
+        String text = "It has " + Count.learners(learners) + " and " + Plural.of(all.size(), "assignment", "assignments")
                 + (unreleased == 0 ? "" : ", " + unreleased + " with unreleased grades")
                 + ". Learners can view their work but not continue it, and nobody can change grades. "
                 + "Work that was not submitted counts as 0 in the totals. You can restore the class at any time.";

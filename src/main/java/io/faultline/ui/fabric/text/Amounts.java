@@ -1,5 +1,6 @@
 package io.faultline.ui.fabric.text;
 
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.Collection;
@@ -55,7 +56,7 @@ public final class Amounts {
     }
 
     static String vms(int count) {
-        return count == 1 ? "1 VM" : count + " VMs";
+        return Plural.of(count, "VM");
     }
 
     private static String join(List<String> names, int longest) {

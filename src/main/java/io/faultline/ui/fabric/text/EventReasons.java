@@ -19,6 +19,7 @@ import io.faultline.fabric.event.UpdatingEvent;
 import io.faultline.fabric.event.VmEvent;
 import io.faultline.fabric.host.DownReason;
 import io.faultline.kernel.Recorded;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -96,7 +97,7 @@ final class EventReasons {
             case ClusterEvent.RolePlacementFailed e ->
                 "because no node meets all placement requirements"; // told node by node
             case ClusterEvent.QuorumLost(var cluster, int votes, int needed, var stopped) ->
-                "because " + needed + (needed == 1 ? " vote is" : " votes are") + " required and " + votes
+                "because " + Plural.of(needed, "vote is", "votes are") + " required and " + votes
                         + (votes == 1 ? " is" : " are") + " left";
             case ClusterEvent e -> null; // what led to the others says enough
         };

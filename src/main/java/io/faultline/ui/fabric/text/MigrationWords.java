@@ -2,6 +2,7 @@ package io.faultline.ui.fabric.text;
 
 import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.event.MigrationEvent;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,7 @@ final class MigrationWords {
                     long total,
                     long blackout,
                     long bytes) ->
-                vm + " live migrated to " + to + ": " + (passes == 1 ? "1 pass" : passes + " passes") + ", "
+                vm + " live migrated to " + to + ": " + Plural.of(passes, "pass", "passes") + ", "
                         + Units.elapsed(Duration.ofMillis(total)) + ", blackout "
                         + Units.elapsed(Duration.ofMillis(blackout));
             case MigrationEvent.LiveMigrationFailed(int id, var vm, var from, var to, String reason) ->

@@ -6,6 +6,7 @@ import io.faultline.fabric.event.RecoveryEvent.*;
 import io.faultline.fabric.replica.RecoveryKind;
 import io.faultline.fabric.replica.RecoveryPart;
 import io.faultline.fabric.replica.RecoveryState;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.time.Duration;
 
@@ -41,7 +42,7 @@ public final class RecoveryWords {
 
     private static String groups(RecoveryPlanSet event) {
         int count = event.recoveryPlan().groups().size();
-        return count + (count == 1 ? " group" : " groups") + " and "
+        return Plural.of(count, "group") + " and "
                 + Amounts.vms((int) event.recoveryPlan().vms().count());
     }
 

@@ -32,6 +32,7 @@ import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.words.ReplicaWords;
 import io.faultline.ui.lab.words.Sites;
 import io.faultline.ui.lab.words.States;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import io.faultline.workbench.model.BenchView;
 import java.time.LocalTime;
@@ -116,14 +117,10 @@ public final class MapViews {
                 state.hosts().stream().filter(host -> !state.isAzure(host.id())).count();
         int nodes = state.clusters().stream().mapToInt(c -> c.nodes().size()).sum();
         String servers = nodes == 0 || nodes == hosts
-                ? count(hosts, "host")
-                : count(nodes, "node") + ", " + count(hosts - nodes, "standalone host");
-        String what = servers + ", " + count(state.vms().size(), "VM");
+                ? Plural.grouped(hosts, "host")
+                : Plural.grouped(nodes, "node") + ", " + Plural.grouped(hosts - nodes, "standalone host");
+        String what = servers + ", " + Plural.grouped(state.vms().size(), "VM");
         return cluster.map(c -> what + ", Windows Server " + c.version()).orElse(what);
-    }
-
-    private static String count(long number, String noun) {
-        return "%,d %s%s".formatted(number, noun, number == 1 ? "" : "s");
     }
 
     private static SortedMap<String, NetworkView> networks(FabricState state, Optional<Cluster> cluster) {

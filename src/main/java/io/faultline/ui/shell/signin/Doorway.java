@@ -12,6 +12,7 @@ import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.component.textfield.TextFieldBase;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.ui.fabric.FaultHero;
+import io.faultline.units.Plural;
 
 /// A page with one form: words and fields on the left, the picture on the right.
 public final class Doorway extends Div {
@@ -82,7 +83,7 @@ public final class Doorway extends Div {
     }
 
     static String tooSoon(int seconds) {
-        return "Too many failed attempts. Wait " + (seconds == 1 ? "1 second" : seconds + " seconds")
+        return "Too many failed attempts. Wait " + Plural.of(seconds, "second")
                 + ", then try again.";
     }
 

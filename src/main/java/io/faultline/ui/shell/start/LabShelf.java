@@ -11,6 +11,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
+import io.faultline.units.Plural;
 import io.faultline.workbench.library.LearningPath;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -143,6 +144,6 @@ final class LabShelf extends Section {
     }
 
     private static String labs(int count) {
-        return count == 1 ? "1 lab" : count + " labs";
+        return Plural.of(count, "lab");
     }
 }
