@@ -62,7 +62,7 @@ final class AdviseCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "YAML file with the requirements and the environment; see rules/README.md")
+            description = "YAML file with the requirements and the environment; see advisor.md")
     private Path file = Path.of("");
 
     @Option(

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /// How other systems know a learner; each is empty where nothing is known.
 ///
-/// @param studentId Moodle's STUDENT_ID_LABEL, Canvas's "SIS User ID"
+/// @param studentId Moodle's "ID number", Canvas's "SIS User ID"
 /// @param login     Moodle's "Username", Canvas's "SIS Login ID"
 /// @param canvasId  Canvas's own number of a person, its "ID"
 /// @param surname   from an imported roster, if it cannot be derived from the name
