@@ -23,7 +23,7 @@ final class ExportReader {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final Set<String> JSON_COLUMNS = Set.of("result", "keepsake");
-    private static final Set<String> COMMENT_COLUMNS = Set.of("mark_comment", "reason");
+    private static final Set<String> COMMENT_COLUMNS = Set.of("mark_comment", "reason", "message");
 
     private final JdbcClient sql;
     private final UnaryOperator<String> withoutOthers;

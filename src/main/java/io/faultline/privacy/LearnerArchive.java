@@ -47,8 +47,8 @@ final class LearnerArchive {
             .with(new DefaultPrettyPrinter().withObjectIndenter(INDENT).withArrayIndenter(INDENT));
     private static final String CONTENTS = """
             Files
-              account.json    The account, enrollment, external identities, exceptions, final grade overrides
-                              and saved environments
+              account.json    The account, enrollment, external identities, exceptions, final grade overrides,
+                              saved environments, personal announcements and help requests
               grades.json     The grade in each assignment, and how each attempt's points were calculated
               attempts/       One file per attempt or sandbox: answers, drafts, results, comments and typed commands
               workshops/      One file per workshop that the learner owns

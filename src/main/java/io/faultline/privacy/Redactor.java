@@ -22,16 +22,17 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// staff wrote for other learners. An instance serves one deletion.
 final class Redactor {
 
-    /// A column with text by staff.
+    /// A column with free text.
     ///
     /// @param keys the columns of the primary key
     /// @param learner the expression for the learner whom a row is about, in which `x` is the table
-    /// @param join leads from `x` to the assignment `a`
+    /// @param join leads from `x` to a row `a` with the `class_id`
     private record TextColumn(String table, String column, List<String> keys, String learner, String join) {}
 
     private static final String BY_ASSIGNMENT = "join assignment a on a.id = x.assignment_id";
     private static final String BY_ATTEMPT =
             "join assigned_attempt t on t.attempt_id = x.attempt_id join assignment a on a.id = t.assignment_id";
+    private static final String BY_CLASS = "join (select id class_id from course_class) a on a.class_id = x.class_id";
     private static final List<String> CHECK_KEY = List.of("attempt_id", "check_id");
     private static final List<String> LEARNER_KEY = List.of("assignment_id", "learner_id");
     private static final List<TextColumn> COMMENTS = List.of(
@@ -39,6 +40,8 @@ final class Redactor {
             new TextColumn("grade_override", "reason", CHECK_KEY, "t.learner_id", BY_ATTEMPT),
             new TextColumn("grade_award", "reason", LEARNER_KEY, "x.learner_id", BY_ASSIGNMENT),
             new TextColumn("assignment_allowance", "reason", LEARNER_KEY, "x.learner_id", BY_ASSIGNMENT),
+            new TextColumn("announcement", "message", List.of("id"), "coalesce(x.learner_id, x.author_id)", BY_CLASS),
+            new TextColumn("help_request", "message", List.of("id"), "x.learner_id", BY_CLASS),
             new TextColumn("regrade_job", "reason", List.of("id"), "x.who_id", BY_ASSIGNMENT));
 
     private final CourseDirectory directory;

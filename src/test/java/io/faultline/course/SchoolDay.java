@@ -15,6 +15,9 @@ import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.ServerHeartbeat;
+import io.faultline.course.live.Announcements;
+import io.faultline.course.live.HelpRequests;
+import io.faultline.course.live.LearnerInboxes;
 import io.faultline.course.marks.MarkGiven;
 import io.faultline.course.marks.OverrideGiven;
 import io.faultline.course.regrades.RegradePolicy;
@@ -63,6 +66,7 @@ public final class SchoolDay {
         this.random = random;
         room = room(source);
         assignment = room.assign(taught.plan(Mode.ASSISTED, room));
+        room.get(Announcements.class).send(assignment.classId(), Optional.empty(), "Welcome");
         work(TaughtLab.ALL);
         LtiRows.fill(room, assignment);
         room.accounts
@@ -139,7 +143,11 @@ public final class SchoolDay {
         room.bench.handIn(attempt);
         room.bench.rest();
         handedIn.add(attempt);
+        room.get(HelpRequests.class).ask(Optional.of(attempt), "Is this right?");
+        var inbox = room.get(LearnerInboxes.class);
+        inbox.find().unread().forEach(announcement -> inbox.markRead(announcement.id()));
         room.atTheDesk();
+        room.get(Announcements.class).send(assignment.classId(), Optional.of(pupil.id()), "Yes");
         room.get(Extensions.class)
                 .grant(assignment.id(), List.of(new Allowance(pupil.id(), 10, Optional.empty(), name("Was ill"))));
     }
@@ -160,7 +168,7 @@ public final class SchoolDay {
         room.get(ServerHeartbeat.class).beat();
     }
 
-    /// Only servers on PostgreSQL write these two tables. The rows are as a server that has stopped leaves them.
+    /// Only servers on PostgreSQL write these tables. The rows are as a server that has stopped leaves them.
     private void coordination() {
         JdbcClient sql = room.accounts.database.sql();
         OffsetDateTime now = room.accounts.clock.instant().atOffset(ZoneOffset.UTC);
@@ -168,6 +176,9 @@ public final class SchoolDay {
         sql.sql("delete from attempt_lease where attempt_id = ?").param(attempt).update();
         sql.sql("insert into attempt_lease (attempt_id, token, expires_at, owner_since) values (?, 1, ?, ?)")
                 .params(attempt, now, now)
+                .update();
+        sql.sql("insert into server_presence (server_id, learner_ids, written_at) values (?, '', ?)")
+                .params("stopped " + attempt, now)
                 .update();
         sql.sql("insert into shedlock (name, lock_until, locked_at, locked_by) values (?, ?, ?, 'stopped')")
                 .params("job " + attempt, now.toLocalDateTime(), now.toLocalDateTime())

@@ -6,7 +6,7 @@ public enum ClassPermission {
     VIEW(true),
     /// Score written answers.
     GRADE(false),
-    /// Pause and resume an exam.
+    /// Pause and resume an exam, send announcements and resolve help requests.
     SUPERVISE(false),
     /// Download grades and rosters, read the audit log, and copy the class.
     EXPORT(true),
