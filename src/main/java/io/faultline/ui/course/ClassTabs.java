@@ -15,7 +15,7 @@ final class ClassTabs extends Nav {
     private record Tab(String segment, String name, Set<String> also) {}
 
     private static final List<Tab> TABS = List.of(
-            new Tab("", "Live", Set.of()),
+            new Tab("", "Live", Set.of("answers")),
             new Tab("assignments", "Assignments", Set.of("exam")),
             new Tab("grades", "Gradebook", Set.of("marking", "regrade", "audit")),
             new Tab("roster", "Roster", Set.of("learner")),

@@ -14,7 +14,11 @@ import com.vaadin.flow.router.NavigationTrigger;
 import com.vaadin.flow.router.RouterLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.account.Person;
+import io.faultline.account.Role;
+import io.faultline.course.live.HelpRequests;
+import io.faultline.course.live.LearnerInboxes;
 import io.faultline.database.DemoFolder;
+import io.faultline.ui.messages.HelpButton;
 import io.faultline.ui.shell.signin.AccountView;
 import java.util.Optional;
 import java.util.Set;
@@ -39,14 +43,21 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
     private final Div head = new Div();
     private final Div act = new Div();
 
-    MainLayout(Visitor visitor, Optional<DemoFolder> demo) {
+    MainLayout(Visitor visitor, Optional<DemoFolder> demo, LearnerInboxes inboxes, HelpRequests requests) {
         addClassName("shell");
         navigation = new Navigation(visitor);
         content.setId(CONTENT);
         content.getElement().setAttribute("tabindex", "-1");
         head.addClassNames("bar-head", "grow");
         act.addClassName("bar-act");
-        add(skip(), bar(visitor, demo.isPresent()), content);
+        Header bar = bar(visitor, demo.isPresent());
+        if (visitor.person().filter(person -> person.role() == Role.LEARNER).isPresent()) {
+            var help = new HelpButton(inboxes, requests, banner -> addComponentAtIndex(indexOf(content), banner));
+            bar.addComponentAtIndex(bar.indexOf(navigation) + 1, help);
+            // Shortens a long name instead of widening the page, without one more style sheet to load.
+            getStyle().set("grid-template-columns", "minmax(0, 1fr)");
+        }
+        add(skip(), bar, content);
     }
 
     /// Vaadin's word on a lost connection stands outside of all landmarks; as a status it is heard all the same.

@@ -28,10 +28,11 @@ final class LivePane extends Div {
 
     private final CourseClass one;
     private final List<Assignment> given;
+    private final MessagesPane messages;
     private final Runnable refresh;
     private final Figures<LiveChoice.Only> figures = new Figures<LiveChoice.Only>(
                     "Filter", only -> choose(choice().toggle(only)))
-            .with(LiveChoice.Only.ALL, "joined", false)
+            .with(LiveChoice.Only.ALL, "enrolled", false)
             .with(LiveChoice.Only.HERE, "online", false)
             .with(LiveChoice.Only.STUCK, "stuck", true)
             .with(LiveChoice.Only.HANDED_IN, "submitted", false);
@@ -50,10 +51,11 @@ final class LivePane extends Div {
     private @Nullable Room last;
     private @Nullable LiveChoice lastChoice;
 
-    LivePane(CourseClass one, List<Assignment> given, LiveChoice choice, Runnable refresh) {
+    LivePane(CourseClass one, List<Assignment> given, LiveChoice choice, MessagesPane messages, Runnable refresh) {
         this.one = one;
         this.given = given;
         this.choice = choice;
+        this.messages = messages;
         this.refresh = refresh;
         addClassName("live-pane");
         for (var each : LiveChoice.Order.values()) {
@@ -63,7 +65,7 @@ final class LivePane extends Div {
         var top = new Div(figures, chart);
         top.addClassName("live-top");
         exams.addClassNames("act", "live-exams");
-        add(top, exams, tools(), nobody, wall, table);
+        add(top, exams, messages, tools(), nobody, wall, table);
     }
 
     /// Links to the supervision of the exam that is watched, and of those that have opened and are not released.
@@ -85,6 +87,10 @@ final class LivePane extends Div {
                 exams.add(link);
             }
         }
+    }
+
+    void refreshMessages() {
+        messages.refresh();
     }
 
     CourseClass shownClass() {
@@ -172,7 +178,7 @@ final class LivePane extends Div {
         }
         return new Nothing(
                 switch (choice.only()) {
-                    case ALL, HERE -> "No learners are working in a lab right now.";
+                    case ALL, HERE -> "No learners are online.";
                     case STUCK -> "No learners are stuck.";
                     case HANDED_IN -> "No learners have submitted yet.";
                 });

@@ -2,6 +2,7 @@ package io.faultline.ui.course.live;
 
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.DetachEvent;
+import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
@@ -14,12 +15,18 @@ import io.faultline.course.AttemptReports;
 import io.faultline.course.Attendance;
 import io.faultline.course.Courses;
 import io.faultline.course.MakeUpExams;
+import io.faultline.course.assignments.Presence;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.live.Announcements;
+import io.faultline.course.live.ClassActivities;
+import io.faultline.course.live.HelpRequests;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Nothing;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Who of a class is here, how far, and who is stuck. The browser asks once a second; an answer carries only
@@ -27,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 @Route(value = Desk.TEACH + "/:" + Desk.CLASS + "?" + Desk.NUMBER, layout = DeskLayout.class)
 @PageTitle("Live · Faultline")
 @RolesAllowed(Role.INSTRUCTORS)
+@StyleSheet("live-class.css")
 class LiveView extends Div implements BeforeEnterObserver {
 
     private static final int EACH_SECOND = 1_000;
@@ -38,6 +46,9 @@ class LiveView extends Div implements BeforeEnterObserver {
     private final SubmittedGrades grades;
     private final LabMinutes minutes;
     private final MakeUpExams makeUps;
+    private final ClassActivities activities;
+    private final Announcements announcements;
+    private final HelpRequests requests;
     private final InstantSource clock;
     private @Nullable LivePane shown;
     private @Nullable Registration polling;
@@ -50,6 +61,9 @@ class LiveView extends Div implements BeforeEnterObserver {
             AttemptReports reports,
             LabMinutes minutes,
             MakeUpExams makeUps,
+            ClassActivities activities,
+            Announcements announcements,
+            HelpRequests requests,
             InstantSource clock) {
         this.desk = desk;
         this.courses = courses;
@@ -58,6 +72,9 @@ class LiveView extends Div implements BeforeEnterObserver {
         this.grades = new SubmittedGrades(reports);
         this.minutes = minutes;
         this.makeUps = makeUps;
+        this.activities = activities;
+        this.announcements = announcements;
+        this.requests = requests;
         this.clock = clock;
         addClassName("live");
     }
@@ -75,7 +92,8 @@ class LiveView extends Div implements BeforeEnterObserver {
     }
 
     private void show(CourseClass one, LiveChoice choice) {
-        shown = new LivePane(one, assignments.of(one.id()), choice, this::refresh);
+        var messages = new MessagesPane(one, courses, announcements, requests);
+        shown = new LivePane(one, assignments.of(one.id()), choice, messages, this::refresh);
         add(shown);
         refresh();
     }
@@ -86,13 +104,21 @@ class LiveView extends Div implements BeforeEnterObserver {
             return;
         }
         pane.linkExams(clock.instant(), makeUps.activeExams(pane.shownClass().id()));
+        pane.refreshMessages();
         var choice = pane.choice();
         var presences = pane.watched()
                 .map(assignment -> attendance.at(assignment.id()))
                 .orElseGet(() -> attendance.of(pane.shownClass().id()));
+        var activity = activities.find(
+                pane.shownClass().id(), presences.stream().map(Presence::attempt).collect(Collectors.toSet()));
+        var attempts = new ArrayList<>(presences);
+        if (pane.watched().isEmpty()) {
+            attempts.addAll(activity.otherExamAttempts());
+        }
         var room = Room.of(
                 courses.roster(pane.shownClass().id()),
-                presences,
+                attempts,
+                activity,
                 minutes::of,
                 choice.order() == LiveChoice.Order.BY_NAME ? Room.BY_NAME : Room.STUCK_FIRST,
                 clock.instant());

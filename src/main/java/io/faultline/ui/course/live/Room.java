@@ -3,6 +3,7 @@ package io.faultline.ui.course.live;
 import io.faultline.account.PersonId;
 import io.faultline.course.assignments.Presence;
 import io.faultline.course.classes.Member;
+import io.faultline.course.live.ClassActivity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -10,12 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.ToIntFunction;
 
 /// Everybody in a class at one moment, and the figures above them.
 ///
 /// @param seats    in the order that was asked for
-/// @param here     in front of an attempt now, the stuck ones among them
+/// @param here     with any page open, the stuck ones among them
 record Room(List<Seat> seats, int joined, int here, int stuck, int handedIn) {
 
     /// The stuck ones come first, the one who has waited longest before the others; then who is here, by name.
@@ -30,17 +32,20 @@ record Room(List<Seat> seats, int joined, int here, int stuck, int handedIn) {
     static Room of(
             List<Member> members,
             List<Presence> presences,
+            ClassActivity activity,
             ToIntFunction<Presence> minutes,
             Comparator<Seat> order,
             Instant now) {
         Map<PersonId, Presence> latest = new LinkedHashMap<>();
-        presences.forEach(one -> latest.merge(one.learner(), one, Room::later));
+        var moreRelevant = BinaryOperator.maxBy(SeatContext.relevance(activity));
+        presences.forEach(one -> latest.merge(one.learner(), one, moreRelevant));
         var seats = members.stream()
                 .filter(Member::isIn)
                 .map(member -> {
                     var at = Optional.ofNullable(latest.get(member.person().id()));
+                    var context = SeatContext.of(member.person().id(), at, activity, now);
                     return Seat.of(
-                            member.person(), at, at.map(minutes::applyAsInt).orElse(0), now);
+                            member.person(), at, context, at.map(minutes::applyAsInt).orElse(0), now);
                 })
                 .sorted(order)
                 .toList();
@@ -76,13 +81,6 @@ record Room(List<Seat> seats, int joined, int here, int stuck, int handedIn) {
                     .count();
         }
         return List.of(counts);
-    }
-
-    private static Presence later(Presence one, Presence other) {
-        if (one.isHere() != other.isHere()) {
-            return one.isHere() ? one : other;
-        }
-        return other.lastSeen().isAfter(one.lastSeen()) ? other : one;
     }
 
     private static int count(List<Seat> seats, LiveChoice.Only only) {

@@ -16,38 +16,48 @@ import java.util.Optional;
 /// @param says     one line on how it goes: `stuck 12 min`
 /// @param progress how far they are; none at a free bench
 record Seat(
-        Person who, State state, Optional<AttemptId> attempt, String doing, String says, Optional<Progress> progress) {
+        Person who, State state, Optional<AttemptId> attempt, String doing, String says, Optional<Progress> progress, SeatContext context) {
 
     /// In the order in which an instructor wants to see them.
     enum State {
         STUCK,
         HERE,
+        /// Online, but not in the attempt.
+        ELSEWHERE,
         AWAY,
         HANDED_IN,
         NEVER
     }
 
-    static Seat of(Person who, Optional<Presence> presence, int labMinutes, Instant now) {
+    static Seat of(Person who, Optional<Presence> presence, SeatContext context, int labMinutes, Instant now) {
         return presence.map(at -> {
                     var progress = Progress.of(at, labMinutes, now);
-                    var state = state(at, progress);
+                    var state = state(at, progress, context);
                     return new Seat(
                             who,
                             state,
                             Optional.of(at.attempt()),
                             at.title(),
-                            says(state, at, progress, now),
-                            progress.map(one -> state == State.HERE || state == State.STUCK ? one : still(one)));
+                            says(state, at, progress, context, now),
+                            progress.map(one -> state == State.HERE || state == State.STUCK ? one : still(one)),
+                            context);
                 })
-                .orElseGet(() -> new Seat(who, State.NEVER, Optional.empty(), "", "Not started", Optional.empty()));
+                .orElseGet(() -> new Seat(
+                        who,
+                        context.online() ? State.ELSEWHERE : State.NEVER,
+                        Optional.empty(),
+                        "",
+                        context.online() ? "Online, not started" : "Not started",
+                        Optional.empty(),
+                        context));
     }
 
     Seat withGrade(GradeRow row) {
-        return new Seat(who, state, attempt, doing, says, progress.map(one -> one.withGrade(row)));
+        return new Seat(who, state, attempt, doing, says, progress.map(one -> one.withGrade(row)), context);
     }
 
     boolean isHere() {
-        return state == State.HERE || state == State.STUCK;
+        return context.online();
     }
 
     /// How many steps are done, as far as that can be said.
@@ -55,22 +65,23 @@ record Seat(
         return progress.map(Progress::done).orElse(0);
     }
 
-    private static State state(Presence at, Optional<Progress> progress) {
+    private static State state(Presence at, Optional<Progress> progress, SeatContext context) {
         if (at.isHandedIn()) {
             return State.HANDED_IN;
         }
         if (!at.isHere()) {
-            return State.AWAY;
+            return context.online() ? State.ELSEWHERE : State.AWAY;
         }
-        return progress.filter(Progress::isStuck).isPresent() ? State.STUCK : State.HERE;
+        return !context.paused() && progress.filter(Progress::isStuck).isPresent() ? State.STUCK : State.HERE;
     }
 
-    private static String says(State state, Presence at, Optional<Progress> progress, Instant now) {
+    private static String says(State state, Presence at, Optional<Progress> progress, SeatContext context, Instant now) {
         return switch (state) {
             case STUCK -> "Stuck for " + Ago.length(progress.orElseThrow().idle());
             case HERE -> progress.map(Seat::moved).orElse("Online, started " + Ago.words(at.begun(), now));
+            case ELSEWHERE -> "Online, on another page";
             case AWAY -> "Last active " + Ago.words(at.lastSeen(), now);
-            case HANDED_IN -> "Submitted";
+            case HANDED_IN -> context.online() ? "Submitted, online" : "Submitted";
             case NEVER -> "Not started";
         };
     }

@@ -18,6 +18,8 @@ final class SeatCard extends Article {
     private final H4 name = new H4();
     private final Span says = new Span();
     private final Paragraph doing = new Paragraph();
+    private final Paragraph purpose = new Paragraph();
+    private final Paragraph examTime = new Paragraph();
     private final Bricks bricks = new Bricks();
     private final Span points = new Span();
     private @Nullable Seat shown;
@@ -26,10 +28,12 @@ final class SeatCard extends Article {
         addClassName("seat");
         says.addClassName("says");
         doing.addClassName("doing");
+        purpose.addClassName("seat-context");
+        examTime.addClassName("seat-exam-time");
         points.addClassNames("num", "xs");
         var foot = new Div(bricks, points);
         foot.addClassName("foot");
-        add(name, says, doing, foot);
+        add(name, says, new Div(purpose, examTime, doing), foot);
         show(seat);
     }
 
@@ -56,6 +60,8 @@ final class SeatCard extends Article {
             says.removeAll();
             says.add(new Glyph(mark(seat.state())), new Span(seat.says()));
         }
+        purpose.setText(seat.context().purpose());
+        examTime.setText(seat.context().examTime());
         doing.setText(doing(seat));
         bricks.setVisible(seat.progress().isPresent());
         points.setVisible(seat.progress().isPresent());
@@ -76,7 +82,7 @@ final class SeatCard extends Article {
     static Mark mark(Seat.State state) {
         return switch (state) {
             case STUCK -> Mark.DOWN;
-            case HERE -> Mark.RUNNING;
+            case HERE, ELSEWHERE -> Mark.RUNNING;
             case AWAY -> Mark.PAUSED;
             case HANDED_IN -> Mark.DONE;
             case NEVER -> Mark.OPEN;

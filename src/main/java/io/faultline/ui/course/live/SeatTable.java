@@ -47,6 +47,7 @@ final class SeatTable extends Grid<Seat> {
                 .setHeader("Steps")
                 .setWidth("90px")
                 .setFlexGrow(0);
+        addColumn(seat -> seat.context().summary()).setHeader("Working on").setFlexGrow(3);
         addColumn(SeatCard::doing).setHeader("Current activity").setFlexGrow(3);
         addColumn(seat -> seat.progress()
                         .map(progress -> Count.pointsOf(progress.points(), progress.possible()))

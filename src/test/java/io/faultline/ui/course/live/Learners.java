@@ -5,6 +5,7 @@ import io.faultline.account.PersonId;
 import io.faultline.account.Role;
 import io.faultline.course.assignments.Presence;
 import io.faultline.course.classes.Member;
+import io.faultline.course.live.ClassActivity;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Standing;
@@ -47,7 +48,7 @@ final class Learners {
     }
 
     static Room room(Presence... presences) {
-        return Room.of(ROSTER, List.of(presences), _ -> MINUTES, Room.STUCK_FIRST, NOW);
+        return Room.of(ROSTER, List.of(presences), ClassActivity.NONE, _ -> MINUTES, Room.STUCK_FIRST, NOW);
     }
 
     static Instant ago(int minutes) {

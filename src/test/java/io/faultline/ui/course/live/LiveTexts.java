@@ -4,6 +4,7 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.course.Attendance;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.live.ClassActivity;
 import io.faultline.testing.Screens;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +18,7 @@ public final class LiveTexts {
     public static List<String> points(CourseRoom room, Assignment assignment) {
         Instant now = room.accounts.clock.instant();
         var presences = room.get(Attendance.class).at(assignment.id());
-        var seats = Room.of(room.courses.roster(assignment.classId()), presences, _ -> 0, Room.BY_NAME, now);
+        var seats = Room.of(room.courses.roster(assignment.classId()), presences, ClassActivity.NONE, _ -> 0, Room.BY_NAME, now);
         return room.get(SubmittedGrades.class).applyTo(seats, assignment.classId(), now).seats().stream()
                 .map(seat ->
                         Screens.all(new SeatCard(seat), Span.class).getLast().getText())

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.account.Person;
 import io.faultline.account.PersonId;
 import io.faultline.account.Role;
+import io.faultline.course.live.ClassActivity;
 import io.faultline.workbench.model.AttemptId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,7 @@ class RoomTest {
     void aSecondLaterTheRoomLooksTheSame() {
         var presences = List.of(here(ADA, 40, 25, 1), away(BO, 30));
         var later = Room.of(
-                Learners.ROSTER, presences, _ -> Learners.MINUTES, Room.STUCK_FIRST, Learners.NOW.plusSeconds(1));
+                Learners.ROSTER, presences, ClassActivity.NONE, _ -> Learners.MINUTES, Room.STUCK_FIRST, Learners.NOW.plusSeconds(1));
         assertThat(later).isEqualTo(room(presences.get(0), presences.get(1)));
     }
 
