@@ -85,9 +85,8 @@ final class DesignTitle {
                 + assessed.configuration()
                         .map(hosts -> " (" + hosts.summary() + ")")
                         .orElse("");
-        String changes = assessed.changes().isEmpty()
-                ? ""
-                : Plural.of(assessed.changes().size(), "required change");
+        String changes =
+                assessed.changes().isEmpty() ? "" : Plural.of(assessed.changes().size(), "required change");
         String every = all == 1 ? "the requirement" : all == 2 ? "both requirements" : "all " + all + " requirements";
         long unmet = assessed.count(VerdictState.NOT_MET);
         int questions = assessed.questions().size();

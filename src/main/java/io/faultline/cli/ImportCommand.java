@@ -138,7 +138,8 @@ final class ImportCommand implements Callable<Integer> {
                 + "; " + processors(rows) + ".");
         environment.omitted().stream()
                 .collect(Collectors.groupingBy(Environment.OmittedVm::reason, TreeMap::new, Collectors.counting()))
-                .forEach((reason, vms) -> System.err.println("  Left out: " + Plural.grouped(vms, "VM") + " (" + reason + ")"));
+                .forEach((reason, vms) ->
+                        System.err.println("  Left out: " + Plural.grouped(vms, "VM") + " (" + reason + ")"));
     }
 
     /// Adds the whole GB to a size in TB or PB, so that it can be compared with the sum of a column.

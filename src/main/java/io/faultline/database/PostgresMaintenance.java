@@ -23,7 +23,8 @@ public final class PostgresMaintenance {
     static final String MIGRATION_HISTORY = "flyway_schema_history";
 
     /// Tables about the schema and the running servers, which mean nothing in another database.
-    static final Set<String> NOT_COPIED = Set.of(MIGRATION_HISTORY, "shedlock", "attempt_lease", "server_version", "server_presence");
+    static final Set<String> NOT_COPIED =
+            Set.of(MIGRATION_HISTORY, "shedlock", "attempt_lease", "server_lease", "server_version", "server_presence");
 
     private PostgresMaintenance() {}
 

@@ -1,10 +1,9 @@
 package io.faultline.grading;
-import io.faultline.lab.view.LabScenes;
 
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Variant;
-import io.faultline.lab.view.LabView;
+import io.faultline.lab.view.LabScenes;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +13,7 @@ final class LabViewCache {
     private record Entry(FabricState state, SimTime at, Map<String, Object> values) {}
 
     private final Variant variant;
-private final LabScenes scenes = new LabScenes();
+    private final LabScenes scenes = new LabScenes();
     private @Nullable Entry latest;
 
     LabViewCache(Variant variant) {

@@ -90,12 +90,7 @@ final class DiagramBuilder {
         List<VmGroup> groups = design.groups().stream().filter(selected).toList();
         boolean counted = !groups.isEmpty() && groups.stream().allMatch(VmGroup::countStated);
         return new DiagramLayer(
-                counted
-                        ? Plural.of(
-                                groups.stream().mapToLong(VmGroup::vmCount).sum(), "VM")
-                        : "VMs",
-                detail,
-                0);
+                counted ? Plural.of(groups.stream().mapToLong(VmGroup::vmCount).sum(), "VM") : "VMs", detail, 0);
     }
 
     private DiagramLayer hosts(boolean primary, String arrangement, ScenarioField<Integer> count) {

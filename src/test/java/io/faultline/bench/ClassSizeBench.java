@@ -1,13 +1,11 @@
 package io.faultline.bench;
-import java.util.Locale;
-import java.util.Map;
-import io.faultline.bench.learners.PageOpening;
 
 import io.faultline.bench.learners.DatabaseLoad;
 import io.faultline.bench.learners.Footprint;
 import io.faultline.bench.learners.Lesson;
 import io.faultline.bench.learners.Observed;
 import io.faultline.bench.learners.PackagedProgram;
+import io.faultline.bench.learners.PageOpening;
 import io.faultline.journeys.FaultlineServer;
 import io.faultline.testing.PostgresServer;
 import java.lang.management.ManagementFactory;
@@ -16,6 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.springframework.util.FileSystemUtils;
@@ -27,7 +27,6 @@ import org.springframework.util.FileSystemUtils;
 final class ClassSizeBench {
     private static final int FEW = 20;
     private static final double MIB = 1024 * 1024;
-    
 
     private final int many;
     private final Duration length;
@@ -48,13 +47,22 @@ final class ClassSizeBench {
             "load");
     private final Table databaseTable = new Table("server", "counter", "per second", "per learner and second");
 
-    private record Result(Observed few, Observed all, Optional<Observed> doubled, double heapPerPageMib, double openingMillis, double rowUpdates) {
+    private record Result(
+            Observed few,
+            Observed all,
+            Optional<Observed> doubled,
+            double heapPerPageMib,
+            double openingMillis,
+            double rowUpdates) {
         double p95() {
             return all.answerWithin(0.95);
         }
 
         int failures() {
-            return all.unanswered() + all.disconnected() + doubled.map(seen -> seen.unanswered() + seen.disconnected()).orElse(0);
+            return all.unanswered()
+                    + all.disconnected()
+                    + doubled.map(seen -> seen.unanswered() + seen.disconnected())
+                            .orElse(0);
         }
     }
 
@@ -86,8 +94,12 @@ final class ClassSizeBench {
                 ? Optional.of(measure("baseline", baseline.get(), Optional.empty(), false))
                 : Optional.empty();
         Result h2 = measure("H2", PackagedProgram.current(), Optional.empty(), baseline.isPresent());
-        Optional<Result> postgresBefore = withPostgres && baseline.isPresent() ? Optional.of(measureOnPostgres("baseline, PostgreSQL", baseline.get())) : Optional.empty();
-Optional<Result> postgres = withPostgres ? Optional.of(measureOnPostgres("PostgreSQL", PackagedProgram.current())) : Optional.empty();
+        Optional<Result> postgresBefore = withPostgres && baseline.isPresent()
+                ? Optional.of(measureOnPostgres("baseline, PostgreSQL", baseline.get()))
+                : Optional.empty();
+        Optional<Result> postgres = withPostgres
+                ? Optional.of(measureOnPostgres("PostgreSQL", PackagedProgram.current()))
+                : Optional.empty();
         table.print();
         postgres.ifPresent(_ -> databaseTable.print());
         Goal.atMost(
@@ -97,15 +109,19 @@ Optional<Result> postgres = withPostgres ? Optional.of(measureOnPostgres("Postgr
         Goal.atMost("heap of a page, MiB", h2.heapPerPageMib(), 1);
         Goal.atMost("lines without an answer, pages cut off", h2.failures(), 0);
         before.ifPresent(old -> {
-            Goal.atMost("p95 with " + 2 * many + " pages beside the baseline with " + many, h2.doubled().orElseThrow().answerWithin(0.95) / old.p95(), 1);
-Goal.atMost("CPU to open a lab page beside the baseline", h2.openingMillis() / old.openingMillis(), 0.5);
+            Goal.atMost(
+                    "p95 with " + 2 * many + " pages beside the baseline with " + many,
+                    h2.doubled().orElseThrow().answerWithin(0.95) / old.p95(),
+                    1);
+            Goal.atMost("CPU to open a lab page beside the baseline", h2.openingMillis() / old.openingMillis(), 0.5);
             Goal.atMost(
                     "server CPU on H2 beside the baseline",
                     h2.all().serverCores() / old.all().serverCores(),
                     0.5);
         });
         postgres.ifPresent(other -> {
-postgresBefore.ifPresent(old -> Goal.atMost("row updates beside the baseline", other.rowUpdates() / old.rowUpdates(), 0.25));
+            postgresBefore.ifPresent(
+                    old -> Goal.atMost("row updates beside the baseline", other.rowUpdates() / old.rowUpdates(), 0.25));
             Goal.atMost("p95 on PostgreSQL beside H2, " + many + " pages", other.p95() / h2.p95(), 1.5);
             Goal.atMost("lines without an answer, pages cut off, on PostgreSQL", other.failures(), 0);
         });
@@ -117,7 +133,8 @@ postgresBefore.ifPresent(old -> Goal.atMost("row updates beside the baseline", o
         }
     }
 
-    private Result measure(String name, PackagedProgram program, Optional<DatabaseLoad> database, boolean alsoDoubled) throws Exception {
+    private Result measure(String name, PackagedProgram program, Optional<DatabaseLoad> database, boolean alsoDoubled)
+            throws Exception {
         System.out.println("Measuring " + name + " ...");
         Path data = Files.createTempDirectory("faultline-learners");
         List<String> arguments = new ArrayList<>(List.of("--port", "0", "--data", data.toString()));
@@ -129,11 +146,12 @@ postgresBefore.ifPresent(old -> Goal.atMost("row updates beside the baseline", o
         }
     }
 
-    private Result measure(String name, FaultlineServer server, Optional<DatabaseLoad> database, boolean alsoDoubled) throws Exception {
+    private Result measure(String name, FaultlineServer server, Optional<DatabaseLoad> database, boolean alsoDoubled)
+            throws Exception {
         try (Lesson lesson = new Lesson(server, 0)) {
             Footprint footprint = new Footprint(server.process());
             double opening = PageOpening.cpuMillis(server);
-System.out.printf(Locale.ROOT, "CPU time to open a lab page: %.1f ms%n", opening);
+            System.out.printf(Locale.ROOT, "CPU time to open a lab page: %.1f ms%n", opening);
             lesson.fill(FEW);
             lesson.observe(warming);
             long heap = footprint.heapBytes();
@@ -143,11 +161,23 @@ System.out.printf(Locale.ROOT, "CPU time to open a lab page: %.1f ms%n", opening
             lesson.observe(length.dividedBy(2));
             database.ifPresent(DatabaseLoad::start);
             Observed all = observe(lesson, name, many, fuller);
-            Map<String, Double> rates = database.map(DatabaseLoad::ratesSinceStart).orElse(Map.of());
-rates.forEach((counter, rate) -> databaseTable.row(name, counter, rate, rate / many));
-Optional<Observed> doubled = Optional.empty();
-if (alsoDoubled) { lesson.fill(2 * many); long fullest = footprint.heapBytes(); lesson.observe(length.dividedBy(2)); doubled = Optional.of(observe(lesson, name, 2 * many, fullest)); }
-return new Result(few, all, doubled, (fuller - heap) / MIB / (many - FEW), opening, rates.getOrDefault("rows updated", Double.NaN));
+            Map<String, Double> rates =
+                    database.map(DatabaseLoad::ratesSinceStart).orElse(Map.of());
+            rates.forEach((counter, rate) -> databaseTable.row(name, counter, rate, rate / many));
+            Optional<Observed> doubled = Optional.empty();
+            if (alsoDoubled) {
+                lesson.fill(2 * many);
+                long fullest = footprint.heapBytes();
+                lesson.observe(length.dividedBy(2));
+                doubled = Optional.of(observe(lesson, name, 2 * many, fullest));
+            }
+            return new Result(
+                    few,
+                    all,
+                    doubled,
+                    (fuller - heap) / MIB / (many - FEW),
+                    opening,
+                    rates.getOrDefault("rows updated", Double.NaN));
         } catch (ExecutionException failure) {
             throw new IllegalStateException("A learner could not join:\n" + String.join("\n", server.log()), failure);
         }

@@ -36,8 +36,8 @@ import org.springframework.security.crypto.factory.PasswordEncoderFactories;
 class PostgresCommandsTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final String TEACHING = "51d5e79/data/teaching";
-    private static final List<String> NOT_COPIED =
-            List.of("flyway_schema_history", "SHEDLOCK", "ATTEMPT_LEASE", "SERVER_VERSION", "SERVER_PRESENCE");
+    private static final List<String> NOT_COPIED = List.of(
+            "flyway_schema_history", "SHEDLOCK", "ATTEMPT_LEASE", "SERVER_LEASE", "SERVER_VERSION", "SERVER_PRESENCE");
     private static final String ADD_PERSON = """
             insert into person (scope, name, name_key, role, secret_hash, must_change_password, created_at)
             values ('staff', 'New', 'new', 'INSTRUCTOR', '', false, now()) returning id""";

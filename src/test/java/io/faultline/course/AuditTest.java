@@ -70,7 +70,18 @@ class AuditTest {
         room.learners("Zoë");
         var last = room.auditTables.entries(course).getLast();
         var forged = new AuditEntry(
-                course, 2, last.at(), last.whoId(), last.who(), last.what(), last.about(), "", "", "", last.terms(), "");
+                course,
+                2,
+                last.at(),
+                last.whoId(),
+                last.who(),
+                last.what(),
+                last.about(),
+                "",
+                "",
+                "",
+                last.terms(),
+                "");
         var hash = AuditChain.hash(last.hash(), forged);
         sql.sql("""
                         insert into audit_entry select course_id, 2, made_at, who_id, who_name, what, assignment_id,

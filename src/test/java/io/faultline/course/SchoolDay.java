@@ -180,6 +180,9 @@ public final class SchoolDay {
         sql.sql("insert into server_presence (server_id, learner_ids, written_at) values (?, '', ?)")
                 .params("stopped " + attempt, now)
                 .update();
+        sql.sql("insert into server_lease (server_id, expires_at) values (?, ?)")
+                .params("server " + attempt, now)
+                .update();
         sql.sql("insert into shedlock (name, lock_until, locked_at, locked_by) values (?, ?, ?, 'stopped')")
                 .params("job " + attempt, now.toLocalDateTime(), now.toLocalDateTime())
                 .update();

@@ -133,9 +133,11 @@ class LeadClassIT extends Journey {
         Page form = page.context().newPage();
         form.navigate(server.url() + "/teach/1/assignments/new");
         form.getByLabel("Title").fill("Final");
-        form.getByRole(AriaRole.RADIO, new Page.GetByRoleOptions().setName(Pattern.compile("^Exam"))).check();
+        form.getByRole(AriaRole.RADIO, new Page.GetByRoleOptions().setName(Pattern.compile("^Exam")))
+                .check();
         JoinIT.button(form, "Create assignment").click();
-        assertThat(page.getByText("Answers are hidden while learners can still start")).isVisible();
+        assertThat(page.getByText("Answers are hidden while learners can still start"))
+                .isVisible();
         assertThat(page.locator(".answer-chart")).not().containsText("live migration");
         assertThat(page.locator(".answer-bars")).hasCount(0);
         link("Live").click();
@@ -212,6 +214,7 @@ class LeadClassIT extends Journey {
     }
 
     private Locator link(String name) {
-        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return page.getByRole(
+                AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 }

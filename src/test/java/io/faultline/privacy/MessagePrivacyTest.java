@@ -53,6 +53,8 @@ class MessagePrivacyTest {
         assertThat(announcements.findSent(classId))
                 .extracting(sent -> sent.announcement().message())
                 .containsExactly("[deleted] found a typo");
-        assertThat(requests.findWaiting(classId)).extracting(HelpRequest::message).containsExactly("Same problem as [deleted]");
+        assertThat(requests.findWaiting(classId))
+                .extracting(HelpRequest::message)
+                .containsExactly("Same problem as [deleted]");
     }
 }

@@ -37,7 +37,8 @@ class PostgresDailyBackupTest {
         new DailyBackup(data, postgres, (_, _) -> false, CLOCK).round();
         assertThat(folder).isEmptyDirectory();
 
-        DailyBackup unlucky = Objects.requireNonNull(beans.dailyBackup(data, postgres, JobLocks.NONE, CLOCK, scheduler));
+        DailyBackup unlucky =
+                Objects.requireNonNull(beans.dailyBackup(data, postgres, JobLocks.NONE, CLOCK, scheduler));
         ServerWarnings warnings = beans.serverWarnings(data, postgres, Optional.of(unlucky));
         Files.createFile(data.backups());
         unlucky.round();

@@ -70,18 +70,19 @@ class ComingBackTest {
 
     @Test
     void aKillWhileOnlyTimePassesLosesNothingButAFewSecondsOfIt() {
-bench.attempt(id).subscribe(true, screen);
-bench.pass(Duration.ofSeconds(38));
-bench.restart();
-Screen again = new Screen();
-bench.attempt(id).subscribe(true, again);
-assertThat(again.last().now().seconds()).isBetween(28.0, 38.0);
-assertThat(again.last().state()).isEqualTo(screen.last().state());
-}
+        bench.attempt(id).subscribe(true, screen);
+        bench.pass(Duration.ofSeconds(38));
+        bench.restart();
+        Screen again = new Screen();
+        bench.attempt(id).subscribe(true, again);
+        assertThat(again.last().now().seconds()).isBetween(28.0, 38.0);
+        assertThat(again.last().state()).isEqualTo(screen.last().state());
+    }
 
-@Test
-void aKillDuringAMigrationComesBackInTheSecondThatTheScreenShowed() { bench.attempt(id).subscribe(true, screen);
-bench.attempt(id).submit("Move-ClusterVirtualMachineRole SQL01 HV02");
+    @Test
+    void aKillDuringAMigrationComesBackInTheSecondThatTheScreenShowed() {
+        bench.attempt(id).subscribe(true, screen);
+        bench.attempt(id).submit("Move-ClusterVirtualMachineRole SQL01 HV02");
         bench.pass(Duration.ofMillis(7_900));
         SimTime shown = screen.last().now();
         bench.restart();

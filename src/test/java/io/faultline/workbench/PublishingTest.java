@@ -31,14 +31,17 @@ class PublishingTest {
         assertThat(screen.views).hasSize(1);
         assertThat(screen.last().full()).isTrue();
         assertThat(screen.last().state().vms()).isNotEmpty();
-        bench.pass(Duration.ofSeconds(6)); assertThat(screen.last().full()).isFalse();
+        bench.pass(Duration.ofSeconds(6));
+        assertThat(screen.last().full()).isFalse();
     }
 
     @Test
     void aFabricInWhichNothingMovesIsToldEveryFiveSeconds() {
         bench.attempt(id).subscribe(true, screen);
         bench.pass(Duration.ofSeconds(10));
-        screen.take(); bench.pass(Duration.ofSeconds(50)); assertThat(screen.take()).isBetween(9, 11);
+        screen.take();
+        bench.pass(Duration.ofSeconds(50));
+        assertThat(screen.take()).isBetween(9, 11);
     }
 
     @Test

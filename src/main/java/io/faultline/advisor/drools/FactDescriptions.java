@@ -132,8 +132,9 @@ final class FactDescriptions {
 
     private static String describeTests(Drill tests) {
         String never = tests.never().isEmpty() ? "" : tests.never() + " never tested";
-        String oldest =
-                tests.oldest().isEmpty() ? "" : tests.oldest() + " last tested " + Plural.of(tests.days(), "day") + " ago";
+        String oldest = tests.oldest().isEmpty()
+                ? ""
+                : tests.oldest() + " last tested " + Plural.of(tests.days(), "day") + " ago";
         return "Test failovers on " + tests.place() + ": " + never + (never.isEmpty() || oldest.isEmpty() ? "" : "; ")
                 + oldest;
     }

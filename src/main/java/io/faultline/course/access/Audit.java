@@ -188,7 +188,8 @@ public final class Audit {
         return tables.entriesWithClass(course);
     }
 
-    /// Changes the texts and terms of entries, and hashes the chain again. The caller must append the result as an entry.
+    /// Changes the texts and terms of entries, and hashes the chain again. The caller must append the result as an
+    /// entry.
     ///
     /// A broken chain stays broken at the same entries: one that did not match its hash keeps that hash.
     public AuditRedaction redact(CourseId course, Function<ClassAuditEntry, AuditEntry> redaction) {

@@ -58,7 +58,8 @@ public class Announcements {
     @ForInstructors
     public Optional<String> send(ClassId id, Optional<PersonId> learner, String message) {
         teaching.own(id, ClassPermission.SUPERVISE);
-        if (learner.isPresent() && roll.find(id, learner.get()).filter(Member::isIn).isEmpty()) {
+        if (learner.isPresent()
+                && roll.find(id, learner.get()).filter(Member::isIn).isEmpty()) {
             return Optional.of("This learner is not enrolled in the class.");
         }
         Optional<String> problem = message.isBlank() ? Optional.of("Enter a message.") : MessageText.validate(message);
@@ -91,7 +92,9 @@ public class Announcements {
     @ForInstructors
     public List<Sent> findSent(ClassId id) {
         teaching.own(id, ClassPermission.VIEW);
-        var latest = inboxes.findAnnouncements(List.of(id)).stream().limit(MAX_LISTED).toList();
+        var latest = inboxes.findAnnouncements(List.of(id)).stream()
+                .limit(MAX_LISTED)
+                .toList();
         Map<Long, Integer> readers = new HashMap<>();
         sql.sql("""
                         select announcement_id, count(*) from announcement_read
@@ -100,6 +103,8 @@ public class Announcements {
                 .query(row -> {
                     readers.put(row.getLong(1), row.getInt(2));
                 });
-        return latest.stream().map(one -> new Sent(one, readers.getOrDefault(one.id(), 0))).toList();
+        return latest.stream()
+                .map(one -> new Sent(one, readers.getOrDefault(one.id(), 0)))
+                .toList();
     }
 }

@@ -102,7 +102,9 @@ public class AnswerCharts {
     /// @param sourceKey an [AnswerSource#key]
     @ForInstructors
     public AnswerChartResult find(ClassId id, String sourceKey, String question) {
-        var source = findSources(id).stream().filter(one -> one.key().equals(sourceKey)).findFirst();
+        var source = findSources(id).stream()
+                .filter(one -> one.key().equals(sourceKey))
+                .findFirst();
         if (source.isEmpty()) {
             return new AnswerChartResult.Unavailable("This class has no such assignment or recent practice.");
         }
@@ -119,13 +121,16 @@ public class AnswerCharts {
     private AnswerChartResult count(ClassId id, AnswerSource source, String question) {
         Lab lab = labs.lab(source.lab(), source.hash());
         List<String> ids = lab.checks().stream()
-                .filter(one -> one.question().filter(asked -> asked.kind() != Question.Kind.TEXT).isPresent())
+                .filter(one -> one.question()
+                        .filter(asked -> asked.kind() != Question.Kind.TEXT)
+                        .isPresent())
                 .map(Check::id)
                 .toList();
         if (ids.isEmpty()) {
             return new AnswerChartResult.Unavailable("This lab has no choice or number questions.");
         }
-        Check check = lab.check(ids.contains(question) ? question : ids.getFirst()).orElseThrow();
+        Check check =
+                lab.check(ids.contains(question) ? question : ids.getFirst()).orElseThrow();
         var tally = new AnswerTally(check.question().orElseThrow());
         for (StoredAnswer answer : findAnswers(id, source, check.id())) {
             questions.get(answer.question()).ifPresent(asked -> tally.add(asked, answer.result()));
@@ -139,15 +144,18 @@ public class AnswerCharts {
     }
 
     private List<StoredAnswer> findAnswers(ClassId id, AnswerSource source, String check) {
-        String ofSource =
-                source.assignment().isPresent() ? " and t.assignment_id = :assignment" : PRACTICE + " and p.lab_id = :lab";
+        String ofSource = source.assignment().isPresent()
+                ? " and t.assignment_id = :assignment"
+                : PRACTICE + " and p.lab_id = :lab";
         Map<Long, StoredAnswer> latest = new HashMap<>();
         sql.sql("select p.owner_id, p.seed, s.lab_hash, k.state, k.points, k.possible, k.answer, r.result " + ATTEMPTS
                         + " join attempt_check k on k.attempt_id = p.id and k.check_id = :check and k.answer <> ''"
                         + " left join regrade_result r on r.job_id = t.judged_by and r.attempt_id = p.id"
                         + ENROLLED + ofSource + " order by p.id")
                 .params(parameters(id))
-                .param("assignment", source.assignment().map(AssignmentId::value).orElse(0L))
+                .param(
+                        "assignment",
+                        source.assignment().map(AssignmentId::value).orElse(0L))
                 .param("lab", source.lab())
                 .param("check", check)
                 .query(row -> {
@@ -173,7 +181,8 @@ public class AnswerCharts {
     }
 
     private Map<String, Object> parameters(ClassId id) {
-        return Map.of("class", id.value(), "since", clock.instant().minus(RECENT).atOffset(ZoneOffset.UTC));
+        return Map.of(
+                "class", id.value(), "since", clock.instant().minus(RECENT).atOffset(ZoneOffset.UTC));
     }
 
     private static Optional<AnswerTally.Asked> fill(Lab lab, QuestionKey key) {
@@ -181,6 +190,7 @@ public class AnswerCharts {
         return lab.filled(variant)
                 .check(key.check())
                 .flatMap(Check::question)
-                .map(question -> new AnswerTally.Asked(question, variant.toString(), lab.scoring().rules()));
+                .map(question -> new AnswerTally.Asked(
+                        question, variant.toString(), lab.scoring().rules()));
     }
 }

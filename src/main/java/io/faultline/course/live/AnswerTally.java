@@ -39,7 +39,8 @@ final class AnswerTally {
     void add(Asked seen, CheckResult result) {
         Question question = seen.question();
         Optional<Double> number = Numbers.read(result.answer());
-        int option = question.options().stream().map(Question.Option::id).toList().indexOf(result.answer());
+        int option =
+                question.options().stream().map(Question.Option::id).toList().indexOf(result.answer());
         String label;
         if (option >= 0) {
             label = question.shown(result.answer());

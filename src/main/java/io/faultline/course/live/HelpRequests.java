@@ -101,7 +101,9 @@ public class HelpRequests {
     }
 
     private void deleteRequests(PersonId learner) {
-        sql.sql("delete from help_request where learner_id = ?").param(learner.value()).update();
+        sql.sql("delete from help_request where learner_id = ?")
+                .param(learner.value())
+                .update();
     }
 
     /// Returns the requests of enrolled learners, oldest first.
@@ -119,7 +121,8 @@ public class HelpRequests {
                 .query((row, _) -> new HelpRequest(
                         row.getLong("id"),
                         new Person(new PersonId(row.getLong("learner_id")), row.getString("name"), Role.LEARNER),
-                        Optional.ofNullable(row.getObject("attempt_id", Long.class)).map(AttemptId::new),
+                        Optional.ofNullable(row.getObject("attempt_id", Long.class))
+                                .map(AttemptId::new),
                         row.getString("message"),
                         row.getObject("asked_at", OffsetDateTime.class).toInstant()))
                 .list();

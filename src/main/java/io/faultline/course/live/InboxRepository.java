@@ -48,7 +48,9 @@ final class InboxRepository {
                             and not exists (select 1 from enrolment e
                                 where e.person_id = n.learner_id and e.left_at is not null)
                         order by n.id desc""")
-                .param("classes", classes.stream().map(ClassId::value).distinct().toArray(Long[]::new))
+                .param(
+                        "classes",
+                        classes.stream().map(ClassId::value).distinct().toArray(Long[]::new))
                 .param("since", clock.instant().minus(SHOWN_FOR).atOffset(ZoneOffset.UTC))
                 .query((row, _) -> readAnnouncement(row))
                 .list();
@@ -78,7 +80,8 @@ final class InboxRepository {
             Map<PersonId, ClassId> classes = findActiveClasses(ids);
             List<Announcement> all = findAnnouncements(classes.values());
             var byClass = all.stream().collect(Collectors.groupingBy(Announcement::classId));
-            Map<PersonId, Set<Long>> read = all.isEmpty() ? Map.of() : findRead(ids, all.getLast().id());
+            Map<PersonId, Set<Long>> read =
+                    all.isEmpty() ? Map.of() : findRead(ids, all.getLast().id());
             Set<PersonId> waiting = sql.sql("select learner_id from help_request where learner_id = any(:ids)")
                     .param("ids", ids)
                     .query((row, _) -> new PersonId(row.getLong(1)))
@@ -89,7 +92,8 @@ final class InboxRepository {
                         .limit(MAX_PER_LEARNER)
                         .toList();
                 Set<Long> readIds = read.getOrDefault(learner, Set.of());
-                var unread = own.stream().filter(one -> !readIds.contains(one.id())).toList();
+                var unread =
+                        own.stream().filter(one -> !readIds.contains(one.id())).toList();
                 inboxes.put(learner, new LearnerInbox(own, unread, waiting.contains(learner)));
             });
         }
@@ -101,7 +105,8 @@ final class InboxRepository {
         sql.sql("select class_id from enrolment where person_id = ? for update")
                 .param(learner.value())
                 .query(_ -> {});
-        return Optional.ofNullable(findActiveClasses(new Long[] {learner.value()}).get(learner));
+        return Optional.ofNullable(
+                findActiveClasses(new Long[] {learner.value()}).get(learner));
     }
 
     private Map<PersonId, ClassId> findActiveClasses(Long[] learners) {
@@ -119,12 +124,10 @@ final class InboxRepository {
         Map<PersonId, Set<Long>> read = new HashMap<>();
         sql.sql("""
                         select learner_id, announcement_id from announcement_read
-                        where learner_id = any(:ids) and announcement_id >= :oldest""")
-                .param("ids", learners)
-                .param("oldest", oldest)
-                .query(row -> {
-                    read.computeIfAbsent(new PersonId(row.getLong(1)), _ -> new HashSet<>()).add(row.getLong(2));
-                });
+                        where learner_id = any(:ids) and announcement_id >= :oldest""").param("ids", learners).param("oldest", oldest).query(row -> {
+            read.computeIfAbsent(new PersonId(row.getLong(1)), _ -> new HashSet<>())
+                    .add(row.getLong(2));
+        });
         return read;
     }
 }

@@ -52,7 +52,12 @@ final class LearnerPages {
     private volatile Set<PersonId> online = Set.of();
     private Instant fullRefreshAt;
 
-    LearnerPages(InboxRepository inboxes, ServerPresenceTable presence, ChangeFeed feed, JobScheduler scheduler, InstantSource clock) {
+    LearnerPages(
+            InboxRepository inboxes,
+            ServerPresenceTable presence,
+            ChangeFeed feed,
+            JobScheduler scheduler,
+            InstantSource clock) {
         this.inboxes = inboxes;
         this.presence = presence;
         this.feed = feed;
@@ -130,7 +135,8 @@ final class LearnerPages {
         stale.removeAll(due);
         var affected = pages.stream().filter(page -> due.contains(page.learner)).toList();
         try {
-            var found = inboxes.findInboxes(affected.stream().map(page -> page.learner).distinct().toList());
+            var found = inboxes.findInboxes(
+                    affected.stream().map(page -> page.learner).distinct().toList());
             affected.forEach(page -> page.listener.accept(found.getOrDefault(page.learner, LearnerInbox.EMPTY)));
         } catch (RuntimeException failure) {
             stale.addAll(due);

@@ -29,7 +29,8 @@ final class ServerPresenceTable {
 
     /// Writes this server's row if it has changed or needs renewing. A server on H2 writes nothing.
     synchronized void publish(Set<PersonId> online, Instant now) {
-        boolean due = !online.isEmpty() && Duration.between(writtenAt, now).abs().compareTo(RENEWAL) >= 0;
+        boolean due =
+                !online.isEmpty() && Duration.between(writtenAt, now).abs().compareTo(RENEWAL) >= 0;
         if (!deployment.shared() || (online.equals(written) && !due)) {
             return;
         }

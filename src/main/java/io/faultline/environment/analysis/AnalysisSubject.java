@@ -81,8 +81,7 @@ public final class AnalysisSubject {
     /// Returns a few words that tell it from other subjects, such as `Least cost, 4 hosts`.
     public String caption() {
         if (design.isCurrent()) {
-            return Plural.grouped(
-                            environment.hosts().size(), design.values().isStated(HOSTS) ? "host" : "assumed host")
+            return Plural.grouped(environment.hosts().size(), design.values().isStated(HOSTS) ? "host" : "assumed host")
                     + ", " + Plural.grouped(runningVms(), "VM");
         }
         return Stream.concat(

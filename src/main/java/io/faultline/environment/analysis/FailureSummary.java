@@ -35,7 +35,8 @@ public final class FailureSummary {
         if (!recovered.isEmpty()) {
             Duration time = longest(recovered.stream().flatMap(vm -> vm.recovery().stream()));
             Duration loss = longest(recovered.stream().map(VmOutcome::dataLoss));
-            phrases.add(Plural.grouped(recovered.size(), "VM") + (recovered.size() == 1 ? " returns" : " return") + " within "
+            phrases.add(Plural.grouped(recovered.size(), "VM") + (recovered.size() == 1 ? " returns" : " return")
+                    + " within "
                     + time(time)
                     + (loss.isZero() ? "" : " with up to " + time(loss) + " of data loss"));
         }
@@ -46,7 +47,8 @@ public final class FailureSummary {
     public static Optional<String> targets(FailureResult result) {
         long missed = result.missedTargets();
         if (missed > 0) {
-            return Optional.of(Plural.grouped(missed, "VM") + (missed == 1 ? " misses its target" : " miss their targets"));
+            return Optional.of(
+                    Plural.grouped(missed, "VM") + (missed == 1 ? " misses its target" : " miss their targets"));
         }
         if (result.isUnconfirmed()) {
             return Optional.of("the targets are not confirmed");

@@ -130,8 +130,8 @@ final class PoolFigures {
                                 : "")
                         + (stretched ? " Each site needs such a pool." : "")
                         + (hosts > servers
-                                ? " A pool has at most " + Plural.grouped(servers, "server") + ", so " + Plural.grouped(hosts, "host")
-                                        + " need more than one cluster."
+                                ? " A pool has at most " + Plural.grouped(servers, "server") + ", so "
+                                        + Plural.grouped(hosts, "host") + " need more than one cluster."
                                 : ""),
                 false);
     }

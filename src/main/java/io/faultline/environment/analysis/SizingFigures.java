@@ -102,7 +102,8 @@ public final class SizingFigures {
                 return new SizingFigure(
                         topic,
                         Optional.of(votes(with)),
-                        Plural.grouped(nodes, "voting node") + ". It is unknown whether there is a witness. Quorum survives "
+                        Plural.grouped(nodes, "voting node")
+                                + ". It is unknown whether there is a witness. Quorum survives "
                                 + Plural.grouped(with.lostInTurn(), "sequential node failure") + " with one, and "
                                 + without.lostInTurn() + " without.",
                         false);
@@ -118,7 +119,8 @@ public final class SizingFigures {
                         + (have.has(WINDOWS) ? "" : ", on Windows Server 2012 R2 or later") + ". "
                         + (plan.lostAtOnce() == 0
                                 ? "The failure of one node can stop the cluster."
-                                : "Quorum survives the loss of any " + Plural.grouped(plan.lostAtOnce(), "node") + " at once."),
+                                : "Quorum survives the loss of any " + Plural.grouped(plan.lostAtOnce(), "node")
+                                        + " at once."),
                 plan.lostAtOnce() == 0 || (!plan.witness() && nodes % 2 == 0));
     }
 
@@ -144,7 +146,8 @@ public final class SizingFigures {
                         + Units.size(memory.requiredBytes()) + " of VMs. Each host keeps "
                         + Units.size(memory.reserveBytes()) + " for itself."
                         + (spare >= 0 && memory.unplacedVms() > 0
-                                ? " Even so, no remaining host can start " + Plural.grouped(memory.unplacedVms(), "VM") + "."
+                                ? " Even so, no remaining host can start " + Plural.grouped(memory.unplacedVms(), "VM")
+                                        + "."
                                 : ""),
                 spare < 0 || memory.unplacedVms() > 0);
     }
@@ -168,8 +171,9 @@ public final class SizingFigures {
                 topic,
                 Optional.of(String.format(Locale.ROOT, "%.1f vCPUs per core", cpu.vcpusPerCore())
                         + (measured ? ", " + Math.round(cpu.loadPercent()) + "% load" : "")),
-                "With the largest host down, " + Plural.grouped(cpu.vcpus(), "vCPU") + " share " + Plural.grouped(cpu.cores(), "core")
-                        + "." + (measured ? "" : " The CPU load is unknown and not assessed."),
+                "With the largest host down, " + Plural.grouped(cpu.vcpus(), "vCPU") + " share "
+                        + Plural.grouped(cpu.cores(), "core") + "."
+                        + (measured ? "" : " The CPU load is unknown and not assessed."),
                 cpu.vcpusPerCore() > ratio || cpu.loadPercent() > limits.get(ProductLimit.CPU_LOAD_PERCENT));
     }
 
@@ -238,12 +242,14 @@ public final class SizingFigures {
         return new SizingFigure(
                 topic,
                 Optional.of((withoutSockets > 0 ? "At least " : "") + Plural.grouped(licensed, "core")),
-                Plural.grouped(physical, "physical core") + " in " + Plural.grouped(hosts.size(), "host") + ". Windows Server 2016 and "
+                Plural.grouped(physical, "physical core") + " in " + Plural.grouped(hosts.size(), "host")
+                        + ". Windows Server 2016 and "
                         + "later need at least " + LICENSES_PER_PROCESSOR + " core licenses per processor and "
                         + LICENSES_PER_SERVER + " per server. Datacenter edition then covers any number of Windows "
                         + "Server VMs; Standard covers two per host."
                         + (withoutSockets > 0
-                                ? " Missing: the number of processors of " + Plural.grouped(withoutSockets, "host") + "."
+                                ? " Missing: the number of processors of " + Plural.grouped(withoutSockets, "host")
+                                        + "."
                                 : ""),
                 false);
     }

@@ -1,9 +1,9 @@
 package io.faultline.lab.view;
-import io.faultline.lab.Variant;
-import io.faultline.kernel.SimTime;
-import io.faultline.fabric.state.FabricState;
 
+import io.faultline.fabric.state.FabricState;
+import io.faultline.kernel.SimTime;
 import io.faultline.lab.Scene;
+import io.faultline.lab.Variant;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the scenes of one attempt. While only time passes, they share the parts of the view that do not depend

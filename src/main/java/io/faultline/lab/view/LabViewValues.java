@@ -32,7 +32,7 @@ final class LabViewValues extends AbstractMap<String, Object> {
 
     private static final List<String> DEPEND_ON_TIME = List.of("replications", "now");
 
-private final FabricState state;
+    private final FabricState state;
     private final SimTime now;
     private final Map<String, Object> calculated = new TreeMap<>();
     private @Nullable Map<String, LabView.ClusterView> clusters;
@@ -43,12 +43,17 @@ private final FabricState state;
     }
 
     /// Takes over what another view of the same state has calculated, unless it depends on the time.
-@SuppressWarnings("ReferenceEquality") // comparing two states by value costs more than a new view
-void reuse(LabViewValues other) {
-if (other.state == state) { calculated.putAll(other.calculated); DEPEND_ON_TIME.forEach(calculated::remove); clusters = other.clusters; }
-}
+    @SuppressWarnings("ReferenceEquality") // comparing two states by value costs more than a new view
+    void reuse(LabViewValues other) {
+        if (other.state == state) {
+            calculated.putAll(other.calculated);
+            DEPEND_ON_TIME.forEach(calculated::remove);
+            clusters = other.clusters;
+        }
+    }
 
-@Override public @Nullable Object get(Object key) {
+    @Override
+    public @Nullable Object get(Object key) {
         return key instanceof String name ? calculated.computeIfAbsent(name, this::calculate) : null;
     }
 

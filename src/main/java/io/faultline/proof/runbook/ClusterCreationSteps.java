@@ -112,8 +112,8 @@ final class ClusterCreationSteps {
 
     private StepPlan manualStorage() {
         String action = common.hasPool()
-                ? "Run Enable-ClusterStorageSpacesDirect, and create " + Plural.of(volumes.size(), "volume")
-                        + " as " + context.design().get(ScenarioField.RESILIENCY) + " with New-Volume."
+                ? "Run Enable-ClusterStorageSpacesDirect, and create " + Plural.of(volumes.size(), "volume") + " as "
+                        + context.design().get(ScenarioField.RESILIENCY) + " with New-Volume."
                 : "Add the shared disks with Add-ClusterDisk and Add-ClusterSharedVolume.";
         return StepPlan.manual(
                 "Create the volumes of " + cluster.id(),

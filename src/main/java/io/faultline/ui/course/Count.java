@@ -8,11 +8,6 @@ public final class Count {
 
     private Count() {}
 
-    /// `1 learner`, `12 learners`.
-    public static String of(long number, String one, String many) {
-        return Plural.of(number, one, many);
-    }
-
     public static String learners(long number) {
         return Plural.of(number, "learner");
     }

@@ -147,8 +147,7 @@ final class FailureComparison extends Section {
             status.setText(
                     prepared ? "Simulating: " + done + " of " + total + " failures." : "Preparing the simulation…");
         } else {
-            status.setText(
-                    (finished ? "Simulated " : "Cancelled after ") + Plural.grouped(done, "failure") + ".");
+            status.setText((finished ? "Simulated " : "Cancelled after ") + Plural.grouped(done, "failure") + ".");
         }
         bar.setVisible(running);
         bar.getElement().setProperty("value", prepared && total > 0 ? (double) done / total : 0);

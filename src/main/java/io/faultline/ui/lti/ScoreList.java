@@ -72,7 +72,8 @@ final class ScoreList extends Section {
             Said.done(
                     grades == 0
                             ? "No grades are pending or failed."
-                            : "Sending " + Plural.of(grades, "grade", "grades") + ". Select Refresh to see the result.");
+                            : "Sending " + Plural.of(grades, "grade", "grades")
+                                    + ". Select Refresh to see the result.");
         } catch (LtiException refused) {
             Said.done(refused.getMessage());
         }

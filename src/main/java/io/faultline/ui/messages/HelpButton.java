@@ -67,7 +67,8 @@ public final class HelpButton extends NativeButton {
         InboxBanner shown = banner;
         if (inbox.waitingForHelp() || !inbox.unread().isEmpty()) {
             if (shown == null) {
-                shown = new InboxBanner(one -> dismiss(() -> inboxes.markRead(one.id())), () -> dismiss(requests::cancel));
+                shown = new InboxBanner(
+                        one -> dismiss(() -> inboxes.markRead(one.id())), () -> dismiss(requests::cancel));
                 banner = shown;
                 placeBanner.accept(shown);
             }

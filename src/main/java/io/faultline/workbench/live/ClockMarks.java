@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class ClockMarks {
     private static final long LONGEST_IDLE_MICROS = 10_000_000;
 
-private final AttemptId attempt;
-private boolean changed;
+    private final AttemptId attempt;
+    private boolean changed;
     private long number;
     private @Nullable Mark last;
     private long dueAt;
@@ -35,12 +35,20 @@ private boolean changed;
     }
 
     /// Notes something that is not an event but that a restart must not undo, such as a missed deadline.
-void changed() { changed = true; }
+    void changed() {
+        changed = true;
+    }
 
-boolean isNeeded(Run run) { return changed || last == null || last.events() != run.events() || !run.flows().isEmpty() || run.now().microsSince(last.at()) >= LONGEST_IDLE_MICROS; }
+    boolean isNeeded(Run run) {
+        return changed
+                || last == null
+                || last.events() != run.events()
+                || !run.flows().isEmpty()
+                || run.now().microsSince(last.at()) >= LONGEST_IDLE_MICROS;
+    }
 
-Write next(Run run, long lines, Pace pace, Mark.Why why, Wall clock) {
-changed = false;
+    Write next(Run run, long lines, Pace pace, Mark.Why why, Wall clock) {
+        changed = false;
         long gone = pace.speed() == Speed.X1 ? run.now().micros() % 1_000_000 * 1_000 - Slots.A_LITTLE : 0;
         dueAt = clock.nanos() + Slots.SECOND - gone;
         Instant wall = clock.instant();

@@ -103,7 +103,7 @@ final class ClockStops {
     }
 
     /// Returns when the next open task fails by time alone.
-static Optional<SimTime> deadline(Run run) {
+    static Optional<SimTime> deadline(Run run) {
         return run.stage().grader().flatMap(Grader::deadline);
     }
 

@@ -1,6 +1,6 @@
 package io.faultline.workbench.live;
-import io.faultline.kernel.SimTime;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.lab.Allow;
 import io.faultline.rehearsal.Play;
 import io.faultline.workbench.model.Beginning;
@@ -28,7 +28,7 @@ final class LabSide {
     private final SheetKeeper sheets;
     private @Nullable Receipt receipt;
     private Optional<SimTime> keptDeadline = Optional.empty();
-private long keptAt = -1;
+    private long keptAt = -1;
 
     LabSide(Opening opening, Beginning beginning, GivenLines given, Wall wall, AccessGate gate) {
         this.gate = gate;
@@ -93,8 +93,10 @@ private long keptAt = -1;
     Optional<Write> sheet(Run run) {
         long moves = run.events() + given.count();
         Optional<SimTime> deadline = ClockStops.deadline(run);
-if (moves == keptAt && deadline.equals(keptDeadline)) { return Optional.empty(); }
-keptDeadline = deadline;
+        if (moves == keptAt && deadline.equals(keptDeadline)) {
+            return Optional.empty();
+        }
+        keptDeadline = deadline;
         keptAt = moves;
         return sheets.changes(opening.id(), run, wall.instant());
     }

@@ -1,21 +1,20 @@
 package io.faultline.workbench.live;
-import io.faultline.workbench.model.Speed;
 
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Notice;
+import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.replay.Run;
 import java.util.List;
 
 /// What of an attempt its screens have still to be shown, and when. What the learner does is shown at once; what
 /// they only watch has its slots, and fewer of them while the server is late.
 final class Showing {
-    
 
     private final AttemptId id;
     private final Surroundings around;
     private final Slots slots;
     private final Audience audience = new Audience();
-    
+
     private boolean changed;
     private boolean acted;
 
@@ -23,7 +22,6 @@ final class Showing {
         this.id = id;
         this.around = around;
         this.slots = new Slots(id);
-        
     }
 
     Audience audience() {
@@ -73,7 +71,9 @@ final class Showing {
             return wall;
         }
         boolean lively = changed || !run.flows().isEmpty();
-if (!lively && pacer.pace().speed() == Speed.X1 && !notices.has(Notice.Kind.WAITING)) { return slots.nextWhileIdle(); }
+        if (!lively && pacer.pace().speed() == Speed.X1 && !notices.has(Notice.Kind.WAITING)) {
+            return slots.nextWhileIdle();
+        }
         return slots.nextAfter(lively && !around.overload().isOn(wall));
     }
 }

@@ -11,7 +11,7 @@ public final class Slots {
     static final long A_LITTLE = 2_000_000L;
     private static final long MOVING = 300_000_000L;
     private static final long IDLE = 5 * SECOND;
-private static final int MOST = 4;
+    private static final int MOST = 4;
 
     private final long phase;
     private final long[] sent = new long[MOST];
@@ -31,9 +31,11 @@ private static final int MOST = 4;
     }
 
     /// The next moment for a view in which only time has passed. The browser runs its clocks meanwhile.
-long nextWhileIdle() { return inPhase(sent[(next + MOST - 1) % MOST] + IDLE - SECOND / 2); }
+    long nextWhileIdle() {
+        return inPhase(sent[(next + MOST - 1) % MOST] + IDLE - SECOND / 2);
+    }
 
-void sent(long wallNanos) {
+    void sent(long wallNanos) {
         sent[next] = wallNanos;
         next = (next + 1) % MOST;
     }

@@ -233,7 +233,12 @@ public final class Turns implements AttemptRole {
         followGate(wall);
         SimTime target = pacer.target(run.now(), wall);
         if (target.isAfter(run.now())) {
-            long before = run.events(); Optional<SimTime> deadline = ClockStops.deadline(run); guarded(() -> advanceClock(target)); if (run.events() != before || !deadline.equals(ClockStops.deadline(run))) { showing.changed(); marks.changed();
+            long before = run.events();
+            Optional<SimTime> deadline = ClockStops.deadline(run);
+            guarded(() -> advanceClock(target));
+            if (run.events() != before || !deadline.equals(ClockStops.deadline(run))) {
+                showing.changed();
+                marks.changed();
             }
         }
         letter.run();
@@ -321,8 +326,9 @@ public final class Turns implements AttemptRole {
             notices.unwatched(run.now());
             setPace(pacer.pace().paused(), Mark.Why.UNWATCHED, () -> {});
             keepLastView();
-        } else if (wall >= marks.dueAt() && (!marks.isNeeded(run) || around.journal().isLate())) {
-marks.postpone(wall); // while the journal is late, they would only fill its queue
+        } else if (wall >= marks.dueAt()
+                && (!marks.isNeeded(run) || around.journal().isLate())) {
+            marks.postpone(wall); // while the journal is late, they would only fill its queue
         } else if (wall >= marks.dueAt()) {
             run.keepSnapshot();
             mark(pacer.pace(), Mark.Why.CLOCK, () -> {});
@@ -330,7 +336,8 @@ marks.postpone(wall); // while the journal is late, they would only fill its que
     }
 
     private void act() {
-        showing.answered(); marks.changed();
+        showing.answered();
+        marks.changed();
         notices.drop(Kind.NOTHING_DUE);
         notices.drop(Kind.PREDICTION);
     }

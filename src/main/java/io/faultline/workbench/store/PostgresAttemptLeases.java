@@ -35,7 +35,7 @@ public final class PostgresAttemptLeases implements AttemptLeases {
                 select from server_lease holder
                 where holder.server_id = lease.server_id and holder.expires_at >= clock_timestamp())))""";
 
-private static final RowMapper<AttemptLease> LEASE =
+    private static final RowMapper<AttemptLease> LEASE =
             (row, _) -> new AttemptLease(new AttemptId(row.getLong("attempt_id")), row.getLong("token"));
 
     private final JdbcClient sql;
@@ -73,7 +73,8 @@ private static final RowMapper<AttemptLease> LEASE =
 
     @Override
     public boolean isHeldElsewhere(AttemptId attempt) {
-        return sql.sql("select exists (select from attempt_lease lease where attempt_id = ? and server_id <> ? and " + IS_CURRENT + ")")
+        return sql.sql("select exists (select from attempt_lease lease where attempt_id = ? and server_id <> ? and "
+                        + IS_CURRENT + ")")
                 .params(attempt.value(), server.serverId())
                 .query(Boolean.class)
                 .single();
@@ -156,7 +157,9 @@ private static final RowMapper<AttemptLease> LEASE =
                             update attempt_lease lease set server_id = null, owner_since = null,
                                 expires_at = least(expires_at, clock_timestamp() + ? * interval '1 second')
                             from unnest(?, ?) held (attempt_id, token)
-                            where lease.attempt_id = held.attempt_id and lease.token = held.token""").params(server.lease().toSeconds(), attemptsOf(leases), tokensOf(leases)).update();
+                            where lease.attempt_id = held.attempt_id and lease.token = held.token""")
+                    .params(server.lease().toSeconds(), attemptsOf(leases), tokensOf(leases))
+                    .update();
         }
     }
 
@@ -177,11 +180,14 @@ private static final RowMapper<AttemptLease> LEASE =
         Map<AttemptId, Instant> since = new HashMap<>();
         sql.sql("""
                         select attempt_id, owner_since from attempt_lease lease
-                        where attempt_id = any(?) and server_id <> ? and owner_since is not null and\s""" + IS_CURRENT).param(ids(attempts.stream())).param(server.serverId()).query(row -> {
-            since.put(
-                    new AttemptId(row.getLong("attempt_id")),
-                    row.getObject("owner_since", OffsetDateTime.class).toInstant());
-        });
+                        where attempt_id = any(?) and server_id <> ? and owner_since is not null and\s""" + IS_CURRENT)
+                .param(ids(attempts.stream()))
+                .param(server.serverId())
+                .query(row -> {
+                    since.put(
+                            new AttemptId(row.getLong("attempt_id")),
+                            row.getObject("owner_since", OffsetDateTime.class).toInstant());
+                });
         return since;
     }
 

@@ -65,16 +65,22 @@ class AnswerChartsTest {
         assertThat(chart("stays-off").variantsDiffer()).isFalse();
         assertThat(chart("stays-off").question()).doesNotContain("{{");
 
-        room.accounts.database.sql().sql("update attempt set seed = 2 where id = ?").param(other.value()).update();
+        room.accounts
+                .database
+                .sql()
+                .sql("update attempt set seed = 2 where id = ?")
+                .param(other.value())
+                .update();
         AnswerChart chart = chart("stays-off");
 
         assertThat(chart.variantsDiffer()).isTrue();
         assertThat(chart.enrolled()).isEqualTo(3);
-        assertThat(chart.bars()).containsExactly(
-                new Bar("HV01", Map.of()),
-                new Bar("HV02", Map.of()),
-                new Bar("HV03", Map.of(Correctness.CORRECT, 1, Correctness.INCORRECT, 1)),
-                new Bar("No host", Map.of()));
+        assertThat(chart.bars())
+                .containsExactly(
+                        new Bar("HV01", Map.of()),
+                        new Bar("HV02", Map.of()),
+                        new Bar("HV03", Map.of(Correctness.CORRECT, 1, Correctness.INCORRECT, 1)),
+                        new Bar("No host", Map.of()));
     }
 
     @Test
@@ -88,7 +94,12 @@ class AnswerChartsTest {
         AnswerChart chart = ((AnswerChartResult.Available) charts.find(classId, "practice-" + LAB, "")).chart();
 
         assertThat(chart.bars()).containsExactly(new Bar("999 GB", Map.of(Correctness.INCORRECT, 1)));
-        assertThat(chart.question()).isEqualTo(seen.check(QUESTION).orElseThrow().question().orElseThrow().ask());
+        assertThat(chart.question())
+                .isEqualTo(seen.check(QUESTION)
+                        .orElseThrow()
+                        .question()
+                        .orElseThrow()
+                        .ask());
         assertThat(chart(QUESTION).answered()).isZero();
     }
 
@@ -104,9 +115,13 @@ class AnswerChartsTest {
         tally.add(asked, new CheckResult("q", Verdict.State.PARTLY, 8, 10, Optional.empty(), "", "20,0"));
         tally.add(asked, new CheckResult("q", Verdict.State.OPEN, 0, 10, Optional.empty(), "", "20"));
 
-        assertThat(tally.toChart(30).bars()).hasSize(12).endsWith(
-                new Bar("20 s", Map.of(Correctness.INCORRECT, 1, Correctness.PARTIAL, 1, Correctness.UNGRADED, 1)),
-                new Bar("Other answers", Map.of(Correctness.INCORRECT, 9)));
+        assertThat(tally.toChart(30).bars())
+                .hasSize(12)
+                .endsWith(
+                        new Bar(
+                                "20 s",
+                                Map.of(Correctness.INCORRECT, 1, Correctness.PARTIAL, 1, Correctness.UNGRADED, 1)),
+                        new Bar("Other answers", Map.of(Correctness.INCORRECT, 9)));
     }
 
     @Test
@@ -153,7 +168,8 @@ class AnswerChartsTest {
 
     @Test
     void anotherClassesExamOnTheLabHidesItWithoutBeingNamed() {
-        var other = ((ClassResult.Created) room.courses.createClass(room.theClass().course(), "Other")).created();
+        var other =
+                ((ClassResult.Created) room.courses.createClass(room.theClass().course(), "Other")).created();
         Admission bo = ((JoinResult.Joined) room.joining.join(other.code().printed(), "Bo", "10.0.0.1")).admission();
         Assignment exam = assign(other.id(), LAB, Mode.EXAM, 0);
         assertThat(refusal(homework)).contains("another class can start").doesNotContain(exam.title());
@@ -166,7 +182,8 @@ class AnswerChartsTest {
     }
 
     private static List<CheckResult> answer(String check, String given, Verdict.State state) {
-        return List.of(new CheckResult(check, state, state == Verdict.State.PASSED ? 6 : 0, 6, Optional.empty(), "", given));
+        return List.of(
+                new CheckResult(check, state, state == Verdict.State.PASSED ? 6 : 0, 6, Optional.empty(), "", given));
     }
 
     private AttemptId start(Admission learner, Assignment assignment) {
@@ -175,7 +192,9 @@ class AnswerChartsTest {
     }
 
     private AnswerChart chart(String question) {
-        return ((AnswerChartResult.Available) charts.find(classId, "" + homework.id().value(), question)).chart();
+        return ((AnswerChartResult.Available)
+                        charts.find(classId, "" + homework.id().value(), question))
+                .chart();
     }
 
     private String refusal(Assignment assignment) {

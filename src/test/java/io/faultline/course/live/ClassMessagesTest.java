@@ -51,7 +51,9 @@ class ClassMessagesTest {
         assertThat(unread(ada)).hasSize(2);
 
         room.atTheDesk();
-        assertThat(announcements.findSent(classId)).extracting(Announcements.Sent::readBy).containsExactly(0, 1);
+        assertThat(announcements.findSent(classId))
+                .extracting(Announcements.Sent::readBy)
+                .containsExactly(0, 1);
         announcements.withdraw(classId, toAll);
         assertThat(unread(ada)).containsExactly("Only Ada");
         room.accounts.clock.pass(Duration.ofDays(8));
@@ -74,10 +76,14 @@ class ClassMessagesTest {
         long sent = send(Optional.empty(), "Ours");
         ask(ada, Optional.empty(), "Help");
         long request = waiting().getFirst().id();
-        ClassId other = ((ClassResult.Created) room.courses.createClass(room.theClass().course(), "Other")).created().id();
+        ClassId other = ((ClassResult.Created)
+                        room.courses.createClass(room.theClass().course(), "Other"))
+                .created()
+                .id();
 
         assertThat(announcements.send(other, Optional.empty(), "Theirs")).isEmpty();
-        assertThat(announcements.send(other, Optional.of(ada.person().id()), "Theirs")).isPresent();
+        assertThat(announcements.send(other, Optional.of(ada.person().id()), "Theirs"))
+                .isPresent();
         announcements.withdraw(other, sent);
         requests.resolve(other, request);
 
@@ -110,7 +116,11 @@ class ClassMessagesTest {
         ask(ada, ofBo, "");
         assertThat(waiting()).extracting(HelpRequest::attempt).isEqualTo(List.of(ofBo, Optional.empty()));
 
-        room.accounts.database.sql().sql("update attempt set blueprint_name = 'confidential'").update();
+        room.accounts
+                .database
+                .sql()
+                .sql("update attempt set blueprint_name = 'confidential'")
+                .update();
         ask(bo, ofBo, "");
         assertThat(waiting().getFirst().attempt()).isEmpty();
     }
@@ -141,7 +151,9 @@ class ClassMessagesTest {
         restarted.get(LearnerInboxes.class).watch(() -> true, received::add);
         restarted.get(LearnerPages.class).refresh();
 
-        assertThat(received.getLast().unread()).extracting(Announcement::message).containsExactly("Unread");
+        assertThat(received.getLast().unread())
+                .extracting(Announcement::message)
+                .containsExactly("Unread");
         assertThat(received.getLast().waitingForHelp()).isTrue();
     }
 
@@ -155,11 +167,18 @@ class ClassMessagesTest {
         }
         room.atTheDesk();
         var merges = room.get(RosterMerges.class);
-        merges.merge(merges.preview(new MergeRequest(classId, ada.person().id(), bo.person().id(), true)).orElseThrow());
+        merges.merge(merges.preview(
+                        new MergeRequest(classId, ada.person().id(), bo.person().id(), true))
+                .orElseThrow());
         assertThat(unread(ada)).containsExactly("For Bo");
         assertThat(waiting()).extracting(HelpRequest::learner).containsExactly(ada.person(), ada.person());
 
-        long action = room.accounts.database.sql().sql("select id from undoable_action").query(Long.class).single();
+        long action = room.accounts
+                .database
+                .sql()
+                .sql("select id from undoable_action")
+                .query(Long.class)
+                .single();
         assertThat(room.get(Undo.class).undo(action)).isEmpty();
         assertThat(unread(ada)).isEmpty();
         assertThat(unread(bo)).containsExactly("For Bo");

@@ -116,7 +116,9 @@ class LearnerPagesTest {
         killed.refresh();
         assertThat(startServer().findOnline()).containsExactly(ada);
 
-        room.accounts.database.sql()
+        room.accounts
+                .database
+                .sql()
                 .sql("update server_presence set written_at = written_at - interval '31' second")
                 .update();
         assertThat(startServer().findOnline()).isEmpty();
@@ -138,7 +140,8 @@ class LearnerPagesTest {
                 },
                 () -> room.accounts.clock.pass(Duration.ofMinutes(1)));
         for (int sent = 0; sent < triggers.size(); sent++) {
-            assertThat(room.get(Announcements.class).send(classId, Optional.empty(), "Hello")).isEmpty();
+            assertThat(room.get(Announcements.class).send(classId, Optional.empty(), "Hello"))
+                    .isEmpty();
             server.refresh();
             assertThat(received.getLast().unread()).hasSize(sent);
             triggers.get(sent).run();

@@ -1,14 +1,14 @@
 package io.faultline.workbench.live;
-import io.faultline.workbench.model.Task;
-import io.faultline.kernel.SimTime;
-import io.faultline.workbench.model.Speed;
-import io.faultline.workbench.model.Mark;
-import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.Screen;
-import io.faultline.workbench.TestBench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.kernel.SimTime;
+import io.faultline.workbench.Screen;
+import io.faultline.workbench.TestBench;
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.Mark;
+import io.faultline.workbench.model.Speed;
+import io.faultline.workbench.model.Task;
 import java.time.Duration;
 import java.util.HashSet;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +54,11 @@ class IdleAttemptTest {
         for (int i = 0; i < 300; i++) {
             bench.pass(Duration.ofMillis(1_200));
             assertThat(stored().events()).isGreaterThanOrEqualTo(shown);
-            shown = screen.views.stream().flatMap(view -> view.newEvents().stream()).mapToLong(event -> event.seq()).max().orElse(0);
+            shown = screen.views.stream()
+                    .flatMap(view -> view.newEvents().stream())
+                    .mapToLong(event -> event.seq())
+                    .max()
+                    .orElse(0);
         }
         assertThat(shown).isGreaterThan(10);
     }

@@ -132,12 +132,7 @@ final class DesignCard extends Article {
         add(terms, "Purchases and upgrades", purchases);
         add(terms, "Settings", changes(design, true));
         int questions = design.questions().size();
-        add(
-                terms,
-                "Unknown",
-                questions == 0
-                        ? List.of()
-                        : List.of(Plural.of(questions, "open question")));
+        add(terms, "Unknown", questions == 0 ? List.of() : List.of(Plural.of(questions, "open question")));
         return terms;
     }
 

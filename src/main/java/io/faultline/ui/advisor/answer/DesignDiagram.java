@@ -109,8 +109,7 @@ final class DesignDiagram extends Div {
 
     private String siteName(String site, ScenarioField<Integer> hosts) {
         int count = design.get(hosts);
-        return site + ", " + Plural.of(count, "host")
-                + (design.values().isStated(hosts) ? "" : " (assumed)");
+        return site + ", " + Plural.of(count, "host") + (design.values().isStated(hosts) ? "" : " (assumed)");
     }
 
     private static String word(Enum<?> constant) {

@@ -30,7 +30,8 @@ final class ExceptionWords {
         }
         allowance
                 .attempts()
-                .ifPresent(most -> parts.add(most == 0 ? "unlimited attempts" : Plural.of(most, "attempt", "attempts")));
+                .ifPresent(
+                        most -> parts.add(most == 0 ? "unlimited attempts" : Plural.of(most, "attempt", "attempts")));
         return parts.isEmpty() ? "no changes" : String.join(", ", parts);
     }
 

@@ -16,12 +16,12 @@ import io.faultline.course.Courses;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.RequiresPermission;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
 import java.util.function.UnaryOperator;
@@ -92,7 +92,7 @@ class AuditView extends Div implements BeforeEnterObserver {
         switch (trail.verify(one.id())) {
             case AuditCheck.Whole(long entries) ->
                 told.note(
-                        "Verified: " + Count.of(entries, "entry is", "entries are") + " intact.",
+                        "Verified: " + Plural.of(entries, "entry is", "entries are") + " intact.",
                         "The check covers all classes of the course.");
             case AuditCheck.Broken(long seq, var why) -> told.refuse("Entry " + seq + " failed verification.", why);
         }

@@ -18,7 +18,8 @@ final class AnswerBars extends Div {
 
     AnswerBars(AnswerChart chart, boolean graded) {
         addClassName("answer-bars");
-        int longest = Math.max(1, chart.bars().stream().mapToInt(Bar::total).max().orElse(0));
+        int longest =
+                Math.max(1, chart.bars().stream().mapToInt(Bar::total).max().orElse(0));
         var list = new UnorderedList();
         for (Bar bar : chart.bars()) {
             var track = new Div();
@@ -37,7 +38,11 @@ final class AnswerBars extends Div {
         add(list);
         if (graded) {
             add(new Paragraph("Total: "
-                    + describe(chart, kind -> chart.bars().stream().mapToInt(bar -> bar.count(kind)).sum())));
+                    + describe(
+                            chart,
+                            kind -> chart.bars().stream()
+                                    .mapToInt(bar -> bar.count(kind))
+                                    .sum())));
         }
         if (chart.variantsDiffer()) {
             add(new Paragraph("Learners have different variants, so the same answer can be correct for one and"

@@ -87,7 +87,8 @@ class AnswerChartView extends Div implements BeforeEnterObserver, DeskLayout.Wid
         source = query.getSingleParameter("of").orElse("");
         question = query.getSingleParameter("question").orElse("");
         revealed = Stream.of(Reveal.values())
-                .filter(one -> one.name().equalsIgnoreCase(query.getSingleParameter("show").orElse("")))
+                .filter(one -> one.name()
+                        .equalsIgnoreCase(query.getSingleParameter("show").orElse("")))
                 .findFirst()
                 .orElse(Reveal.QUESTION);
         shown = null;
@@ -113,7 +114,8 @@ class AnswerChartView extends Div implements BeforeEnterObserver, DeskLayout.Wid
         list.addClassName("answer-sources");
         for (AnswerSource one : sources) {
             String query = QueryParameters.of("of", one.key()).getQueryString();
-            list.add(new ListItem(new Anchor(Desk.path(entered, SEGMENT) + "?" + query, CheckNames.plain(one.title()))));
+            list.add(
+                    new ListItem(new Anchor(Desk.path(entered, SEGMENT) + "?" + query, CheckNames.plain(one.title()))));
         }
         add(new Paragraph("Choose a lab. The chart has no names, and stays hidden until you show it."), list);
     }
@@ -135,7 +137,8 @@ class AnswerChartView extends Div implements BeforeEnterObserver, DeskLayout.Wid
 
     private void updateAddress() {
         String path = Desk.path(Objects.requireNonNull(shownClass), SEGMENT).substring(1);
-        var query = Map.of("of", source, "question", question, "show", revealed.name().toLowerCase(Locale.ROOT));
+        var query = Map.of(
+                "of", source, "question", question, "show", revealed.name().toLowerCase(Locale.ROOT));
         UI.getCurrent().getPage().getHistory().replaceState(null, new Location(path, QueryParameters.simple(query)));
     }
 

@@ -110,7 +110,8 @@ class LiveView extends Div implements BeforeEnterObserver {
                 .map(assignment -> attendance.at(assignment.id()))
                 .orElseGet(() -> attendance.of(pane.shownClass().id()));
         var activity = activities.find(
-                pane.shownClass().id(), presences.stream().map(Presence::attempt).collect(Collectors.toSet()));
+                pane.shownClass().id(),
+                presences.stream().map(Presence::attempt).collect(Collectors.toSet()));
         var attempts = new ArrayList<>(presences);
         if (pane.watched().isEmpty()) {
             attempts.addAll(activity.otherExamAttempts());

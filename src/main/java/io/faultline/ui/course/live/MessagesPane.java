@@ -80,7 +80,9 @@ final class MessagesPane extends Div {
         List<Announcements.Sent> latest = announcements.findSent(classId);
         sent.show(latest.stream().map(Announcements.Sent::announcement).toList());
         sentSection.setVisible(!latest.isEmpty());
-        readCounts.keySet().retainAll(latest.stream().map(one -> one.announcement().id()).toList());
+        readCounts
+                .keySet()
+                .retainAll(latest.stream().map(one -> one.announcement().id()).toList());
         for (Announcements.Sent one : latest) {
             updateText(readCount(one.announcement()), one.readBy() == 0 ? "not read yet" : "read by " + one.readBy());
         }
@@ -116,8 +118,9 @@ final class MessagesPane extends Div {
     }
 
     private ListItem createSentRow(Announcement announcement) {
-        var heading = new Span("To " + announcement.recipient().map(Person::name).orElse("the class") + " · "
-                + MessageList.formatTime(announcement.sentAt()) + " · ");
+        var heading =
+                new Span("To " + announcement.recipient().map(Person::name).orElse("the class") + " · "
+                        + MessageList.formatTime(announcement.sentAt()) + " · ");
         heading.add(readCount(announcement));
         var withdraw = createRemoveButton("Withdraw", () -> announcements.withdraw(classId, announcement.id()));
         withdraw.setVisible(editable);
@@ -148,11 +151,13 @@ final class MessagesPane extends Div {
         to.setItems(recipients);
         to.setValue(recipient);
         to.setReadOnly(recipient.isPresent());
-        var dialog = new MessageDialog(recipient.isPresent() ? "Reply" : "New announcement", "Message", "Send", text -> {
-            Optional<String> problem = announcements.send(classId, to.getValue().map(Person::id), text);
-            refresh();
-            return problem;
-        });
+        var dialog =
+                new MessageDialog(recipient.isPresent() ? "Reply" : "New announcement", "Message", "Send", text -> {
+                    Optional<String> problem =
+                            announcements.send(classId, to.getValue().map(Person::id), text);
+                    refresh();
+                    return problem;
+                });
         dialog.addComponentAsFirst(to);
         dialog.open();
     }

@@ -45,7 +45,11 @@ record Room(List<Seat> seats, int joined, int here, int stuck, int handedIn) {
                     var at = Optional.ofNullable(latest.get(member.person().id()));
                     var context = SeatContext.of(member.person().id(), at, activity, now);
                     return Seat.of(
-                            member.person(), at, context, at.map(minutes::applyAsInt).orElse(0), now);
+                            member.person(),
+                            at,
+                            context,
+                            at.map(minutes::applyAsInt).orElse(0),
+                            now);
                 })
                 .sorted(order)
                 .toList();

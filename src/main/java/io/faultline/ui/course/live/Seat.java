@@ -16,7 +16,13 @@ import java.util.Optional;
 /// @param says     one line on how it goes: `stuck 12 min`
 /// @param progress how far they are; none at a free bench
 record Seat(
-        Person who, State state, Optional<AttemptId> attempt, String doing, String says, Optional<Progress> progress, SeatContext context) {
+        Person who,
+        State state,
+        Optional<AttemptId> attempt,
+        String doing,
+        String says,
+        Optional<Progress> progress,
+        SeatContext context) {
 
     /// In the order in which an instructor wants to see them.
     enum State {
@@ -75,7 +81,8 @@ record Seat(
         return !context.paused() && progress.filter(Progress::isStuck).isPresent() ? State.STUCK : State.HERE;
     }
 
-    private static String says(State state, Presence at, Optional<Progress> progress, SeatContext context, Instant now) {
+    private static String says(
+            State state, Presence at, Optional<Progress> progress, SeatContext context, Instant now) {
         return switch (state) {
             case STUCK -> "Stuck for " + Ago.length(progress.orElseThrow().idle());
             case HERE -> progress.map(Seat::moved).orElse("Online, started " + Ago.words(at.begun(), now));

@@ -20,7 +20,8 @@ record SeatContext(boolean online, String purpose, String examTime, boolean paus
     /// Orders the attempts of a learner so that the one for their card is the greatest. Among open tabs the latest
     /// to be opened wins, because the times at which they were last seen keep overtaking each other.
     static Comparator<Presence> relevance(ClassActivity activity) {
-        return Comparator.<Presence, Boolean>comparing(one -> activity.openExams().containsKey(one.attempt()))
+        return Comparator.<Presence, Boolean>comparing(
+                        one -> activity.openExams().containsKey(one.attempt()))
                 .thenComparing(one -> one.isHere() && !one.isHandedIn())
                 .thenComparing(Presence::isHere)
                 .thenComparing(one -> one.hereSince().orElse(one.lastSeen()));
@@ -29,10 +30,12 @@ record SeatContext(boolean online, String purpose, String examTime, boolean paus
     static SeatContext of(PersonId learner, Optional<Presence> shown, ClassActivity activity, Instant now) {
         Optional<AttemptAccess> exam = shown.map(one -> activity.openExams().get(one.attempt()));
         return new SeatContext(
-                activity.online().contains(learner) || shown.filter(Presence::isHere).isPresent(),
+                activity.online().contains(learner)
+                        || shown.filter(Presence::isHere).isPresent(),
                 shown.map(one -> describePurpose(one, activity)).orElse(""),
                 exam.map(access -> describeTime(access, now)).orElse(""),
-                exam.filter(access -> access.state() == AttemptAccess.State.PAUSED).isPresent());
+                exam.filter(access -> access.state() == AttemptAccess.State.PAUSED)
+                        .isPresent());
     }
 
     private static String describePurpose(Presence attempt, ClassActivity activity) {

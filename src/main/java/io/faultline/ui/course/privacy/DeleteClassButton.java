@@ -12,6 +12,7 @@ import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.UndoNotice;
+import io.faultline.units.Plural;
 
 /// Deletes an archived class after showing what it contains. Only for the owner of the class.
 public final class DeleteClassButton extends Div {
@@ -36,7 +37,7 @@ public final class DeleteClassButton extends Div {
 
     private void confirm() {
         var counts = deletion.counts(courseClass.id());
-        String text = "This deletes " + Count.of(counts.assignments(), "assignment", "assignments") + " and "
+        String text = "This deletes " + Plural.of(counts.assignments(), "assignment", "assignments") + " and "
                 + Count.learners(counts.learnerData().learners()) + " with " + DeletionTexts.work(counts.learnerData())
                 + ". The learners are signed out at once. " + DeletionTexts.auditWarning(trail.verify(courseClass.id()))
                 + UndoNotice.HINT;

@@ -2,7 +2,7 @@ package io.faultline.ui.course.privacy;
 
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.privacy.DataCounts;
-import io.faultline.ui.course.Count;
+import io.faultline.units.Plural;
 
 /// The texts that the dialogs for deleting a learner and a class share.
 final class DeletionTexts {
@@ -11,9 +11,9 @@ final class DeletionTexts {
 
     /// Returns a phrase such as `3 attempts, 1 manual grade and 0 workshops`.
     static String work(DataCounts counts) {
-        return Count.of(counts.attempts(), "attempt", "attempts") + ", "
-                + Count.of(counts.manualGrades(), "manual grade", "manual grades") + " and "
-                + Count.of(counts.workshops(), "workshop", "workshops");
+        return Plural.of(counts.attempts(), "attempt", "attempts") + ", "
+                + Plural.of(counts.manualGrades(), "manual grade", "manual grades") + " and "
+                + Plural.of(counts.workshops(), "workshop", "workshops");
     }
 
     /// Returns a warning that ends with a space if the audit log is damaged, and otherwise nothing.

@@ -29,7 +29,6 @@ import io.faultline.privacy.DeletionResult;
 import io.faultline.privacy.LearnerData;
 import io.faultline.privacy.LearnerExport;
 import io.faultline.privacy.LearnerSummary;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Question;
@@ -38,6 +37,7 @@ import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.course.UndoNotice;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.Optional;
@@ -235,7 +235,7 @@ class LearnerDataView extends Div implements BeforeEnterObserver {
                 UndoNotice.show(undo, action, "The learner has been deleted.");
             case DeletionResult.Erased(var redaction) ->
                 Said.done("The learner has been deleted permanently, and "
-                        + Count.of(redaction.redacted(), "audit entry", "audit entries") + " redacted.");
+                        + Plural.of(redaction.redacted(), "audit entry", "audit entries") + " redacted.");
             case DeletionResult.Refused(var reason) -> Said.done(reason);
         }
         refresh(target);

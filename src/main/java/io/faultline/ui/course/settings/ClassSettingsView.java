@@ -143,10 +143,11 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
                 courses.roster(courseClass.id()).stream().filter(Member::isIn).count();
         long unreleased =
                 all.stream().filter(assignment -> !assignment.isReleased()).count();
-        String text = "It has " + Count.learners(learners) + " and " + Plural.of(all.size(), "assignment", "assignments")
-                + (unreleased == 0 ? "" : ", " + unreleased + " with unreleased grades")
-                + ". Learners can view their work but not continue it, and nobody can change grades. "
-                + "Work that was not submitted counts as 0 in the totals. You can restore the class at any time.";
+        String text =
+                "It has " + Count.learners(learners) + " and " + Plural.of(all.size(), "assignment", "assignments")
+                        + (unreleased == 0 ? "" : ", " + unreleased + " with unreleased grades")
+                        + ". Learners can view their work but not continue it, and nobody can change grades. "
+                        + "Work that was not submitted counts as 0 in the totals. You can restore the class at any time.";
         Runnable archive = () -> {
             lifecycle.archive(courseClass.id());
             done("The class was archived.");

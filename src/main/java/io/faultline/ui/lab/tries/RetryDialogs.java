@@ -73,7 +73,9 @@ public final class RetryDialogs {
         text.add(new Paragraph("The current try becomes read-only, and you can compare the two. Console variables "
                 + "are cleared, and the clock is paused."));
         UI ui = UI.getCurrent();
-        new Question(title, text, "Cancel", action, () -> start(ui, point)).primary().open();
+        new Question(title, text, "Cancel", action, () -> start(ui, point))
+                .primary()
+                .open();
     }
 
     private void start(UI ui, RetryPoint point) {

@@ -83,8 +83,7 @@ public final class Doorway extends Div {
     }
 
     static String tooSoon(int seconds) {
-        return "Too many failed attempts. Wait " + Plural.of(seconds, "second")
-                + ", then try again.";
+        return "Too many failed attempts. Wait " + Plural.of(seconds, "second") + ", then try again.";
     }
 
     private static <F extends TextFieldBase<F, String>> F ready(F field, String autocomplete) {

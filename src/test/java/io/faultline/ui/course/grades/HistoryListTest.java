@@ -71,7 +71,18 @@ class HistoryListTest {
         var about = AuditSubject.of(new AssignmentId(1), new PersonId(2), new AttemptId(3), check);
         return HistoryList.words(
                 new AuditEntry(
-                        new CourseId(1), 1, Instant.EPOCH, new PersonId(1), "Ines", what, about, was, became, "", Optional.empty(), ""),
+                        new CourseId(1),
+                        1,
+                        Instant.EPOCH,
+                        new PersonId(1),
+                        "Ines",
+                        what,
+                        about,
+                        was,
+                        became,
+                        "",
+                        Optional.empty(),
+                        ""),
                 _ -> "Move SQL01");
     }
 }

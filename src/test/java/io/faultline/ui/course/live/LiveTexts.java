@@ -18,7 +18,8 @@ public final class LiveTexts {
     public static List<String> points(CourseRoom room, Assignment assignment) {
         Instant now = room.accounts.clock.instant();
         var presences = room.get(Attendance.class).at(assignment.id());
-        var seats = Room.of(room.courses.roster(assignment.classId()), presences, ClassActivity.NONE, _ -> 0, Room.BY_NAME, now);
+        var seats = Room.of(
+                room.courses.roster(assignment.classId()), presences, ClassActivity.NONE, _ -> 0, Room.BY_NAME, now);
         return room.get(SubmittedGrades.class).applyTo(seats, assignment.classId(), now).seats().stream()
                 .map(seat ->
                         Screens.all(new SeatCard(seat), Span.class).getLast().getText())

@@ -84,7 +84,12 @@ class RoomTest {
     void aSecondLaterTheRoomLooksTheSame() {
         var presences = List.of(here(ADA, 40, 25, 1), away(BO, 30));
         var later = Room.of(
-                Learners.ROSTER, presences, ClassActivity.NONE, _ -> Learners.MINUTES, Room.STUCK_FIRST, Learners.NOW.plusSeconds(1));
+                Learners.ROSTER,
+                presences,
+                ClassActivity.NONE,
+                _ -> Learners.MINUTES,
+                Room.STUCK_FIRST,
+                Learners.NOW.plusSeconds(1));
         assertThat(later).isEqualTo(room(presences.get(0), presences.get(1)));
     }
 

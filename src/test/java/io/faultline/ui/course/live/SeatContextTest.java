@@ -100,7 +100,13 @@ class SeatContextTest {
         var attempts = room.get(Attendance.class).of(classId);
         var activity = room.get(ClassActivities.class)
                 .find(classId, attempts.stream().map(Presence::attempt).collect(Collectors.toSet()));
-        return Room.of(room.courses.roster(classId), attempts, activity, _ -> 0, Room.BY_NAME, room.accounts.clock.instant())
+        return Room.of(
+                        room.courses.roster(classId),
+                        attempts,
+                        activity,
+                        _ -> 0,
+                        Room.BY_NAME,
+                        room.accounts.clock.instant())
                 .seats()
                 .getFirst();
     }
