@@ -67,7 +67,7 @@ class InnerPackagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"io.faultline.ui.lab", "io.faultline.course"})
+    @ValueSource(strings = {"io.faultline.ui.lab", "io.faultline.course", "io.faultline.account"})
     void arrowsGoDown(String top) {
         var classes = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

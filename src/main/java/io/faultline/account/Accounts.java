@@ -1,6 +1,18 @@
 package io.faultline.account;
 
-import io.faultline.account.ReturnKey.Reading;
+import io.faultline.account.access.ForAnyone;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.access.ForNewPassword;
+import io.faultline.account.access.ForSignedIn;
+import io.faultline.account.credentials.PasswordCheck;
+import io.faultline.account.credentials.ReturnKey;
+import io.faultline.account.credentials.ReturnKey.Reading;
+import io.faultline.account.person.NameCheck;
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.PersonName;
+import io.faultline.account.person.Role;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;

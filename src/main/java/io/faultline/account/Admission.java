@@ -1,5 +1,7 @@
 package io.faultline.account;
 
+import io.faultline.account.person.Person;
+
 /// Proof that somebody showed who they are. Only this room makes one, and [Door] lets in whoever brings one.
 /// It is void once the person's sessions have been ended.
 public final class Admission {

@@ -21,7 +21,7 @@ enum ComputerCookie {
     /// The entries of [KnownBrowsers].
     KNOWN_BROWSER("faultline-browser"),
 
-    /// The [Role] of whoever signed in last: it decides which way in is shown first.
+    /// The [io.faultline.account.person.Role] of whoever signed in last: it decides which way in is shown first.
     ROLE("faultline-way");
 
     private static final Duration KEPT = Duration.ofDays(180);

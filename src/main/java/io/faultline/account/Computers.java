@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.account.person.PersonId;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.account.person.Person;
 import java.util.Optional;
 import org.springframework.security.authentication.AuthenticationCredentialsNotFoundException;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;

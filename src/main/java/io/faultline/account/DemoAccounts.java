@@ -1,5 +1,7 @@
 package io.faultline.account;
 
+import io.faultline.account.credentials.OneTimePassword;
+import io.faultline.account.person.PersonId;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;

@@ -1,6 +1,7 @@
 package io.faultline.account;
 
 import io.faultline.account.StoredSignIns.SignIn;
+import io.faultline.account.person.Role;
 import io.faultline.coordination.Deployment;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;

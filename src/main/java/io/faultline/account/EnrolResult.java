@@ -1,5 +1,7 @@
 package io.faultline.account;
 
+import io.faultline.account.credentials.ReturnKey;
+
 /// What became of a new learner's wish for an account.
 public sealed interface EnrolResult {
 

@@ -1,5 +1,11 @@
 package io.faultline.account;
 
+import io.faultline.account.credentials.OneTimePassword;
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.PersonName;
+import io.faultline.account.person.Role;
 import io.faultline.coordination.Deployment;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -22,7 +28,7 @@ import org.springframework.stereotype.Component;
 @Order(10)
 public final class FirstInstructor implements ApplicationRunner {
 
-    static final String NAME = "instructor";
+    static final String NAME = Person.ADMINISTRATOR_NAME;
 
     private static final Logger LOG = LoggerFactory.getLogger(FirstInstructor.class);
 

@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.account.person.NameScope;
 import java.time.Duration;
 import java.util.OptionalInt;
 

@@ -1,5 +1,9 @@
 package io.faultline.account;
 
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.PersonName;
+import io.faultline.account.person.Role;
 import java.time.InstantSource;
 import java.util.UUID;
 

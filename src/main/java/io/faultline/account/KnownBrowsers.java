@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.account.person.PersonId;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.nio.charset.StandardCharsets;

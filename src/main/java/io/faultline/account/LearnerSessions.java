@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.account.person.PersonId;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 

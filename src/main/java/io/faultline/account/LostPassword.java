@@ -1,5 +1,8 @@
 package io.faultline.account;
 
+import io.faultline.account.credentials.OneTimePassword;
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.PersonName;
 import io.faultline.coordination.ChangeFeed;
 import java.security.SecureRandom;
 import java.time.InstantSource;

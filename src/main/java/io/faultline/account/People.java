@@ -1,5 +1,10 @@
 package io.faultline.account;
 
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.PersonName;
+import io.faultline.account.person.Role;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,5 +1,12 @@
 package io.faultline.account;
 
+import io.faultline.account.credentials.ReturnKey;
+import io.faultline.account.credentials.SignInCode;
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.PersonName;
+import io.faultline.account.person.Role;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

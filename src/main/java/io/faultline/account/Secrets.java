@@ -1,5 +1,7 @@
 package io.faultline.account;
 
+import io.faultline.account.credentials.SignInCode;
+import io.faultline.account.person.PersonId;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.security.crypto.password.PasswordEncoder;

@@ -1,6 +1,7 @@
 package io.faultline.account;
 
 import io.faultline.account.Guesses.Target;
+import io.faultline.account.person.Person;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.account.person.PersonId;
 import io.faultline.kernel.Sha256;
 import java.security.SecureRandom;
 import java.time.Duration;

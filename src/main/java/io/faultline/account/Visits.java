@@ -1,6 +1,7 @@
 package io.faultline.account;
 
 import io.faultline.account.StoredSignIns.SignIn;
+import io.faultline.account.person.PersonId;
 import io.faultline.coordination.ChangeFeed;
 import jakarta.servlet.http.HttpSession;
 import jakarta.servlet.http.HttpSessionBindingEvent;

@@ -1,6 +1,6 @@
 package io.faultline.authoring;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.authoring.AuthoredLab.Access;
 import io.faultline.course.access.PeriodicJob;
 import io.faultline.course.classes.UndoableAction;

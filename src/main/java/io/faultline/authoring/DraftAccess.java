@@ -1,10 +1,10 @@
 package io.faultline.authoring;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.authoring.AuthoredLab.Access;
-import io.faultline.course.Courses;
 import io.faultline.course.access.Teaching;
+import io.faultline.course.administration.Courses;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;

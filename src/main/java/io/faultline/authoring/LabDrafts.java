@@ -1,7 +1,7 @@
 package io.faultline.authoring;
 
-import io.faultline.account.ForInstructors;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.person.PersonId;
 import io.faultline.authoring.AuthoredLab.Access;
 import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;

@@ -1,7 +1,7 @@
 package io.faultline.authoring;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.access.ClassCopier;
 import io.faultline.course.classes.ClassId;
 import io.faultline.lab.AuthoredLabIds;

@@ -1,9 +1,9 @@
 package io.faultline.authoring;
 
-import io.faultline.account.ForInstructors;
+import io.faultline.account.access.ForInstructors;
 import io.faultline.authoring.AuthoredLab.Access;
-import io.faultline.course.Courses;
 import io.faultline.course.access.Teaching;
+import io.faultline.course.administration.Courses;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.ClassPermission;

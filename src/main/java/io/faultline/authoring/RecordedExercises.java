@@ -2,7 +2,7 @@ package io.faultline.authoring;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.faultline.account.ForInstructors;
+import io.faultline.account.access.ForInstructors;
 import io.faultline.rehearsal.exercise.Demonstration;
 import io.faultline.rehearsal.exercise.ExerciseGenerator;
 import io.faultline.rehearsal.exercise.ExerciseProposal;

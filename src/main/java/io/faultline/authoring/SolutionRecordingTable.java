@@ -1,6 +1,6 @@
 package io.faultline.authoring;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.SandboxHistory.Position;

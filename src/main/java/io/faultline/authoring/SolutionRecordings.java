@@ -1,8 +1,8 @@
 package io.faultline.authoring;
 
-import io.faultline.account.ForInstructors;
-import io.faultline.account.ForSignedIn;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.access.ForSignedIn;
+import io.faultline.account.person.PersonId;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Workbench;

@@ -1,11 +1,11 @@
 package io.faultline.course;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForInstructors;
-import io.faultline.account.ForSignedIn;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
-import io.faultline.account.Role;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.access.ForSignedIn;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.Role;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;

@@ -2,8 +2,8 @@ package io.faultline.course;
 
 import static io.faultline.course.classes.ClassPermission.VIEW;
 
-import io.faultline.account.ForInstructors;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.AssignedAttempt;

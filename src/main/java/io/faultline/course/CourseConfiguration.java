@@ -20,7 +20,6 @@ import io.faultline.workbench.library.Labs;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.Environment;
 
 /// Wires this room.
 @Configuration(proxyBeanMethods = false)
@@ -38,7 +37,6 @@ import org.springframework.core.env.Environment;
     Details.class,
     EnrolmentTable.class,
     Grades.class,
-    GuestExpiry.class,
     GuestTables.class,
     MarkTables.class,
     RegradePublishing.class,
@@ -53,10 +51,5 @@ class CourseConfiguration {
     RegradeRunner regradeRunner(
             RegradeTables tables, Regrader regrader, Labs labs, JobLocks locks, JobScheduler scheduler) {
         return new RegradeRunner(tables, regrader, labs, locks, work -> scheduler.runOnce("Regrade", work));
-    }
-
-    @Bean
-    GuestDefault guestDefault(Environment settings) {
-        return GuestDefault.of(settings.getProperty("server.address", ""), settings.getProperty("faultline.proxy", ""));
     }
 }

@@ -2,9 +2,9 @@ package io.faultline.course;
 
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 
-import io.faultline.account.ForInstructors;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.access.ClassRoll;

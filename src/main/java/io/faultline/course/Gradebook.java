@@ -4,9 +4,9 @@ import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForInstructors;
-import io.faultline.account.ForSignedIn;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.access.ForSignedIn;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.access.ClassRoll;

@@ -1,7 +1,7 @@
 package io.faultline.course;
 
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.Member;
 import io.faultline.course.grades.CheckResult;

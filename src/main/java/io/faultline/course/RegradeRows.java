@@ -1,6 +1,6 @@
 package io.faultline.course;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.Member;
 import io.faultline.course.grades.AutomaticResult;
 import io.faultline.course.grades.CheckResult;

@@ -3,7 +3,7 @@ package io.faultline.course;
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForInstructors;
+import io.faultline.account.access.ForInstructors;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.access.ClassRoll;

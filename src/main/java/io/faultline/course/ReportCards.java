@@ -1,8 +1,8 @@
 package io.faultline.course;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForSignedIn;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForSignedIn;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;

@@ -4,8 +4,8 @@ import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForInstructors;
-import io.faultline.account.ForSignedIn;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.access.ForSignedIn;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Audit.Note;
 import io.faultline.course.access.Teaching;

@@ -1,8 +1,11 @@
-/// Courses and their classes, what they are given to do, and what it is worth. Start at [Courses] for the
-/// instructor's side and at [Joining] for the learner's; then [Rosters], [Assignments], [Marking], [Gradebook] and
-/// [Regrades]; who changed what is read by [AuditTrail].
+/// Courses and their classes, what they are given to do, and what it is worth. Start at
+/// [io.faultline.course.administration.Courses] for the instructor's side and at
+/// [io.faultline.course.enrollment.Joining] for the learner's; then [io.faultline.course.enrollment.Rosters],
+/// [Assignments], [Marking], [Gradebook] and [Regrades]; who changed what is read by
+/// [io.faultline.course.administration.AuditTrail].
 ///
-/// Services and their tables stand here; what they take and give stands below, by subject:
+/// This package holds the services for assignments and grading. Other services are in `administration`,
+/// `enrollment`, `exams`, `guests` and `staff`. Their arguments and results are grouped by subject:
 ///
 /// ```
 ///   regrades        roster   export   audit
@@ -19,6 +22,9 @@
             "workbench",
             "workbench :: *",
             "account",
+            "account :: access",
+            "account :: credentials",
+            "account :: person",
             "rehearsal",
             "grading",
             "lab",

@@ -1,7 +1,7 @@
 package io.faultline.lti;
 
-import io.faultline.course.ExternalClasses;
 import io.faultline.course.access.ClassCopier;
+import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.ClassId;

@@ -1,6 +1,6 @@
 package io.faultline.lti;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.ClassId;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,13 +2,13 @@ package io.faultline.lti;
 
 import io.faultline.account.Admission;
 import io.faultline.account.ExternalAccounts;
-import io.faultline.account.ExternalIdentity;
-import io.faultline.account.NameScope;
-import io.faultline.account.Person;
-import io.faultline.course.Courses;
-import io.faultline.course.ExternalClasses;
+import io.faultline.account.person.ExternalIdentity;
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.Person;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ExternalEnrollment;
+import io.faultline.course.administration.Courses;
+import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassId;

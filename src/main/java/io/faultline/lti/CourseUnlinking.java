@@ -1,9 +1,9 @@
 package io.faultline.lti;
 
-import io.faultline.course.ExternalClasses;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.UndoHandler;
 import io.faultline.course.access.UndoLog;
+import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditKind;

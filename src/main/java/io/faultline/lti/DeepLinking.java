@@ -2,8 +2,8 @@ package io.faultline.lti;
 
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
-import io.faultline.account.Person;
-import io.faultline.course.ExternalClasses;
+import io.faultline.account.person.Person;
+import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.ClassAccess;

@@ -1,10 +1,10 @@
 package io.faultline.lti;
 
 import io.faultline.account.Admission;
-import io.faultline.account.Person;
-import io.faultline.course.ExternalClasses;
+import io.faultline.account.person.Person;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ExternalEnrollment;
+import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.CourseClass;

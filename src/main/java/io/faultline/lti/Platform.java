@@ -1,6 +1,6 @@
 package io.faultline.lti;
 
-import io.faultline.account.ExternalIdentity;
+import io.faultline.account.person.ExternalIdentity;
 
 /// A registered learning platform. One that is not enabled cannot launch Faultline and is sent nothing.
 public record Platform(long id, PlatformSettings settings, boolean enabled) {

@@ -4,12 +4,12 @@ import static io.faultline.course.classes.ClassPermission.ADMINISTER;
 import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
 
-import io.faultline.account.ForInstructors;
-import io.faultline.account.PersonId;
-import io.faultline.course.ExternalClasses;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
+import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditKind;

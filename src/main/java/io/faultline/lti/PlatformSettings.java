@@ -1,6 +1,6 @@
 package io.faultline.lti;
 
-import io.faultline.account.ExternalIdentity;
+import io.faultline.account.person.ExternalIdentity;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.faultline.lti;
 
-import io.faultline.account.ExternalIdentity;
+import io.faultline.account.person.ExternalIdentity;
 import io.faultline.course.classes.Identity;
 import tools.jackson.databind.JsonNode;
 

@@ -1,6 +1,6 @@
 package io.faultline.lti;
 
-import io.faultline.account.ForAdministrator;
+import io.faultline.account.access.ForAdministrator;
 import io.faultline.lti.PlatformSettings.Field;
 import java.util.List;
 import java.util.Map;

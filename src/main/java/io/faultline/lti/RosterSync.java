@@ -1,12 +1,12 @@
 package io.faultline.lti;
 
-import io.faultline.account.PersonId;
-import io.faultline.course.ExternalClasses;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.ExternalEnrollment;
 import io.faultline.course.access.UndoHandler;
 import io.faultline.course.access.UndoLog;
+import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassPermission;

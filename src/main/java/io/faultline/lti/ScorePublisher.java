@@ -1,7 +1,7 @@
 package io.faultline.lti;
 
-import io.faultline.course.ExternalClasses;
 import io.faultline.course.ReleasedGrades;
+import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.lti.PlatformException.Kind;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.faultline.lti;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.assignments.AssignmentId;
 import java.sql.ResultSet;

@@ -1,8 +1,8 @@
 package io.faultline.lti;
 
-import io.faultline.account.PersonId;
-import io.faultline.course.ExternalClasses;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.ReleasedGrades;
+import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.AssignmentId;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -5,7 +5,15 @@
 /// queues the released grades and [ScorePublisher] sends them. Spring Security and Nimbus read and write all
 /// tokens.
 @NullMarked
-@ApplicationModule(allowedDependencies = {"coordination", "account", "course", "course :: *"})
+@ApplicationModule(
+        allowedDependencies = {
+            "coordination",
+            "account",
+            "account :: access",
+            "account :: person",
+            "course",
+            "course :: *"
+        })
 package io.faultline.lti;
 
 import org.jspecify.annotations.NullMarked;

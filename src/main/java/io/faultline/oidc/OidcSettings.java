@@ -1,6 +1,6 @@
 package io.faultline.oidc;
 
-import io.faultline.account.ExternalIdentity;
+import io.faultline.account.person.ExternalIdentity;
 import java.net.InetAddress;
 import java.net.URI;
 

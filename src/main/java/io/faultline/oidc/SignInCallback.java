@@ -1,8 +1,8 @@
 package io.faultline.oidc;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.ExternalEnrollment.Result;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

@@ -1,6 +1,6 @@
 package io.faultline.oidc;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import java.util.Optional;
 
 /// What a visitor wanted when they were sent to the provider.

@@ -10,7 +10,14 @@
 /// Spring Security runs the authorization code flow and validates the ID token. Its authentication is never stored:
 /// [OrganizationAccounts] maps the token's issuer and subject to accounts, and `Door` signs one of them in.
 @NullMarked
-@ApplicationModule(allowedDependencies = {"account", "course :: access", "course :: classes"})
+@ApplicationModule(
+        allowedDependencies = {
+            "account",
+            "account :: access",
+            "account :: person",
+            "course :: access",
+            "course :: classes"
+        })
 package io.faultline.oidc;
 
 import org.jspecify.annotations.NullMarked;

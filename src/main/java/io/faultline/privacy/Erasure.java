@@ -1,8 +1,8 @@
 package io.faultline.privacy;
 
 import io.faultline.account.LearnerSessions;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditRedaction;

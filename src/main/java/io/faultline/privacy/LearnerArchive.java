@@ -1,6 +1,6 @@
 package io.faultline.privacy;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.Assignments;
 import io.faultline.course.Gradebook;
 import io.faultline.course.access.Audit;

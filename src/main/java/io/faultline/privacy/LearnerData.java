@@ -1,9 +1,9 @@
 package io.faultline.privacy;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForInstructors;
 import io.faultline.account.LearnerSessions;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.access.UndoLog;

@@ -1,6 +1,6 @@
 package io.faultline.privacy;
 
-import io.faultline.account.PersonName;
+import io.faultline.account.person.PersonName;
 import io.faultline.course.audit.AuditTerms.Term;
 import java.util.Collection;
 import java.util.HashMap;

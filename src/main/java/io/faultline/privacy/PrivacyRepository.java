@@ -1,6 +1,6 @@
 package io.faultline.privacy;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;

@@ -1,9 +1,9 @@
 package io.faultline.privacy;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForSignedIn;
-import io.faultline.account.Person;
 import io.faultline.account.ProfileAccounts;
+import io.faultline.account.access.ForSignedIn;
+import io.faultline.account.person.Person;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.RestrictedException;
 import java.util.Optional;

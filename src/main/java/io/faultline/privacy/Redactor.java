@@ -1,6 +1,6 @@
 package io.faultline.privacy;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.Reason;
 import io.faultline.course.audit.AuditEntry;

@@ -9,7 +9,16 @@
 /// the schema, so it covers a new table by itself; for the export, a new table must be added to `ExportedTable`.
 @NullMarked
 @ApplicationModule(
-        allowedDependencies = {"account", "course", "course :: *", "workbench", "workbench :: *", "workshop"})
+        allowedDependencies = {
+            "account",
+            "account :: access",
+            "account :: person",
+            "course",
+            "course :: *",
+            "workbench",
+            "workbench :: *",
+            "workshop"
+        })
 package io.faultline.privacy;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package io.faultline.workbench;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.model.AttemptAccess;

@@ -1,6 +1,6 @@
 package io.faultline.workbench;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.Sheet;
 import io.faultline.kernel.SimTime;

@@ -1,7 +1,7 @@
 package io.faultline.workbench;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForSignedIn;
+import io.faultline.account.access.ForSignedIn;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;

@@ -1,6 +1,6 @@
 package io.faultline.workbench;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.blueprint.Script;
 import io.faultline.blueprint.ScriptFile;

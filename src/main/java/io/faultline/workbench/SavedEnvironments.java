@@ -1,7 +1,7 @@
 package io.faultline.workbench;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForSignedIn;
+import io.faultline.account.access.ForSignedIn;
 import io.faultline.blueprint.ScriptFile;
 import io.faultline.blueprint.edit.EnvironmentDocument;
 import io.faultline.blueprint.edit.InvalidEditException;

@@ -11,6 +11,8 @@
             "units",
             "rehearsal",
             "account",
+            "account :: access",
+            "account :: person",
             "grading",
             "lab",
             "lab :: *",

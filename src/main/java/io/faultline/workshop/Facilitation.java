@@ -3,9 +3,9 @@ package io.faultline.workshop;
 import static io.faultline.workshop.WorkshopRefusedException.requireText;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForSignedIn;
-import io.faultline.account.GuestLimitException;
-import io.faultline.account.Person;
+import io.faultline.account.access.ForSignedIn;
+import io.faultline.account.access.GuestLimitException;
+import io.faultline.account.person.Person;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;

@@ -1,6 +1,6 @@
 package io.faultline.workshop;
 
-import io.faultline.account.ForAnyone;
+import io.faultline.account.access.ForAnyone;
 import io.faultline.workshop.Workshop.Participant;
 import java.text.Normalizer;
 import java.util.List;

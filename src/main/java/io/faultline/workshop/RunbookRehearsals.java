@@ -1,6 +1,6 @@
 package io.faultline.workshop;
 
-import io.faultline.account.ForSignedIn;
+import io.faultline.account.access.ForSignedIn;
 import io.faultline.kernel.SimTime;
 import io.faultline.proof.runbook.Runbook;
 import io.faultline.source.Problem;

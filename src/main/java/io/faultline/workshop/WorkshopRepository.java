@@ -1,6 +1,6 @@
 package io.faultline.workshop;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workshop.Workshop.Action;

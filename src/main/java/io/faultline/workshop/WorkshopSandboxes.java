@@ -1,6 +1,6 @@
 package io.faultline.workshop;
 
-import io.faultline.account.ForSignedIn;
+import io.faultline.account.access.ForSignedIn;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptTry;

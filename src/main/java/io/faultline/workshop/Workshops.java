@@ -1,8 +1,8 @@
 package io.faultline.workshop;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForAnyone;
-import io.faultline.account.Person;
+import io.faultline.account.access.ForAnyone;
+import io.faultline.account.person.Person;
 import io.faultline.report.Report;
 import io.faultline.report.ReportJson;
 import io.faultline.workshop.Workshop.Participant;

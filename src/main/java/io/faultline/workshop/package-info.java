@@ -7,6 +7,8 @@
         allowedDependencies = {
             "coordination",
             "account",
+            "account :: access",
+            "account :: person",
             "workbench",
             "workbench::*",
             "report",

@@ -1,5 +1,9 @@
 package io.faultline.account;
 
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonName;
+import io.faultline.account.person.Role;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.Deployment;
 import io.faultline.testing.Wiring;

@@ -3,6 +3,7 @@ package io.faultline.account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.account.person.NameScope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.IntStream;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.authoring.SolutionRecordings;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.RosterMerges;

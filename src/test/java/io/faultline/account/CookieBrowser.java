@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.account.person.Person;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;

@@ -2,6 +2,7 @@ package io.faultline.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.account.person.NameScope;
 import jakarta.servlet.http.Cookie;
 import java.time.Duration;
 import java.util.Objects;

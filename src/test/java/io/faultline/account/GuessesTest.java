@@ -3,6 +3,7 @@ package io.faultline.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.Guesses.Target;
+import io.faultline.account.person.NameScope;
 import java.time.Duration;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.account.SignInResult.SignedIn;
 import io.faultline.account.SignInResult.TooSoon;
 import io.faultline.account.SignInResult.WrongNameOrSecret;
+import io.faultline.account.person.Person;
 import io.faultline.coordination.ChangeFeed;
 import jakarta.servlet.http.Cookie;
 import java.util.ArrayList;

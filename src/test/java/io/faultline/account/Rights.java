@@ -1,5 +1,6 @@
 package io.faultline.account;
 
+import io.faultline.account.person.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.faultline.account.Rights.Caller;
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.PersonId;
 import java.lang.reflect.Method;
 import java.util.EnumSet;
 import java.util.Objects;

@@ -3,6 +3,8 @@ package io.faultline.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.Guesses.Target;
+import io.faultline.account.person.ExternalIdentity;
+import io.faultline.account.person.NameScope;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.testing.Postgres;
 import java.time.Duration;

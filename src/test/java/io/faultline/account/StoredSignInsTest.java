@@ -3,6 +3,9 @@ package io.faultline.account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.account.person.ExternalIdentity;
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.Person;
 import jakarta.servlet.http.Cookie;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.faultline.authoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentResult;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.course.CourseRoom;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentResult;
 import io.faultline.course.assignments.StartResult;

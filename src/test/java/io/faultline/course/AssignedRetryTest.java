@@ -3,6 +3,7 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.course.administration.AdministrationFixture;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.lab.reader.LabLibrary;
@@ -23,7 +24,7 @@ class AssignedRetryTest {
         var assignment = room.assign(room.plan());
         var bench = new BenchRoom(
                 room.accounts,
-                new ClassOversight(room.tables),
+                AdministrationFixture.oversight(room.tables),
                 LabLibrary.shipped(),
                 new GivenAttempts(room.accounts.database.sql()));
         var learner = room.learner("Ann");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.account.Admission;
+import io.faultline.course.administration.AdministrationFixture;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentPlan;
@@ -112,7 +114,7 @@ class AssignmentRemovalTest {
 
     private void passAndExpire(Duration time) {
         room.accounts.clock.pass(time);
-        room.get(UndoHandlers.class).runPeriodically();
+        room.get(AdministrationFixture.UNDO_EXPIRY).runPeriodically();
     }
 
     private Assignment assignExam() {

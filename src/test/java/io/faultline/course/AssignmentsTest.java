@@ -3,7 +3,7 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentResult;

@@ -3,6 +3,7 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.course.administration.AdministrationFixture;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.Presence;
 import io.faultline.course.assignments.StartResult;
@@ -111,8 +112,8 @@ class AttendanceTest {
         var zoe = room.learner("Zoë").person();
         room.atTheDesk();
         var me = room.accounts.current.require();
-        var stranger = new io.faultline.account.PersonId(999);
-        var oversight = new ClassOversight(room.tables);
+        var stranger = new io.faultline.account.person.PersonId(999);
+        var oversight = AdministrationFixture.oversight(room.tables);
         assertThat(oversight.seenBy(me, List.of(zoe.id(), stranger, me.id()))).containsOnly(zoe.id(), me.id());
         assertThat(oversight.seenBy(zoe, List.of(me.id()))).isEmpty();
         assertThat(oversight.seenBy(me, List.of())).isEmpty();

@@ -3,7 +3,8 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
+import io.faultline.course.administration.ClassLifecycle;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.ClassCopyPlan;
 import io.faultline.course.assignments.Dates;
@@ -15,6 +16,7 @@ import io.faultline.course.classes.ClassPermissionException;
 import io.faultline.course.classes.ClassResult;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.course.classes.StaffRole;
+import io.faultline.course.staff.ClassStaff;
 import io.faultline.course.staff.StaffMember;
 import io.faultline.course.store.StaffTable;
 import java.time.Instant;

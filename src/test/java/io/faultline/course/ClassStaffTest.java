@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
 import io.faultline.account.SignInResult;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.UndoLog;
+import io.faultline.course.administration.AdministrationFixture;
+import io.faultline.course.administration.AuditTrail;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.ClassPermissionException;
@@ -15,9 +18,11 @@ import io.faultline.course.classes.ClassResult;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.course.staff.AcceptanceResult;
+import io.faultline.course.staff.ClassStaff;
 import io.faultline.course.staff.InvitationResult;
 import io.faultline.course.staff.RemovalResult;
 import io.faultline.course.staff.StaffInvitation;
+import io.faultline.course.staff.StaffInvitations;
 import io.faultline.course.staff.StaffMember;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -137,7 +142,7 @@ class ClassStaffTest {
 
         assertThat(undo.list()).isEmpty();
         assertThat(undo.undo(second.undoId())).isPresent();
-        room.get(UndoHandlers.class).runPeriodically();
+        room.get(AdministrationFixture.UNDO_EXPIRY).runPeriodically();
         assertThat(room.get(UndoLog.class).find(second.undoId())).isEmpty();
     }
 
@@ -167,7 +172,7 @@ class ClassStaffTest {
                 .extracting(AuditEntry::became)
                 .contains("Ada")
                 .doesNotContain("Eve Secret");
-        assertThat(new ClassOversight(room.tables)
+        assertThat(AdministrationFixture.oversight(room.tables)
                         .mayLookAt(colleague, joined.admission().person().id()))
                 .isFalse();
     }

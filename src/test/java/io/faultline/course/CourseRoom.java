@@ -2,11 +2,13 @@ package io.faultline.course;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Admission;
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.coordination.JobLocks;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
+import io.faultline.course.administration.AdministrationFixture;
+import io.faultline.course.administration.Courses;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentPlan;
@@ -19,6 +21,8 @@ import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.JoinResult;
+import io.faultline.course.enrollment.Joining;
+import io.faultline.course.enrollment.Rosters;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.course.roster.RosterChoices;
 import io.faultline.course.roster.RosterResult;
@@ -98,7 +102,7 @@ public final class CourseRoom {
         this.accounts = accounts;
         wiring = accounts.wiring();
         tables = wiring.get(CourseTables.class);
-        bench = new BenchRoom(accounts, new ClassOversight(tables), library, givens);
+        bench = new BenchRoom(accounts, AdministrationFixture.oversight(tables), library, givens);
         wiring.with(bench.labs, bench.standings, bench.regrader, bench.collector, bench.workbench, bench.drafts);
         wiring.with(bench.eviction);
         background = new ArrayList<>();
@@ -137,7 +141,7 @@ public final class CourseRoom {
     /// As the first start leaves it, with the instructor at the desk.
     public CourseRoom started() {
         accounts.firstInstructor.run(new DefaultApplicationArguments());
-        get(FirstClass.class).run(new DefaultApplicationArguments());
+        AdministrationFixture.createFirstClass(wiring);
         atTheDesk();
         return this;
     }

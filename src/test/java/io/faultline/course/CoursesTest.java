@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.account.AccountRoom;
 import io.faultline.account.FirstStartLog;
 import io.faultline.account.SignInResult;
+import io.faultline.account.access.Oversight;
+import io.faultline.course.administration.AdministrationFixture;
+import io.faultline.course.administration.Courses;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.classes.ClassResult;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.FirstSignInResult;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.course.classes.Member;
+import io.faultline.course.enrollment.Joining;
+import io.faultline.course.enrollment.RosterMembers;
 import io.faultline.course.store.CourseTables;
 import java.time.Duration;
 import java.util.Locale;
@@ -32,7 +37,7 @@ class CoursesTest {
     private final CourseTables tables = desk.tables;
     private final Courses courses = desk.courses;
     private final Joining joining = desk.joining;
-    private final ClassOversight oversight = new ClassOversight(tables);
+    private final Oversight oversight = AdministrationFixture.oversight(tables);
 
     @BeforeEach
     void firstStart() {
@@ -197,8 +202,7 @@ class CoursesTest {
     private String start() {
         return FirstStartLog.during(() -> {
             room.firstInstructor.run(new DefaultApplicationArguments());
-            new FirstClass(tables, room.firstInstructor, room.database.transactions(), room.random, room.clock)
-                    .run(new DefaultApplicationArguments());
+            AdministrationFixture.createFirstClass(room.wiring());
         });
     }
 }

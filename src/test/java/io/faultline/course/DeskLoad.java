@@ -2,9 +2,9 @@ package io.faultline.course;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
-import io.faultline.account.Role;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.Role;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.Member;
 import io.faultline.course.export.ExportShape;

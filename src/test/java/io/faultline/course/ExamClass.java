@@ -11,6 +11,7 @@ import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.exams.ExamSettings;
+import io.faultline.course.exams.Exams;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Workbench;

@@ -8,6 +8,7 @@ import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.assignments.StartResult;
+import io.faultline.course.exams.Exams;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.grading.Answered;
 import io.faultline.lab.Mode;

@@ -3,9 +3,10 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.PersonName;
 import io.faultline.account.ProfileAccounts;
+import io.faultline.account.person.PersonName;
 import io.faultline.blueprint.edit.EnvironmentDocument;
+import io.faultline.course.administration.ClassLifecycle;
 import io.faultline.course.assignments.ClassCopyPlan;
 import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.LateRule;

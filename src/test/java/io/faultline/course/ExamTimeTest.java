@@ -2,12 +2,13 @@ package io.faultline.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.audit.AuditKind;
+import io.faultline.course.exams.Exams;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.AttemptAccess;

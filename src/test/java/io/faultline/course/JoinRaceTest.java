@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.SignInResult;
+import io.faultline.course.administration.AdministrationFixture;
 import io.faultline.course.classes.JoinCode;
 import io.faultline.course.classes.JoinResult;
+import io.faultline.course.enrollment.Joining;
 import io.faultline.course.store.CourseTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +68,7 @@ class JoinRaceTest {
     private String firstCode() {
         var arguments = new DefaultApplicationArguments();
         room.firstInstructor.run(arguments);
-        desk.get(FirstClass.class).run(arguments);
+        AdministrationFixture.createFirstClass(desk.wiring);
         return tables.classesTaughtBy(room.firstInstructor.id())
                 .getFirst()
                 .code()

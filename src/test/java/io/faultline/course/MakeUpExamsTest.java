@@ -3,7 +3,7 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentTerms;
 import io.faultline.course.assignments.AttemptRule;
@@ -14,6 +14,7 @@ import io.faultline.course.audit.AuditKind;
 import io.faultline.course.exams.ExamPolicy;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.ExamStatus;
+import io.faultline.course.exams.MakeUpExams;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.MyGrade;
 import io.faultline.workbench.model.AttemptId;

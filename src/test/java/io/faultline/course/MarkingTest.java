@@ -3,7 +3,7 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.audit.AuditKind;

@@ -11,6 +11,7 @@ import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.exams.ExamPolicy;
 import io.faultline.course.exams.ExamSettings;
+import io.faultline.course.exams.Exams;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.workbench.model.AttemptId;

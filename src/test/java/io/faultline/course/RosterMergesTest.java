@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.account.Admission;
 import io.faultline.account.ExternalAccounts;
-import io.faultline.account.ExternalIdentity;
-import io.faultline.account.Person;
 import io.faultline.account.SignInResult;
+import io.faultline.account.person.ExternalIdentity;
+import io.faultline.account.person.Person;
 import io.faultline.course.access.ExternalEnrollment;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.FirstSignInResult;
 import io.faultline.course.classes.Identity;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.course.classes.Member;
+import io.faultline.course.enrollment.Rosters;
 import io.faultline.course.roster.RosterChoices;
 import io.faultline.course.roster.RosterChoices.Choice;
 import io.faultline.course.roster.RosterResult;

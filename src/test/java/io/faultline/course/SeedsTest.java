@@ -2,7 +2,7 @@ package io.faultline.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.SeedKind;
 import java.util.TreeSet;

@@ -3,7 +3,10 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
+import io.faultline.course.administration.AdministrationFixture;
+import io.faultline.course.administration.ClassLifecycle;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
@@ -20,6 +23,8 @@ import io.faultline.course.classes.Identity;
 import io.faultline.course.classes.JoinResult;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.course.grades.ReleaseResult;
+import io.faultline.course.guests.GuestAccess;
+import io.faultline.course.guests.GuestFixture;
 import io.faultline.course.marks.MarkGiven;
 import io.faultline.course.marks.MarkResult;
 import io.faultline.course.marks.OverrideGiven;
@@ -64,14 +69,14 @@ class ServerRacesTest {
         var arguments = new DefaultApplicationArguments();
         first.accounts.firstInstructor.run(arguments);
         var secondAtLock = new CompletableFuture<Boolean>();
-        var secondStart = new FutureTask<>(() -> second.get(FirstClass.class).run(arguments), true);
+        var secondStart = new FutureTask<>(() -> AdministrationFixture.createFirstClass(second.wiring), true);
         servers.secondConnections.before("update person", () -> secondAtLock.complete(true));
         servers.freezeFirstBefore("insert into course_class", () -> {
             Thread.startVirtualThread(secondStart);
             secondAtLock.join();
         });
 
-        first.get(FirstClass.class).run(arguments);
+        AdministrationFixture.createFirstClass(first.wiring);
 
         assertThat(secondStart).succeedsWithin(Duration.ofSeconds(60));
         assertThat(servers.count("course")).isOne();
@@ -132,8 +137,12 @@ class ServerRacesTest {
 
     @Test
     void theLastGuestPlaceIsGivenOnceAndChangesOfTheSettingAreInOrder() {
-        GuestAccess here = first.started().wiring.with(new GuestDefault(false)).get(GuestAccess.class);
-        GuestAccess there = second.wiring.with(new GuestDefault(false)).get(GuestAccess.class);
+        GuestAccess here = first.started()
+                .wiring
+                .with(GuestFixture.enabledByDefault(false))
+                .get(GuestAccess.class);
+        GuestAccess there =
+                second.wiring.with(GuestFixture.enabledByDefault(false)).get(GuestAccess.class);
         servers.freezeFirstBefore(LOCK_COURSE, () -> there.setEnabled(true));
         here.setEnabled(true);
         assertThat(first.audited(AuditKind.GUEST_ACCESS_CHANGED).map(AuditEntry::was))

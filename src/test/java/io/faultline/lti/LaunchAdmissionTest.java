@@ -5,9 +5,9 @@ import static io.faultline.testing.TestLtiPlatform.SELECT_CONTENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.CourseRoom;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.AssignmentResult;

@@ -3,7 +3,7 @@ package io.faultline.lti;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;

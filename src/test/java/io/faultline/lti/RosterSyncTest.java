@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.faultline.course.RosterMembers;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.Member;
+import io.faultline.course.enrollment.RosterMembers;
 import io.faultline.course.membership.LearnerStatus;
 import io.faultline.testing.TestLtiPlatform;
 import io.faultline.testing.TestLtiServices;

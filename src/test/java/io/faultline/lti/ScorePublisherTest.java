@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.ExternalAccounts;
-import io.faultline.account.ExternalIdentity;
-import io.faultline.account.Person;
+import io.faultline.account.person.ExternalIdentity;
+import io.faultline.account.person.Person;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.access.Audit;
 import io.faultline.course.audit.AuditKind;

@@ -3,7 +3,7 @@ package io.faultline.lti;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.course.Extensions;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.grades.CheckResult;

@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.workbench.model.AttemptId;
 import java.io.IOException;
 import java.net.ConnectException;

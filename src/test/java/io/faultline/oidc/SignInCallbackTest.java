@@ -9,7 +9,7 @@ import io.faultline.account.EnrolResult;
 import io.faultline.account.ExternalAccounts;
 import io.faultline.account.FirstInstructor;
 import io.faultline.account.GuestAccounts;
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.store.CourseTables;
 import java.util.Optional;

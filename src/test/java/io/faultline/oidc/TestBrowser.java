@@ -1,6 +1,6 @@
 package io.faultline.oidc;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

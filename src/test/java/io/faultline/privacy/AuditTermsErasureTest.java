@@ -3,7 +3,7 @@ package io.faultline.privacy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.access.Audit;
 import io.faultline.course.audit.AuditCheck;

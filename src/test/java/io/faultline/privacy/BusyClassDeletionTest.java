@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Database;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.SchoolDay;
 import io.faultline.course.audit.AuditCheck;

@@ -2,10 +2,10 @@ package io.faultline.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.Person;
-import io.faultline.course.AuditTrail;
+import io.faultline.account.person.Person;
 import io.faultline.course.CourseRoom;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.AuditTrail;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.classes.ClassResult;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Database;
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.audit.AuditKind;

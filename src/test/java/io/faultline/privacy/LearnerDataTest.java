@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.account.Admission;
 import io.faultline.account.ExternalAccounts;
-import io.faultline.account.ExternalIdentity;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.ExternalIdentity;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.Extensions;
 import io.faultline.course.RosterMerges;
-import io.faultline.course.Undo;
 import io.faultline.course.access.ExternalEnrollment;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.StartResult;

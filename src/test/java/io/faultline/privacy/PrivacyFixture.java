@@ -2,10 +2,10 @@ package io.faultline.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.PersonId;
 import io.faultline.account.SignInResult;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.CourseRoom;
-import io.faultline.course.access.PeriodicJob;
+import io.faultline.course.administration.AdministrationFixture;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditRedaction;
@@ -71,7 +71,7 @@ final class PrivacyFixture {
     void pass(Duration time) throws ClassNotFoundException {
         room.accounts.clock.pass(time);
         room.accounts.actAsNobody();
-        ((PeriodicJob) room.get(Class.forName("io.faultline.course.UndoHandlers"))).runPeriodically();
+        room.get(AdministrationFixture.UNDO_EXPIRY).runPeriodically();
         room.atTheDesk();
     }
 

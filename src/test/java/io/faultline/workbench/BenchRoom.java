@@ -1,7 +1,7 @@
 package io.faultline.workbench;
 
 import io.faultline.account.AccountRoom;
-import io.faultline.account.Oversight;
+import io.faultline.account.access.Oversight;
 import io.faultline.course.exams.ExamPolicy;
 import io.faultline.lab.Lab;
 import io.faultline.lab.reader.LabLibrary;

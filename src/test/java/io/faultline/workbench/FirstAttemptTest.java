@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.EnrolResult;
-import io.faultline.account.NameScope;
-import io.faultline.account.Oversight;
+import io.faultline.account.access.Oversight;
+import io.faultline.account.person.NameScope;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.workbench.model.Task;

@@ -3,7 +3,7 @@ package io.faultline.workbench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.blueprint.Blueprints;
 import io.faultline.course.store.GuestTables;
 import io.faultline.environment.LargeEnvironments;

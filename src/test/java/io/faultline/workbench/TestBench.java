@@ -2,7 +2,7 @@ package io.faultline.workbench;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.Deployment;
 import io.faultline.lab.Lab;

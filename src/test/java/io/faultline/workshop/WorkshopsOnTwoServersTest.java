@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Database;
-import io.faultline.account.GuestLimitException;
+import io.faultline.account.access.GuestLimitException;
 import io.faultline.advisor.Answer;
 import io.faultline.course.CourseRoom;
 import io.faultline.environment.EnvironmentOptions;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Admission;
-import io.faultline.account.GuestLimitException;
-import io.faultline.account.Oversight;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.GuestLimitException;
+import io.faultline.account.access.Oversight;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;

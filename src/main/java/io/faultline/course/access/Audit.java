@@ -1,8 +1,8 @@
 package io.faultline.course.access;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;

@@ -1,8 +1,8 @@
 package io.faultline.course.access;
 
 import io.faultline.account.Accounts;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;

@@ -2,10 +2,10 @@ package io.faultline.course.access;
 
 import io.faultline.account.Admission;
 import io.faultline.account.ExternalAccounts;
-import io.faultline.account.ExternalIdentity;
-import io.faultline.account.NameScope;
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.ExternalIdentity;
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.audit.AuditTerms;

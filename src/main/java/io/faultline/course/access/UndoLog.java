@@ -1,7 +1,7 @@
 package io.faultline.course.access;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.UndoableAction;
 import io.faultline.course.store.StoredText;

@@ -1,6 +1,6 @@
 package io.faultline.course.assignments;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import java.util.Optional;
 
 /// What one learner is allowed beyond the others.

@@ -1,6 +1,6 @@
 package io.faultline.course.assignments;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.workbench.model.AttemptId;
 import java.time.Instant;
 

@@ -1,6 +1,6 @@
 package io.faultline.course.audit;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.CourseId;
 import java.time.Instant;
 import java.util.Optional;

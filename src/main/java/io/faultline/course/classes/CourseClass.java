@@ -1,6 +1,6 @@
 package io.faultline.course.classes;
 
-import io.faultline.account.NameScope;
+import io.faultline.account.person.NameScope;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.faultline.course.classes;
 
-import io.faultline.account.Person;
-import io.faultline.account.ReturnKey;
-import io.faultline.account.SignInCode;
+import io.faultline.account.credentials.ReturnKey;
+import io.faultline.account.credentials.SignInCode;
+import io.faultline.account.person.Person;
 
 /// The result of entering a one-time sign-in code.
 public sealed interface FirstSignInResult {

@@ -1,7 +1,7 @@
 package io.faultline.course.classes;
 
 import io.faultline.account.Admission;
-import io.faultline.account.ReturnKey;
+import io.faultline.account.credentials.ReturnKey;
 
 /// What became of a learner's wish to join a class.
 public sealed interface JoinResult {

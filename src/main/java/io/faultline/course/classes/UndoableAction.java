@@ -1,6 +1,6 @@
 package io.faultline.course.classes;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.faultline.course.exams;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.Chunks;

@@ -1,6 +1,6 @@
 package io.faultline.course.exams;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;

@@ -1,6 +1,6 @@
 package io.faultline.course.exams;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

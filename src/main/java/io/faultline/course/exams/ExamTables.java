@@ -1,6 +1,6 @@
 package io.faultline.course.exams;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.ClassCopier;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;

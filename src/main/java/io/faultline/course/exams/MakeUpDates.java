@@ -1,6 +1,6 @@
 package io.faultline.course.exams;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Dates;
 import io.faultline.workbench.model.AttemptId;
 import java.util.Map;

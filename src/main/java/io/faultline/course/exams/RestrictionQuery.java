@@ -1,6 +1,6 @@
 package io.faultline.course.exams;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.store.Chunks;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.OpenExam;

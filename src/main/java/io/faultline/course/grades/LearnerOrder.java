@@ -1,6 +1,6 @@
 package io.faultline.course.grades;
 
-import io.faultline.account.PersonName;
+import io.faultline.account.person.PersonName;
 import java.lang.Character.UnicodeScript;
 import java.util.ArrayList;
 import java.util.Arrays;

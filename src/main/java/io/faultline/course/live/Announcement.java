@@ -1,7 +1,7 @@
 package io.faultline.course.live;
 
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.ClassId;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.faultline.course.live;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForInstructors;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.classes.ClassId;

@@ -1,6 +1,6 @@
 package io.faultline.course.live;
 
-import io.faultline.account.ForInstructors;
+import io.faultline.account.access.ForInstructors;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;

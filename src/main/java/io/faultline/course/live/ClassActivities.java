@@ -1,7 +1,7 @@
 package io.faultline.course.live;
 
-import io.faultline.account.ForInstructors;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForInstructors;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Presence;

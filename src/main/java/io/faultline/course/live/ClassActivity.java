@@ -1,6 +1,6 @@
 package io.faultline.course.live;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Presence;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;

@@ -1,6 +1,6 @@
 package io.faultline.course.live;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.workbench.model.AttemptId;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.faultline.course.live;
 
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.ForSignedIn;
-import io.faultline.account.PersonId;
+import io.faultline.account.access.ForSignedIn;
+import io.faultline.account.person.PersonId;
 import io.faultline.workbench.model.Subscription;
 import java.time.InstantSource;
 import java.time.ZoneOffset;

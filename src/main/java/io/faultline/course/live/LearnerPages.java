@@ -1,6 +1,6 @@
 package io.faultline.course.live;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.JobScheduler;
 import io.faultline.workbench.model.Subscription;

@@ -1,6 +1,6 @@
 package io.faultline.course.live;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.coordination.Deployment;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.faultline.course.marks;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.faultline.course.marks;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.assignments.QuestionRubric;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.RubricItem;

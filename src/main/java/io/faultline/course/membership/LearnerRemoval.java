@@ -1,8 +1,8 @@
 package io.faultline.course.membership;
 
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
 import io.faultline.account.RosterAccounts;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.UndoHandler;

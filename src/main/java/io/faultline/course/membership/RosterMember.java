@@ -1,6 +1,6 @@
 package io.faultline.course.membership;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.classes.Member;
 
 /// A row of the roster.

@@ -1,6 +1,6 @@
 package io.faultline.course.roster;
 
-import io.faultline.account.PersonName;
+import io.faultline.account.person.PersonName;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

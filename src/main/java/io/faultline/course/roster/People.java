@@ -1,7 +1,7 @@
 package io.faultline.course.roster;
 
-import io.faultline.account.NameCheck;
-import io.faultline.account.PersonName;
+import io.faultline.account.person.NameCheck;
+import io.faultline.account.person.PersonName;
 import io.faultline.course.classes.Identity;
 import io.faultline.course.grades.LearnerOrder;
 import io.faultline.source.Problem;

@@ -1,6 +1,6 @@
 package io.faultline.course.roster;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.faultline.course.roster;
 
-import io.faultline.account.Person;
-import io.faultline.account.PersonName;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonName;
 import io.faultline.course.classes.Identity;
 import io.faultline.course.classes.Member;
 import java.util.ArrayList;

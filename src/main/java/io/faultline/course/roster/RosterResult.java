@@ -1,7 +1,7 @@
 package io.faultline.course.roster;
 
-import io.faultline.account.Person;
-import io.faultline.account.SignInCode;
+import io.faultline.account.credentials.SignInCode;
+import io.faultline.account.person.Person;
 import java.util.List;
 
 /// What became of a list that was to be applied. All of it is done, or nothing.

@@ -1,6 +1,6 @@
 package io.faultline.course.roster;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.classes.Identity;
 import java.util.List;
 

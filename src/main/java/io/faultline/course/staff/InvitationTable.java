@@ -1,6 +1,6 @@
 package io.faultline.course.staff;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.kernel.Sha256;

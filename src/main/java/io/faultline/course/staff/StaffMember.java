@@ -1,6 +1,6 @@
 package io.faultline.course.staff;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.classes.StaffRole;
 
 /// An instructor account and its role in a class.

@@ -1,7 +1,7 @@
 package io.faultline.course.staff;
 
 import io.faultline.account.Accounts;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.UndoHandler;
 import io.faultline.course.audit.AuditKind;

@@ -1,6 +1,6 @@
 package io.faultline.course.store;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.marks.GradeOverride;
 import java.sql.ResultSet;

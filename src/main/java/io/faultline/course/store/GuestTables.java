@@ -1,6 +1,6 @@
 package io.faultline.course.store;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

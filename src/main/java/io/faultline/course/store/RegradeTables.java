@@ -1,6 +1,6 @@
 package io.faultline.course.store;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.PinnedLab;

@@ -1,6 +1,6 @@
 package io.faultline.course.store;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.StaffRole;
 import java.util.LinkedHashMap;

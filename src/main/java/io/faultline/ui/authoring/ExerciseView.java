@@ -16,7 +16,7 @@ import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.authoring.LabDrafts;
 import io.faultline.authoring.RecordedExercises;
 import io.faultline.authoring.SolutionRecording;

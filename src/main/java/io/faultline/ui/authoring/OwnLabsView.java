@@ -18,7 +18,7 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.authoring.AuthoredLab;
 import io.faultline.authoring.AuthoredLab.Access;
 import io.faultline.authoring.AuthoringException;

@@ -12,7 +12,7 @@ import io.faultline.authoring.DraftChecks;
 import io.faultline.authoring.LabPublication;
 import io.faultline.authoring.LabPublishing;
 import io.faultline.authoring.LabUsage;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.ui.course.Desk;

@@ -10,7 +10,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.shared.Registration;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.workbench.library.Advisors;
 import io.faultline.workbench.library.LabProof;

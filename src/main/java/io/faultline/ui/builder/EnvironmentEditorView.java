@@ -9,7 +9,7 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.workbench.SavedEnvironments;
 import jakarta.annotation.security.RolesAllowed;

@@ -3,8 +3,8 @@ package io.faultline.ui.course;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.course.ClassLifecycle;
-import io.faultline.course.Courses;
+import io.faultline.course.administration.ClassLifecycle;
+import io.faultline.course.administration.Courses;
 import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.StaffRole;
 

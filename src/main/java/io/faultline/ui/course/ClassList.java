@@ -9,7 +9,7 @@ import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
-import io.faultline.course.Courses;
+import io.faultline.course.administration.Courses;
 import io.faultline.course.classes.CourseClass;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
-import io.faultline.course.Courses;
+import io.faultline.course.administration.Courses;
 import io.faultline.course.classes.ClassName;
 import io.faultline.course.classes.ClassResult;
 import io.faultline.course.classes.Course;

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.notification.Notification;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 
 /// Confirms a destructive action and offers to undo it. Later, it can be undone on the page of recent removals.
 public final class UndoNotice {

@@ -2,7 +2,7 @@ package io.faultline.ui.demo;
 
 import io.faultline.account.DemoAccounts;
 import io.faultline.account.FirstInstructor;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.ui.course.Desk;
 import io.faultline.workshop.WorkshopId;
 import org.springframework.boot.ApplicationArguments;

@@ -1,12 +1,11 @@
 package io.faultline.ui.demo;
 
 import io.faultline.account.DemoAccounts;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.Assignments;
-import io.faultline.course.ClassLifecycle;
-import io.faultline.course.Courses;
 import io.faultline.course.Gradebook;
-import io.faultline.course.Joining;
+import io.faultline.course.administration.ClassLifecycle;
+import io.faultline.course.administration.Courses;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentResult;
@@ -17,6 +16,7 @@ import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.JoinResult;
+import io.faultline.course.enrollment.Joining;
 import io.faultline.course.grades.ReleaseResult;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;

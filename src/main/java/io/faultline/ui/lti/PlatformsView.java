@@ -17,7 +17,7 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.VaadinServletRequest;
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.lti.Platform;
 import io.faultline.lti.PlatformSettings;
 import io.faultline.lti.PlatformUrls;

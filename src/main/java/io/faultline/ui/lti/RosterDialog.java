@@ -5,7 +5,7 @@ import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.Member;
 import io.faultline.lti.LtiException;

@@ -7,7 +7,7 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.HasErrorParameter;
 import com.vaadin.flow.router.ParentLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
-import io.faultline.account.GuestLimitException;
+import io.faultline.account.access.GuestLimitException;
 import io.faultline.database.DatabaseUnavailableException;
 import io.faultline.database.OutageNotice;
 import jakarta.servlet.http.HttpServletResponse;

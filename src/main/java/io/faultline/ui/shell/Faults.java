@@ -9,7 +9,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.server.ErrorEvent;
 import com.vaadin.flow.server.ErrorHandler;
-import io.faultline.account.GuestLimitException;
+import io.faultline.account.access.GuestLimitException;
 import io.faultline.course.classes.ClassPermissionException;
 import io.faultline.database.DatabaseUnavailableException;
 import io.faultline.workbench.model.RestrictedException;

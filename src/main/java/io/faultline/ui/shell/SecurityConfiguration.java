@@ -22,7 +22,7 @@ import org.springframework.security.web.authentication.AnonymousAuthenticationFi
 /// its own requests against forgery with a token a page; Spring Security guards all others.
 ///
 /// People sign in on our views, through [io.faultline.account.Accounts] and [io.faultline.account.Door]; the
-/// services hold the same roles once more ([io.faultline.account.ForInstructors] and its neighbours).
+/// services hold the same roles once more ([io.faultline.account.access.ForInstructors] and its neighbours).
 @Configuration(proxyBeanMethods = false)
 @EnableWebSecurity
 public class SecurityConfiguration {

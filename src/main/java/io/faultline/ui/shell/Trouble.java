@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.account.GuestLimitException;
+import io.faultline.account.access.GuestLimitException;
 import io.faultline.database.OutageNotice;
 import io.faultline.ui.shell.signin.ChangePasswordView;
 import java.util.Optional;

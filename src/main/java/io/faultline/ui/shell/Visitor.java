@@ -3,8 +3,8 @@ package io.faultline.ui.shell;
 import com.vaadin.flow.spring.annotation.SpringComponent;
 import com.vaadin.flow.spring.security.AuthenticationContext;
 import io.faultline.account.CurrentPerson;
-import io.faultline.account.Person;
-import io.faultline.account.Role;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.Role;
 import java.util.Optional;
 
 /// Who is in front of the screen, and what the screens may offer them. Services hold the same rules once more.

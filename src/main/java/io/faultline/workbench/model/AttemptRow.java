@@ -1,6 +1,6 @@
 package io.faultline.workbench.model;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.lab.Mode;
 import java.time.Instant;
 import java.util.Optional;

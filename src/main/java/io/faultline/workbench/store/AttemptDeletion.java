@@ -1,6 +1,6 @@
 package io.faultline.workbench.store;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.workbench.model.AttemptId;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package io.faultline.workbench.store;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.grading.Grader;
 import io.faultline.grading.Kept;
 import io.faultline.grading.Sheet;

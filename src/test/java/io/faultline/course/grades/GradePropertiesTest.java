@@ -2,7 +2,7 @@ package io.faultline.course.grades;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.Lateness;

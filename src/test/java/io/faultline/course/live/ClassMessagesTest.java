@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Admission;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.RosterMerges;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.ClassResult;
 import io.faultline.course.membership.MergeRequest;

@@ -3,7 +3,7 @@ package io.faultline.course.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.Deployment;
 import io.faultline.course.CourseRoom;

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Application;
 import io.faultline.account.ExternalAccounts;
-import io.faultline.account.ExternalIdentity;
 import io.faultline.account.FirstInstructor;
-import io.faultline.account.NameScope;
-import io.faultline.account.Person;
-import io.faultline.account.Role;
+import io.faultline.account.person.ExternalIdentity;
+import io.faultline.account.person.NameScope;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.Role;
 import io.faultline.course.Assignments;
-import io.faultline.course.Courses;
+import io.faultline.course.administration.Courses;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.ClassId;
 import io.faultline.lti.LtiTestActions;

@@ -10,7 +10,7 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.course.Assignments;
 import io.faultline.course.Attendance;
 import io.faultline.course.assignments.Turnout;

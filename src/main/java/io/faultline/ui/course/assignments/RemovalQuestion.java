@@ -1,7 +1,7 @@
 package io.faultline.ui.course.assignments;
 
 import io.faultline.course.Assignments;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.RemovalCounts;
 import io.faultline.course.classes.CourseClass;

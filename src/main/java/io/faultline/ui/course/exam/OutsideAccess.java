@@ -5,10 +5,10 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.spring.annotation.SpringComponent;
 import io.faultline.account.CurrentPerson;
-import io.faultline.course.GuestAccess;
-import io.faultline.course.RosterMembers;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.enrollment.RosterMembers;
+import io.faultline.course.guests.GuestAccess;
 import io.faultline.ui.course.Desk;
 
 /// Shows how people outside the roster can reach an exam or other labs, with a switch for each way.

@@ -1,6 +1,6 @@
 package io.faultline.ui.course.grades;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Lateness;
 import io.faultline.course.grades.AttemptGrade;
 import io.faultline.course.grades.GradeRow;

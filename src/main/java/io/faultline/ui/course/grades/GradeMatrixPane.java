@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
-import io.faultline.account.PersonName;
+import io.faultline.account.person.PersonName;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.GradeMatrix;
 import io.faultline.course.grades.LearnerOrder;

@@ -1,9 +1,9 @@
 package io.faultline.ui.course.grades;
 
-import io.faultline.course.Exams;
 import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.exams.ExamStatus;
+import io.faultline.course.exams.Exams;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.ReleaseResult;
 import io.faultline.lab.Mode;

@@ -1,8 +1,8 @@
 package io.faultline.ui.course.grades;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.Assignments;
-import io.faultline.course.Courses;
+import io.faultline.course.administration.Courses;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassId;

@@ -17,7 +17,7 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.shared.Registration;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.live.AnswerChart;
 import io.faultline.course.live.AnswerChartResult;

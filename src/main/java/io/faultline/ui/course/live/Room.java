@@ -1,6 +1,6 @@
 package io.faultline.ui.course.live;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Presence;
 import io.faultline.course.classes.Member;
 import io.faultline.course.live.ClassActivity;

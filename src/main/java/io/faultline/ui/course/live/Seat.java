@@ -1,6 +1,6 @@
 package io.faultline.ui.course.live;
 
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.course.assignments.Presence;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.ui.shell.Ago;

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.grid.Grid;
 import com.vaadin.flow.component.grid.GridVariant;
 import com.vaadin.flow.data.provider.ListDataProvider;
 import com.vaadin.flow.data.renderer.LitRenderer;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.ui.course.Count;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.UnorderedList;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.shared.Registration;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.course.Gradebook;
 import io.faultline.course.Marking;
 import io.faultline.course.assignments.Assignment;

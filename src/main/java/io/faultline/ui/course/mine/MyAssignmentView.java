@@ -9,7 +9,7 @@ import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.ui.course.Desk;

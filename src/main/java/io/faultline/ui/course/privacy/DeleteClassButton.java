@@ -1,8 +1,8 @@
 package io.faultline.ui.course.privacy;
 
 import com.vaadin.flow.component.html.Div;
-import io.faultline.course.AuditTrail;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.AuditTrail;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.privacy.ClassDeletion;
 import io.faultline.privacy.DeletionResult;

@@ -13,7 +13,7 @@ import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.shared.Registration;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.course.Regrades;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.ClassPermission;

@@ -7,7 +7,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.select.Select;
 import io.faultline.course.RosterMerges;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.membership.MergePreview;
 import io.faultline.course.membership.MergeRequest;

@@ -3,7 +3,7 @@ package io.faultline.ui.course.roster;
 import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.select.Select;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.classes.Member;
 import io.faultline.course.roster.RosterChoices;
 import io.faultline.course.roster.RosterChoices.Choice;

@@ -1,13 +1,13 @@
 package io.faultline.ui.course.roster;
 
 import com.vaadin.flow.spring.annotation.SpringComponent;
-import io.faultline.account.Person;
-import io.faultline.course.Courses;
-import io.faultline.course.RosterMembers;
+import io.faultline.account.person.Person;
 import io.faultline.course.RosterMerges;
-import io.faultline.course.Rosters;
-import io.faultline.course.Undo;
+import io.faultline.course.administration.Courses;
+import io.faultline.course.administration.Undo;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.enrollment.RosterMembers;
+import io.faultline.course.enrollment.Rosters;
 import io.faultline.course.membership.LearnerStatus;
 import io.faultline.course.membership.LearnerWork;
 import io.faultline.course.membership.RosterChange;

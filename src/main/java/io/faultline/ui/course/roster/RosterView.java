@@ -15,7 +15,7 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.streams.DownloadHandler;
 import com.vaadin.flow.server.streams.DownloadResponse;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.membership.LearnerStatus;

@@ -10,7 +10,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
-import io.faultline.course.ClassLifecycle;
+import io.faultline.course.administration.ClassLifecycle;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.ClassCopyPlan;
 import io.faultline.course.assignments.Dates;

@@ -15,7 +15,7 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.VaadinServletRequest;
 import io.faultline.account.Accounts;
 import io.faultline.account.ExternalAccounts;
-import io.faultline.account.Role;
+import io.faultline.account.person.Role;
 import io.faultline.oidc.OrganizationAccounts;
 import io.faultline.oidc.SignInIntent;
 import io.faultline.oidc.SignInSession;

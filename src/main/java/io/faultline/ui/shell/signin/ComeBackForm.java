@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.account.Admission;
 import io.faultline.account.SignInResult;
-import io.faultline.course.Joining;
+import io.faultline.course.enrollment.Joining;
 import java.util.function.BiConsumer;
 
 /// Class code, name and return key; the second value says whether to remember the computer. Which of the three was

@@ -4,8 +4,8 @@ import com.vaadin.flow.component.Composite;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
-import io.faultline.course.Joining;
 import io.faultline.course.classes.JoinResult;
+import io.faultline.course.enrollment.Joining;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 

@@ -2,8 +2,8 @@ package io.faultline.ui.shell.signin;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.account.Person;
-import io.faultline.account.ReturnKey;
+import io.faultline.account.credentials.ReturnKey;
+import io.faultline.account.person.Person;
 import io.faultline.course.classes.JoinCode;
 import java.util.Optional;
 import java.util.function.Consumer;

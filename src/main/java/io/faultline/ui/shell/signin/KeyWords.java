@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.account.ReturnKey;
+import io.faultline.account.credentials.ReturnKey;
 import io.faultline.ui.shell.CopyButton;
 
 /// A return key, large, with a button that copies it and others beside it.

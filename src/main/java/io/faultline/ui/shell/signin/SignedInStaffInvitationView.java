@@ -1,8 +1,8 @@
 package io.faultline.ui.shell.signin;
 
 import com.vaadin.flow.router.Route;
-import io.faultline.account.Role;
-import io.faultline.course.StaffInvitations;
+import io.faultline.account.person.Role;
+import io.faultline.course.staff.StaffInvitations;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
 import jakarta.annotation.security.RolesAllowed;

@@ -11,7 +11,7 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
-import io.faultline.account.Person;
+import io.faultline.account.person.Person;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.fabric.FaultHero;

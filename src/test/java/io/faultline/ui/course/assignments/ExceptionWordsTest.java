@@ -2,7 +2,7 @@ package io.faultline.ui.course.assignments;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Dates;
 import io.faultline.ui.shell.LocalTimes;

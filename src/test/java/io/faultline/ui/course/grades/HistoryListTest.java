@@ -2,7 +2,7 @@ package io.faultline.ui.course.grades;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;

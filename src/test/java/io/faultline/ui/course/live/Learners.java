@@ -1,8 +1,8 @@
 package io.faultline.ui.course.live;
 
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
-import io.faultline.account.Role;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.Role;
 import io.faultline.course.assignments.Presence;
 import io.faultline.course.classes.Member;
 import io.faultline.course.live.ClassActivity;

@@ -9,9 +9,9 @@ import static io.faultline.ui.course.live.Learners.here;
 import static io.faultline.ui.course.live.Learners.room;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
-import io.faultline.account.Role;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.Role;
 import io.faultline.course.live.ClassActivity;
 import io.faultline.workbench.model.AttemptId;
 import java.util.List;

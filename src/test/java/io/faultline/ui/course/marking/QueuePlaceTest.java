@@ -2,9 +2,9 @@ package io.faultline.ui.course.marking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
-import io.faultline.account.Role;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.Role;
 import io.faultline.course.marks.ManualMark;
 import io.faultline.course.marks.MarkingQueue;
 import io.faultline.workbench.model.AttemptId;

@@ -2,9 +2,9 @@ package io.faultline.ui.course.regrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.Person;
-import io.faultline.account.PersonId;
-import io.faultline.account.Role;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
+import io.faultline.account.person.Role;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.Member;

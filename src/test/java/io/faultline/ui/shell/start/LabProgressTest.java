@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.router.QueryParameters;
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;

@@ -2,7 +2,7 @@ package io.faultline.ui.shell.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.PersonId;
+import io.faultline.account.person.PersonId;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
 import io.faultline.testing.Screens;
