@@ -87,4 +87,9 @@ final class Pacer {
     void hold() {
         held = true;
     }
+
+    /// Returns how long the clock runs without its owner: a simulated minute, but long enough to reload the page.
+    long unwatchedLimit() {
+        return Math.max(5 * Slots.SECOND, 60 * Slots.SECOND / pace.speed().factor());
+    }
 }

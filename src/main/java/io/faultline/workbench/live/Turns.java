@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// What an attempt does when its mailbox lets it: one turn after the other, each from one thread. Time comes first,
 /// then what was asked for, then whoever must be told.
 public final class Turns implements AttemptRole {
-    private static final long UNWATCHED = 60 * Slots.SECOND;
+
     private static final Logger LOG = LoggerFactory.getLogger(Turns.class);
 
     private final Opening opening;
@@ -316,13 +316,8 @@ public final class Turns implements AttemptRole {
         }
     }
 
-    /// A simulated minute, but long enough to reload the page.
-    private long unwatchedLimit() {
-        return Math.max(5 * Slots.SECOND, UNWATCHED / pacer.pace().speed().factor());
-    }
-
     private void keepTime(long wall) {
-        if (presence.isOwnerGoneFor(wall, unwatchedLimit())) {
+        if (presence.isOwnerGoneFor(wall, pacer.unwatchedLimit())) {
             notices.unwatched(run.now());
             setPace(pacer.pace().paused(), Mark.Why.UNWATCHED, () -> {});
             keepLastView();
