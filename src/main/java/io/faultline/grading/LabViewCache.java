@@ -2,8 +2,9 @@ package io.faultline.grading;
 
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Scene;
 import io.faultline.lab.Variant;
-import io.faultline.lab.view.LabScenes;
+import io.faultline.lab.view.LabViewSeries;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ final class LabViewCache {
     private record Entry(FabricState state, SimTime at, Map<String, Object> values) {}
 
     private final Variant variant;
-    private final LabScenes scenes = new LabScenes();
+    private final LabViewSeries views = new LabViewSeries();
     private @Nullable Entry latest;
 
     LabViewCache(Variant variant) {
@@ -33,7 +34,10 @@ final class LabViewCache {
     private Entry entry(FabricState state, SimTime at) {
         Entry entry = latest;
         if (entry == null || entry.state != state || !entry.at.equals(at)) {
-            entry = new Entry(state, at, scenes.next(state, at, variant).values());
+            entry = new Entry(
+                    state,
+                    at,
+                    Scene.of(views.next(state, at)).with(variant.values()).values());
             latest = entry;
         }
         return entry;
