@@ -8,12 +8,16 @@ import org.jspecify.annotations.Nullable;
 /// Who is in front of an attempt: its owner, somebody who watches, or nobody, and since when. Read from any thread,
 /// changed by the attempt's own letters only, but for [#arrives] and [#touch].
 public final class Presence {
+    /// A shorter absence does not count as a new arrival, which would clear the stuck flag.
+    private static final long LONGEST_RELOAD = 30 * Slots.SECOND;
+
     private final Wall wall;
     private final AccessGate gate;
     private volatile long unwatchedSince;
     private volatile long touchedAt;
     private volatile boolean present;
     private volatile @Nullable Instant presentSince;
+    private @Nullable Instant arrivedAt;
     private volatile boolean watched;
 
     Presence(Wall wall) {
@@ -55,7 +59,10 @@ public final class Presence {
         if (!present) {
             presentSince = null;
         } else if (presentSince == null) {
-            presentSince = wall.instant();
+            if (arrivedAt == null || touchedAt - unwatchedSince > LONGEST_RELOAD) {
+                arrivedAt = wall.instant();
+            }
+            presentSince = arrivedAt;
         }
         return was || present;
     }

@@ -188,4 +188,20 @@ class TimeTest {
         assertThat(screen.last().now().seconds()).isGreaterThan(900);
         assertThat(NotableTimers.first(screen.last().pending())).isEmpty();
     }
+
+    @Test
+    void aReloadKeepsTheTimeOfArrivalButABreakDoesNot() {
+        var attempt = bench.attempt(id);
+        Subscription page = attempt.subscribe(true, screen);
+        var arrival = attempt.presence().ownerSince().orElseThrow();
+        page.close();
+        bench.pass(Duration.ofSeconds(5));
+        page = attempt.subscribe(true, screen);
+        assertThat(attempt.presence().ownerSince()).contains(arrival);
+
+        page.close();
+        bench.pass(Duration.ofSeconds(31));
+        attempt.subscribe(true, screen);
+        assertThat(attempt.presence().ownerSince().orElseThrow()).isAfter(arrival);
+    }
 }

@@ -65,7 +65,7 @@ record Room(List<Seat> seats, int joined, int here, int stuck, int handedIn) {
     List<Integer> bySteps() {
         long labs = seats.stream()
                 .filter(seat -> seat.progress().isPresent())
-                .map(Seat::doing)
+                .map(seat -> List.of(seat.doing(), seat.context().purpose()))
                 .distinct()
                 .count();
         if (labs != 1) {

@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.NativeButton;
 import io.faultline.lab.Lab;
+import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
 import java.util.Optional;
@@ -28,6 +29,11 @@ record CatalogVisitor(
     /// Returns whether no exam or assignment withholds the lab from them.
     boolean mayPractice(Lab lab) {
         return restrictions.ofPractice(new Task.OfLab(lab.id())).isEmpty();
+    }
+
+    /// Returns false for a practice attempt that an exam or assignment withholds from them.
+    boolean mayContinue(AttemptRow attempt) {
+        return attempt.given() || restrictions.ofPractice(attempt.task()).isEmpty();
     }
 
     /// Returns a link to a page that needs an account, or a button if the click creates a guest.

@@ -134,13 +134,13 @@ public class StartView extends Div implements BeforeEnterObserver {
         var path = labs.path();
         guests.expiryNotice().map(this::guestBanner).ifPresent(this::add);
         if (mine.isEmpty()) {
-            var top = new Div(words(mine, startAsGuest), new FaultHero());
+            var top = new Div(words(mine, viewer), new FaultHero());
             top.addClassName("top");
             add(top);
         } else {
             boolean practices = practice.stream().anyMatch(row -> !row.task().equals(INTRODUCTION));
             add(new ReturningHeader(
-                    words(mine, startAsGuest), practices ? PracticeSuggestion.find(path, viewer) : List.of()));
+                    words(mine, viewer), practices ? PracticeSuggestion.find(path, viewer) : List.of()));
         }
         if (visitor.isIn()) {
             parts.stream().flatMap(part -> part.forVisitor().stream()).forEach(this::add);
@@ -170,17 +170,23 @@ public class StartView extends Div implements BeforeEnterObserver {
         return banner;
     }
 
-    private Welcome words(List<AttemptRow> attempts, Optional<Consumer<String>> startAsGuest) {
+    private Welcome words(List<AttemptRow> attempts, CatalogVisitor viewer) {
         // After the introduction, the next thing to do is the first lab.
         var mine = attempts.stream()
                 .filter(row -> !row.task().equals(INTRODUCTION))
                 .toList();
         Optional<Person> person = visitor.person();
-        Optional<Lab> first = mine.isEmpty() ? labs.offered().stream().findFirst() : Optional.empty();
+        Optional<Lab> first = mine.isEmpty()
+                ? labs.offered().stream().filter(viewer::mayPractice).findFirst()
+                : Optional.empty();
         return person.isPresent()
                 ? Welcome.back(
-                        latestOpen(mine), first, () -> openBench(FREE), () -> openBench(LOCAL), () -> openBench(SECOND))
-                : Welcome.stranger(startAsGuest);
+                        latestOpen(mine.stream().filter(viewer::mayContinue).toList()),
+                        first,
+                        () -> openBench(FREE),
+                        () -> openBench(LOCAL),
+                        () -> openBench(SECOND))
+                : Welcome.stranger(viewer.startAsGuest());
     }
 
     private void openBench(Task free) {

@@ -15,6 +15,8 @@ import io.faultline.account.person.Role;
 import io.faultline.course.live.ClassActivity;
 import io.faultline.workbench.model.AttemptId;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RoomTest {
@@ -103,5 +105,19 @@ class RoomTest {
     @Test
     void attemptsAtDifferentLabsMakeNoChart() {
         assertThat(room(free(ADA), free(BO)).bySteps()).isEmpty();
+    }
+
+    @Test
+    void anAssignmentAndPracticeOfTheSameLabMakeNoChart() {
+        var assigned = here(ADA, 1, 1, 0);
+        var activity = new ClassActivity(Set.of(), Map.of(assigned.attempt(), "Midterm"), Map.of(), List.of());
+        var room = Room.of(
+                Learners.ROSTER,
+                List.of(assigned, here(BO, 1, 1, 0)),
+                activity,
+                _ -> Learners.MINUTES,
+                Room.STUCK_FIRST,
+                Learners.NOW);
+        assertThat(room.bySteps()).isEmpty();
     }
 }
