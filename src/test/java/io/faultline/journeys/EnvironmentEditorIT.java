@@ -13,7 +13,7 @@ class EnvironmentEditorIT extends Journey {
 
     @Test
     void anEnvironmentIsBuiltAndStartedByKeyboard() {
-        JoinIT.join(page, "Kim Builder");
+        JoinIT.join(page, "Kay Builder");
         var editor = new EnvironmentEditorPage(page, true).createEmpty();
         editor.press("Start environment");
         assertThat(page.locator(".builder > header")).containsText("Add at least one host first.");
