@@ -15,7 +15,7 @@ class LabViewSeriesTest {
             FabricState state = Blueprints.shipped(blueprint).state();
             Object hosts = series.next(state, SimTime.ZERO).get("hosts");
             for (int hours = 0; hours < 3; hours++) {
-                SimTime now = SimTime.ofSeconds(3_600L * hours);
+                SimTime now = SimTime.ofSeconds(3_600.0 * hours);
                 var values = series.next(state, now);
 
                 assertThat(values).isEqualTo(LabView.of(state, now).values());
