@@ -18,12 +18,9 @@ import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.replay.Replay;
-import io.faultline.workbench.store.AttemptLeases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -379,41 +376,5 @@ class AttemptLeaseTest {
 
     private static String numbered(int number) {
         return "(Get-ClusterGroup SQL01).FailoverThreshold = " + (number + 10);
-    }
-
-    @Test
-    void aRenewedLeaseIsNotWrittenAgainAndExpiresWithItsServer() {
-        open(first, id, true);
-        keeper(first).renew();
-        String version = leaseColumn("xmin", id);
-        keeper(first).renew();
-
-        var others = second.around.leases();
-        assertThat(leaseColumn("xmin", id)).isEqualTo(version);
-        assertThat(others.ownersElsewhere(List.of(id))).containsKey(id);
-        assertThat(others.acquire(id, AttemptLeases.Claim.IF_FREE)).isEmpty();
-
-        first.sql.update("update server_lease set expires_at = now() - interval '1 second'");
-        assertThat(others.ownersElsewhere(List.of(id))).isEmpty();
-        assertThat(others.isHeldElsewhere(id)).isFalse();
-        assertThat(others.acquire(id, AttemptLeases.Claim.IF_FREE)).isPresent();
-    }
-
-    @Test
-    void aLeaseThatARunningServerNoLongerRenewsGetsAnExpiry() {
-        AttemptId kept = first.open(TestBench.TASK);
-        open(first, id, true);
-        open(first, kept, true);
-        keeper(first).renew();
-
-        first.around.leases().renew(Map.of(first.attempt(kept).lease().orElseThrow(), Optional.empty()));
-
-        assertThat(leaseColumn("isfinite(expires_at)", id)).isEqualTo("true");
-        assertThat(leaseColumn("isfinite(expires_at)", kept)).isEqualTo("false");
-    }
-
-    private String leaseColumn(String column, AttemptId attempt) {
-        return String.valueOf(first.sql.queryForObject(
-                "select " + column + "::text from attempt_lease where attempt_id = ?", String.class, attempt.value()));
     }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.Notice;
+import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.Task;
+import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,24 @@ class FairTimingTest {
         SimTime before = session.view().now();
 
         assertThat(session.step().view().now().microsSince(before)).isBetween(1L, 120_000_000L);
+    }
+
+    @Test
+    void aDeadlineThatAnIdleClockPassesIsShownAndStoredAtOnce() {
+        LabSession session = afterPowerLoss().fastForward(30);
+        var _ = session.attempt().change(Pace::started);
+        BENCH.pass(Duration.ofSeconds(58));
+        assertThat(session.run("Get-VM").verdict("repaired").state()).isEqualTo(Verdict.State.OPEN);
+
+        BENCH.pass(Duration.ofMillis(3_200));
+
+        assertThat(session.verdict("repaired").state()).isEqualTo(Verdict.State.FAILED);
+        assertThat(BENCH.around.lines().written(session.id).end()).isGreaterThan(deadline(session));
+        assertThat(BENCH.sql.queryForObject(
+                        "select state from attempt_check where attempt_id = ? and check_id = 'repaired'",
+                        String.class,
+                        session.id.value()))
+                .isEqualTo("FAILED");
     }
 
     private static SimTime deadline(LabSession session) {

@@ -308,6 +308,9 @@ public final class Turns implements AttemptRole {
     }
 
     private void showPrompt() {
+        if (notices.has(Kind.WAITING)) {
+            marks.changed(); // a script can print without an event
+        }
         if (input.startsClock(run) && !pacer.pace().running()) {
             setPace(pacer.pace().started(), Mark.Why.PACE, () -> {});
         }

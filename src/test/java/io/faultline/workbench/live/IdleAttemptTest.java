@@ -72,6 +72,14 @@ class IdleAttemptTest {
         assertThat(stored().at().seconds()).isGreaterThanOrEqualTo(5);
     }
 
+    @Test
+    void theTimeAtWhichAScriptPrintsAfterASleepIsStored() {
+        var _ = bench.attempt(id).submit("Start-Sleep 5; Get-Date");
+        bench.pass(Duration.ofMillis(6_300));
+
+        assertThat(stored().at().seconds()).isGreaterThanOrEqualTo(7);
+    }
+
     private int countStoredTimes(int seconds) {
         var times = new HashSet<SimTime>();
         for (int i = 0; i < seconds; i++) {
