@@ -86,6 +86,8 @@ class DemoIT extends Journey {
         page.getByText("By assignment").click();
         assertThat(page.getByText("Sample learner 08")).isHidden();
 
+        // This link ends the instructor's session, which the gradebook can notice before the next page replaces it.
+        ProblemGuard.allowEndedSession();
         page.navigate(link("Learner"));
         assertThat(page.locator(".identity")).containsText("Sample learner 01");
         page.locator("a[href*='bench/']").first().click();
