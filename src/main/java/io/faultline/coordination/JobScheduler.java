@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,11 +34,19 @@ public final class JobScheduler implements SmartLifecycle, AutoCloseable {
     private boolean closed;
 
     public JobScheduler() {
-        pool.setThreadFactory(Thread.ofPlatform()
+        ThreadFactory threads = Thread.ofPlatform()
                 .daemon()
                 .inheritInheritableThreadLocals(false)
                 .name("job-", 1)
-                .factory());
+                .factory();
+        // These threads would get the system class loader, which cannot see the JDBC drivers and the other
+        // libraries inside the executable jar.
+        ClassLoader application = Thread.currentThread().getContextClassLoader();
+        pool.setThreadFactory(work -> {
+            Thread thread = threads.newThread(work);
+            thread.setContextClassLoader(application);
+            return thread;
+        });
         pool.setWaitForTasksToCompleteOnShutdown(true); // otherwise shutdown() interrupts
         pool.initialize();
     }

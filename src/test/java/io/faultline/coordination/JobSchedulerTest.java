@@ -51,6 +51,23 @@ class JobSchedulerTest {
     }
 
     @Test
+    void jobsUseTheClassLoaderOfTheApplication() throws Exception {
+        Thread current = Thread.currentThread();
+        ClassLoader original = current.getContextClassLoader();
+        var application = new ClassLoader(original) {};
+        var seen = new CompletableFuture<ClassLoader>();
+        current.setContextClassLoader(application);
+        try (var jobs = new JobScheduler()) {
+            current.setContextClassLoader(original);
+            jobs.runOnce("Backup", () -> seen.complete(Thread.currentThread().getContextClassLoader()));
+
+            assertThat(seen.get(30, SECONDS)).isSameAs(application);
+        } finally {
+            current.setContextClassLoader(original);
+        }
+    }
+
+    @Test
     void aJobRunsAgainAfterAnExceptionAnOutageAndAnError() throws InterruptedException {
         var runs = new AtomicInteger();
         var recovered = new CountDownLatch(1);
