@@ -5,7 +5,7 @@
   solution: >-
     Get-ClusterNode; Start-ClusterNode HV02; Suspend-ClusterNode HV03; +2m; Resume-ClusterNode HV03; Repair-Fault -PowerLoss
     HV02; +3h
-  task: HV02 is up as a node of CLU1.
+  task: HV02 is up as a node of CLU1, and at least 4 nodes are up.
   alternative: +20m; Repair-Fault -PowerLoss HV02; settle
 
 - name: paused clock
@@ -224,12 +224,12 @@
   blueprint: four-nodes-san
   setup: Stop-ClusterNode HV03; +1s
   solution: +3m; Start-ClusterNode HV03; settle
-  task: HV03 is up as a node of CLU1.
+  task: HV03 is up as a node of CLU1, and at least 4 nodes are up.
   alternative: Start-ClusterNode HV03; settle
 
 - name: first command while the fault unfolds
   blueprint: four-nodes-san
   setup: Stop-ClusterNode HV03; +1s
   solution: (Get-Cluster).SameSubnetThreshold = 30; +3m; Start-ClusterNode HV03; settle
-  task: HV03 is up as a node of CLU1.
+  task: HV03 is up as a node of CLU1, and at least 4 nodes are up.
   alternative: Start-ClusterNode HV03; settle; (Get-Cluster).SameSubnetThreshold = 30; settle

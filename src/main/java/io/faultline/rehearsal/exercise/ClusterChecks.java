@@ -24,7 +24,7 @@ final class ClusterChecks {
             pool(cluster);
         }
         checks.addAll(ObjectChange.removed(recording, "clusters", LabView::clusters, "$ no longer exists."));
-        ObjectChange.all(recording, "nodes", LabView::nodes, checks).forEach(ClusterChecks::node);
+        ObjectChange.all(recording, "nodes", LabView::nodes, checks).forEach(node -> node(node, recording));
         checks.addAll(ObjectChange.removed(recording, "nodes", LabView::nodes, "$ is not a cluster node."));
         ObjectChange.all(recording, "virtualDisks", LabView::virtualDisks, checks)
                 .forEach(ClusterChecks::virtualDisk);
@@ -108,14 +108,23 @@ final class ClusterChecks {
         }
     }
 
-    private static void node(ObjectChange<NodeView> node) {
+    private static void node(ObjectChange<NodeView> node, ReplayedRecording recording) {
         String cluster = node.after().cluster();
         String observed = "node state {$.state}; roles {$.roles}";
-        node.reached(
-                view -> view.state().equals("Up") && view.cluster().equals(cluster),
-                "$.state == 'Up' && $.cluster == " + Escapes.cel(cluster),
-                "node state {$.state}; cluster {$.cluster}",
-                "$ is up as a node of " + cluster + ".");
+        // Without the count, a learner could repair this node and take another one out of service.
+        String nodesUp = "nodes.filter(other, nodes[other].state == 'Up' && nodes[other].cluster == "
+                + Escapes.cel(cluster) + ").size()";
+        long required = countUp(recording.end(), cluster);
+        node.alsoRequiring(
+                required > 1 && countUp(recording.start(), cluster) > 0,
+                nodesUp + " >= " + required,
+                "nodes up {" + nodesUp + "}",
+                "at least " + required + " nodes are up",
+                change -> change.reached(
+                        view -> isUp(view, cluster),
+                        "$.state == 'Up' && $.cluster == " + Escapes.cel(cluster),
+                        "node state {$.state}; cluster {$.cluster}",
+                        "$ is up as a node of " + cluster + "."));
         if (node.after().roles() == 0) {
             node.reached(
                     view -> view.paused() && view.roles() == 0,
@@ -127,6 +136,16 @@ final class ClusterChecks {
         }
         node.optional().reached(view -> view.state().equals("Down"), "$.state == 'Down'", observed, "$ is down.");
         node.setting("weight", NodeView::weight, "node weight");
+    }
+
+    private static long countUp(LabView view, String cluster) {
+        return view.nodes().values().stream()
+                .filter(node -> isUp(node, cluster))
+                .count();
+    }
+
+    private static boolean isUp(NodeView node, String cluster) {
+        return node.state().equals("Up") && node.cluster().equals(cluster);
     }
 
     private static void virtualDisk(ObjectChange<PoolView.DiskView> disk) {

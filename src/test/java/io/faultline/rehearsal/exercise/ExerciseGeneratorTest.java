@@ -46,7 +46,7 @@ class ExerciseGeneratorTest {
             introduction | -FullVolume CSV1 | "" | CSV1 has free space.
             introduction | -MigrationPort HV02 | "" | The firewall of HV02 allows live migration.
             introduction | -LogonRight HV02 | "" | HV02 grants VMs the right to log on as a service.
-            introduction | -Partition HV02 | "" | HV02 is up as a node of CLU1.
+            introduction | -Partition HV02 | "" | HV02 is up as a node of CLU1, and at least 2 nodes are up.
             introduction | -WitnessPath HV02 | "" | HV02 can reach the witness.
             introduction | -Network 'Migration network' | "" | Migration network works normally.
             introduction | -Network 'Cluster network' | -PacketLoss 20 | Cluster network works normally.
@@ -92,6 +92,18 @@ class ExerciseGeneratorTest {
                 .isEqualTo(100);
         assertThat(Exercises.propose(demonstration).checks())
                 .anyMatch(item -> item.text().endsWith("is 5 min, and the VM is replicating."));
+    }
+
+    @Test
+    void takingAnotherNodeOutOfServiceUndoesTheRepairOfANode() {
+        String resume = "Resume-ClusterNode HV03; settle";
+        Lab lab = Exercises.read(Exercises.generate(
+                Exercises.record("four-nodes-san", "Suspend-ClusterNode HV03 -Drain; settle", resume)));
+
+        assertThat(Exercises.play(lab, resume).score().earned()).isEqualTo(100);
+        Sheet moved = Exercises.play(lab, resume + "; +1h; Suspend-ClusterNode HV02 -Drain; settle");
+        assertThat(moved.score().earned()).isZero();
+        assertThat(moved.verdicts()).anyMatch(verdict -> verdict.seen().contains("nodes up: 3"));
     }
 
     private static void verify(Demonstration demonstration, String task, String alternative) {
