@@ -50,6 +50,11 @@ final class Lane {
         }
     }
 
+    void relabel(String wrong, String right) {
+        stretches.replaceAll(
+                one -> wrong.equals(one.label) ? new Stretch(one.from, one.look, right, one.beforehand) : one);
+    }
+
     private static boolean sameAs(Stretch one, Stretch other) {
         return one.look == other.look && Objects.equals(one.label, other.label);
     }

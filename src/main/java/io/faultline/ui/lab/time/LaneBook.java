@@ -123,6 +123,7 @@ final class LaneBook {
 
     private static @Nullable HostId from(MigrationEvent event) {
         return switch (event) {
+            case MigrationEvent.LiveMigrationQueued e -> e.from();
             case MigrationEvent.LiveMigrationStarted e -> e.from();
             case MigrationEvent.SharedNothingMigrationStarted e -> e.from();
             case MigrationEvent.QuickMigrationStarted e -> e.from();
@@ -307,9 +308,12 @@ final class LaneBook {
     private VmLane vm(VmId id, @Nullable HostId first, boolean ran) {
         VmLane known = vms.get(id.index());
         if (known != null) {
+            if (first != null) {
+                known.foundOn(first);
+            }
             return known;
         }
-        VmLane lane = new VmLane(first == null ? state.vm(id).owner() : first, ran);
+        VmLane lane = new VmLane(first == null ? state.vm(id).owner() : first, first == null, ran);
         vms.put(id.index(), lane);
         return lane;
     }

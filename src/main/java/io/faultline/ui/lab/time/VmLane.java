@@ -11,10 +11,13 @@ final class VmLane {
 
     final Lane lane;
     private HostId host;
+    private boolean hostAssumed;
     private boolean cutOff;
 
-    VmLane(HostId owner, boolean runs) {
+    /// @param hostAssumed whether `owner` is the present owner, because the first event names no host
+    VmLane(HostId owner, boolean hostAssumed, boolean runs) {
         host = owner;
+        this.hostAssumed = hostAssumed;
         lane = Lane.from(0, runs ? Look.RUN : Look.OFF, runs ? on() : "Off");
     }
 
@@ -45,12 +48,22 @@ final class VmLane {
 
     void movedTo(HostId next) {
         host = next;
+        hostAssumed = false;
+    }
+
+    /// Corrects the past if an event finds the VM on another host than the assumed one.
+    void foundOn(HostId actual) {
+        if (hostAssumed && !actual.equals(host)) {
+            String assumed = on();
+            movedTo(actual);
+            lane.relabel(assumed, on());
+        }
     }
 
     void hear(long at, VmEvent event) {
         switch (event) {
             case VmEvent.VmStarted e -> {
-                host = e.host();
+                movedTo(e.host());
                 lane.becomes(at, Look.BOOT, "boot");
             }
             case VmEvent.VmHeartbeatOk e -> runs(at, e.host());
@@ -75,12 +88,12 @@ final class VmLane {
             case MigrationEvent.LiveMigrationFailed e -> back(at);
             case MigrationEvent.LiveMigrationCancelled e -> back(at);
             case MigrationEvent.QuickMigrationStarted e -> lane.becomes(at, Look.AWAY, "saved");
-            case MigrationEvent.QuickMigrationMoved e -> host = e.to();
+            case MigrationEvent.QuickMigrationMoved e -> movedTo(e.to());
             case MigrationEvent.QuickMigrationCompleted e -> runs(at, e.to());
             case MigrationEvent.QuickMigrationFailed e -> back(at);
             case MigrationEvent.SharedNothingMigrationStarted e -> moves(at, e.to());
-            case MigrationEvent.ColdMigrationCompleted e -> host = e.to();
-            case MigrationEvent.VmImported e -> host = e.to();
+            case MigrationEvent.ColdMigrationCompleted e -> movedTo(e.to());
+            case MigrationEvent.VmImported e -> movedTo(e.to());
             case MigrationEvent.VmExportStarted e -> {}
             case MigrationEvent.VmExported e -> {}
             case MigrationEvent.VmExportFailed e -> {}
@@ -106,7 +119,7 @@ final class VmLane {
     }
 
     private void runs(long at, HostId where) {
-        host = where;
+        movedTo(where);
         lane.becomes(at, cutOff ? Look.AWAY : Look.RUN, cutOff ? NO_NETWORK : on());
     }
 

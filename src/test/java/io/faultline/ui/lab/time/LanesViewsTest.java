@@ -56,6 +56,27 @@ class LanesViewsTest {
     }
 
     @Test
+    void aReloadedTimelineStartsOnTheHostThatTheVmHadThen() {
+        Story drain = Story.of(Fabrics.cluster(
+                2,
+                VmPlan.vm("SQL01").on("HV01"),
+                VmPlan.vm("APP01").on("HV01"),
+                VmPlan.vm("WEB01").on("HV01")));
+        drain.advance(Duration.ofSeconds(5))
+                .when(new OperatorCommand.SuspendNode(
+                        drain.state().hosts().getFirst().id(), true, false, null))
+                .advance(Duration.ofSeconds(40));
+
+        LanesView reloaded = lanes(drain);
+
+        for (String vm : List.of("SQL01", "APP01", "WEB01")) {
+            assertThat(past(reloaded, vm))
+                    .extracting(SegmentView::label)
+                    .containsExactly("on HV01", "to HV02", "on HV02");
+        }
+    }
+
+    @Test
     void aVmWithoutItsUplinkIsAwayUntilTheRepair() {
         var host = story.state().hosts().getFirst();
         String uplink = host.nics().getLast().network().name();
