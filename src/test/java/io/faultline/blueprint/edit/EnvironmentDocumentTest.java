@@ -188,6 +188,17 @@ class EnvironmentDocumentTest {
     }
 
     @Test
+    void anOverlappingSubnetIsAcceptedWithAWarning() {
+        var document = add(EnvironmentDocument.empty(), HOST);
+        EnvironmentItem network = document.newItem(ItemKind.NETWORK);
+
+        assertThat(document.with(network, Map.of("subnet", "10.0.1.0/25")).warnings())
+                .anyMatch(warning -> warning.contains("overlaps"));
+        assertThat(document.with(network, Map.of("subnet", "10.0.2.0/25")).warnings())
+                .isEmpty();
+    }
+
+    @Test
     void severalWrongValuesAreExplainedAtOnce() {
         var document = EnvironmentDocument.empty();
         var values = Map.of("name", "1", "memory", "x", "driveSize1", "x", "cores", "8");

@@ -93,9 +93,9 @@ public final class CreateClusterWizard {
     private static String findings(FabricState state, List<HostId> hosts) {
         String failed = Validation.of(state, hosts).stream()
                 .filter(row -> row.result() == Validation.Result.FAILED)
-                .map(Validation.Row::test)
-                .collect(Collectors.joining(", "));
-        return failed.isEmpty() ? "" : "These tests fail: " + failed + ". Finish creates the cluster anyway.";
+                .map(row -> row.test() + " fails: " + row.note() + " " + row.fix())
+                .collect(Collectors.joining(" "));
+        return failed.isEmpty() ? "" : failed + " Finish creates the cluster anyway.";
     }
 
     private static String eligibleStorage(FabricState state, List<HostId> hosts) {

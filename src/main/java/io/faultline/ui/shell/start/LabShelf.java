@@ -14,9 +14,7 @@ import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.units.Plural;
 import io.faultline.workbench.library.LearningPath;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,8 +26,11 @@ final class LabShelf extends Section {
     /// A card with its index, which is built by the first search.
     private record Entry(LearningPath.Item item, LabCard card, ListItem row, Supplier<LabSearchIndex> index) {}
 
+    /// The labs of one technology, with the text that counts those that are shown.
+    private record Group(Div section, Span note, List<Entry> entries) {}
+
     private final CatalogVisitor visitor;
-    private final Map<Div, List<Entry>> sections = new LinkedHashMap<>();
+    private final List<Group> sections = new ArrayList<>();
     private final Span count = new Span();
     private final Div nothing = new Div();
     private final String summary;
@@ -55,12 +56,12 @@ final class LabShelf extends Section {
         path.sections().forEach((name, items) -> {
             var entries = items.stream().map(item -> entry(item, path)).toList();
             String heading = !name.isEmpty() ? name : path.sections().size() == 1 ? "All labs" : "Other labs";
-            var section =
-                    section(heading, progress(items, visitor), entries.stream().map(Entry::row));
-            sections.put(section, entries);
+            var note = new Span();
+            var section = section(heading, note, entries.stream().map(Entry::row));
+            sections.add(new Group(section, note, entries));
             add(section);
         });
-        add(section("Explore", "", places.stream().map(ListItem::new)));
+        add(section("Explore", new Span(), places.stream().map(ListItem::new)));
         search("");
     }
 
@@ -85,9 +86,9 @@ final class LabShelf extends Section {
     /// Shows the labs that match every word of the query.
     private void search(String query) {
         List<LearningPath.Item> found = new ArrayList<>();
-        for (var section : sections.entrySet()) {
+        for (Group group : sections) {
             int before = found.size();
-            for (Entry entry : section.getValue()) {
+            for (Entry entry : group.entries()) {
                 Optional<List<String>> match = query.isBlank()
                         ? Optional.of(List.of())
                         : entry.index().get().match(query);
@@ -97,7 +98,8 @@ final class LabShelf extends Section {
                     found.add(entry.item());
                 });
             }
-            section.getKey().setVisible(found.size() > before);
+            group.section().setVisible(found.size() > before);
+            group.note().setText(progress(found.subList(before, found.size()), visitor));
         }
         String passes = passes(found, visitor);
         count.setText(
@@ -112,8 +114,7 @@ final class LabShelf extends Section {
                                 + " event ID (1135) or an exam (AZ-802).");
     }
 
-    private static Div section(String title, String progress, Stream<ListItem> cards) {
-        var note = new Span(progress);
+    private static Div section(String title, Span note, Stream<ListItem> cards) {
         note.addClassName("dim");
         var heading = new Div(new H3(title), note);
         heading.addClassName("technology-head");

@@ -41,6 +41,13 @@ class BuildClusterTest {
         assertRunsOnlyOn("HV02");
     }
 
+    @Test
+    void createClusterExplainsAFailedValidationTest() {
+        var form = new MenuDriver(environment()).open("Create Cluster…").enter("Servers", "HV01");
+
+        assertThat(form.help("findings")).contains("Storage Spaces Direct requires 2 to 16 nodes, not 1.");
+    }
+
     @BeforeEach
     void buildAndReplicate() {
         menus.open("Validate Configuration…").finish();

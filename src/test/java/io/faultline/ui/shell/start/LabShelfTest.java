@@ -68,7 +68,7 @@ class LabShelfTest {
         TextField search = Screens.all(shelf, TextField.class).getFirst();
 
         search.setValue(" KERBEROS credssp ");
-        assertThat(Screens.text(shelf)).contains("1 lab found");
+        assertThat(Screens.text(shelf)).contains("1 lab found", "0 of 1 lab passed");
         assertThat(visibleCards(shelf)).singleElement().asString().contains("0x8009030E");
         search.setValue("event 1255");
         assertThat(visibleCards(shelf)).singleElement().asString().contains("Matches: Event 1255");
