@@ -4,6 +4,7 @@ package io.faultline.privacy;
 ///
 /// @param attempts including practice attempts, retries and sandboxes
 /// @param manualGrades scores, overrides and final grades that staff entered
+/// @param messages personal announcements and help requests
 public record DataCounts(
         long learners,
         long attempts,
@@ -12,4 +13,5 @@ public record DataCounts(
         long exceptions,
         long workshops,
         long externalIdentities,
-        long auditEntries) {}
+        long auditEntries,
+        long messages) {}

@@ -134,7 +134,9 @@ final class PrivacyRepository {
                 count("assignment_allowance where learner_id in (:ids)", accounts),
                 count("workshop where owner_id in (:ids)", accounts),
                 count("external_identity where person_id in (:ids)", accounts),
-                count("audit_entry where learner_id in (:ids)", accounts));
+                count("audit_entry where learner_id in (:ids)", accounts),
+                count("announcement where learner_id in (:ids)", accounts)
+                        + count("help_request where learner_id in (:ids)", accounts));
     }
 
     private long count(String rows, Set<PersonId> people) {

@@ -84,6 +84,16 @@ class LeadClassIT extends Journey {
         sendByKeyboard(ben, LONG);
         assertThat(page.locator(".help-queue li p")).hasText(LONG);
 
+        JoinIT.button(ben, "Help").press("Enter");
+        Locator request = ben.locator(".message-field textarea");
+        assertThat(request).hasValue(LONG);
+        request.clear();
+        ben.keyboard().insertText("x".repeat(1_001));
+        JoinIT.button(ben, "Update request").press("Enter");
+        assertThat(ben.locator(".message-problem")).containsText("The message has 1001 characters.");
+        request.clear();
+        sendByKeyboard(ben, LONG);
+
         JoinIT.button(page, "Reply to Ben").press("Enter");
         sendByKeyboard(page, "I will look at your cluster. " + LONG);
         assertThat(ben.locator(".inbox-banner")).containsText("I will look at your cluster.");

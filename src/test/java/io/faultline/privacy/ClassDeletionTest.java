@@ -37,7 +37,7 @@ class ClassDeletionTest {
         assertThat(deletion.delete(deleted.id())).isInstanceOf(DeletionResult.Refused.class);
         archive();
         assertThat(deletion.counts(deleted.id()))
-                .isEqualTo(new ClassDeletion.Counts(1, new DataCounts(3, 1, 0, 0, 0, 0, 0, 3)));
+                .isEqualTo(new ClassDeletion.Counts(1, new DataCounts(3, 1, 0, 0, 0, 0, 0, 3, 0)));
 
         deletion.delete(deleted.id());
 

@@ -47,6 +47,9 @@ class MessagePrivacyTest {
                 .contains("question-qz", "reply-qz: ask [another learner]", "read_at")
                 .doesNotContain("Same problem");
 
+        LearnerSummary summary = fixture.data.find(classId, ada.person().id()).orElseThrow();
+        assertThat(summary.counts().messages()).isEqualTo(2);
+
         fixture.erase(ada.person().id());
         assertThat(DatabaseText.columnsWith(fixture.sql, "Byron", "-qz")).isEmpty();
         assertThat(DatabaseText.rowCounts(fixture.sql)).containsEntry("announcement_read", 0L);

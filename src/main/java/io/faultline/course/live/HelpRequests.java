@@ -52,7 +52,8 @@ public class HelpRequests {
 
     /// Adds the caller to the queue. Asking again replaces the request and keeps its place.
     ///
-    /// @param attempt ignored unless it is the caller's and the staff may open it
+    /// @param attempt ignored unless it is the caller's and the staff may open it; if empty, a request that is
+    ///     replaced passes on its attempt
     /// @return why the request was refused; empty on success
     @ForSignedIn
     public Optional<String> ask(Optional<AttemptId> attempt, String message) {
@@ -76,6 +77,11 @@ public class HelpRequests {
                 .query((row, _) -> row.getObject(1, OffsetDateTime.class))
                 .optional()
                 .orElseGet(() -> clock.instant().atOffset(ZoneOffset.UTC));
+        long linked = attempt.map(AttemptId::value)
+                .orElseGet(() -> sql.sql("select coalesce(max(attempt_id), 0) from help_request where learner_id = ?")
+                        .param(learner.value())
+                        .query(Long.class)
+                        .single());
         // A new ID, so that resolving the old text does not remove one that the staff has not seen.
         deleteRequests(learner);
         sql.sql("""
@@ -84,12 +90,22 @@ public class HelpRequests {
                             and coalesce(blueprint_name, '') <> :confidential), :message, :asked)""")
                 .param("class", classId.get().value())
                 .param("learner", learner.value())
-                .param("attempt", attempt.map(AttemptId::value).orElse(0L))
+                .param("attempt", linked)
                 .param("confidential", Task.FreeBench.CONFIDENTIAL.blueprint())
                 .param("message", MessageText.toStored(message))
                 .param("asked", askedAt)
                 .update();
         return Optional.empty();
+    }
+
+    /// Returns the text of the caller's request; an empty text if there is none.
+    @ForSignedIn
+    public String findOwnMessage() {
+        return sql.sql("select message from help_request where learner_id = ? order by id desc fetch first 1 rows only")
+                .param(current.require().id().value())
+                .query((row, _) -> row.getString(1))
+                .optional()
+                .orElse("");
     }
 
     /// Removes the caller from the queue.

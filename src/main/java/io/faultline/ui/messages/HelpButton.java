@@ -100,6 +100,7 @@ public final class HelpButton extends NativeButton {
             reload();
             return problem;
         });
+        dialog.setMessage(requests.findOwnMessage());
         if (!inbox.announcements().isEmpty()) {
             var list = new MessageList<Announcement>(InboxBanner::createRow);
             list.show(inbox.announcements());

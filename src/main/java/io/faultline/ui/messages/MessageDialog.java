@@ -14,6 +14,11 @@ import java.util.function.Function;
 @StyleSheet("messages.css")
 public final class MessageDialog extends Dialog {
 
+    /// Far above the limit of a message, so that a longer pasted text is refused with a reason and not cut off.
+    private static final int MAX_INPUT_LENGTH = 20 * MessageText.MAX_LENGTH;
+
+    private final Element text = new Element("textarea");
+
     /// Creates the dialog.
     ///
     /// @param send returns why the text was refused; empty closes the dialog
@@ -22,9 +27,7 @@ public final class MessageDialog extends Dialog {
         setHeaderTitle(title);
         setWidth("520px");
         setCloseOnOutsideClick(false);
-        var text = new Element("textarea")
-                .setAttribute("rows", "4")
-                .setAttribute("maxlength", String.valueOf(MessageText.MAX_LENGTH));
+        text.setAttribute("rows", "4").setAttribute("maxlength", String.valueOf(MAX_INPUT_LENGTH));
         text.addPropertyChangeListener("value", "change", _ -> {});
         text.executeJs("requestAnimationFrame(() => this.focus())");
         var field = new NativeLabel(label);
@@ -44,5 +47,9 @@ public final class MessageDialog extends Dialog {
         });
         submit.addClassNames("btn", "primary");
         getFooter().add(close, submit);
+    }
+
+    void setMessage(String message) {
+        text.setProperty("value", message);
     }
 }

@@ -126,6 +126,23 @@ class ClassMessagesTest {
     }
 
     @Test
+    void anUpdateFromAnotherPageKeepsTheLinkToTheAttempt() {
+        var ofBo = Optional.of(room.bench.workbench.open(new Task.FreeBench("two-nodes-san")));
+        ask(ada, Optional.empty(), "Of Ada");
+        ask(bo, ofBo, "First");
+        assertThat(requests.findOwnMessage()).isEqualTo("First");
+
+        ask(bo, Optional.empty(), "Second");
+        assertThat(waiting()).extracting(HelpRequest::attempt).containsExactlyInAnyOrder(ofBo, Optional.empty());
+
+        ask(bo, Optional.empty(), "Third");
+        requests.cancel();
+        assertThat(requests.findOwnMessage()).isEmpty();
+        ask(bo, Optional.empty(), "Fourth");
+        assertThat(waiting()).allMatch(request -> request.attempt().isEmpty());
+    }
+
+    @Test
     void aWithdrawnLearnerAndAnArchivedClassHaveNoMessages() {
         send(Optional.empty(), "Hello");
         ask(ada, Optional.empty(), "");

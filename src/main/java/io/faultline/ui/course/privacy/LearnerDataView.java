@@ -117,6 +117,7 @@ class LearnerDataView extends Div implements BeforeEnterObserver {
         row.accept("Typed commands", counts.commands());
         row.accept("Manual grades", counts.manualGrades());
         row.accept("Exceptions", counts.exceptions());
+        row.accept("Messages and help requests", counts.messages());
         row.accept("Workshops", counts.workshops());
         row.accept("External identities", counts.externalIdentities());
         row.accept("Audit entries", counts.auditEntries());
