@@ -98,7 +98,8 @@ record Seat(
             return "All steps done";
         }
         var idle = progress.idle();
-        return idle.toMinutes() < 1 ? "Progressed just now" : "Progressed " + Ago.length(idle) + " ago";
+        // The time also restarts when the learner arrives, so it does not show that there was progress.
+        return idle.toMinutes() < 1 ? "Working" : "No progress for " + Ago.length(idle);
     }
 
     /// For somebody who is away time does not count: it would only make equal seats differ.

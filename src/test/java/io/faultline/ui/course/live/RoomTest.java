@@ -27,7 +27,7 @@ class RoomTest {
         assertThat(room.seats()).extracting(seat -> seat.who().name()).containsExactly("Bo", "Ada", "Cy");
         assertThat(room.seats())
                 .extracting(Seat::says)
-                .containsExactly("Stuck for 25 min", "Stuck for 11 min", "Progressed 2 min ago");
+                .containsExactly("Stuck for 25 min", "Stuck for 11 min", "No progress for 2 min");
         assertThat(room.stuck()).isEqualTo(2);
         assertThat(room.here()).isEqualTo(3);
     }
@@ -42,7 +42,7 @@ class RoomTest {
     void aLunchBreakMakesNobodyStuck() {
         var room = room(here(ADA, 3, 70, 1));
         assertThat(room.stuck()).isZero();
-        assertThat(room.seats().getFirst().says()).isEqualTo("Progressed 3 min ago");
+        assertThat(room.seats().getFirst().says()).isEqualTo("No progress for 3 min");
     }
 
     @Test
@@ -58,7 +58,7 @@ class RoomTest {
         assertThat(room.seats()).extracting(seat -> seat.who().name()).containsExactly("Cy", "Bo", "Ada");
         assertThat(room.seats())
                 .extracting(Seat::says)
-                .containsExactly("Progressed 1 min ago", "Last active 30 min ago", "Not started");
+                .containsExactly("No progress for 1 min", "Last active 30 min ago", "Not started");
         assertThat(room.joined()).isEqualTo(3);
     }
 
