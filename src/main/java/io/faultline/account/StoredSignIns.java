@@ -95,13 +95,22 @@ final class StoredSignIns {
         return ended;
     }
 
-    /// Skips locked rows, so that it cannot deadlock with a transaction that signs out a whole class.
+    /// Skips locked rows, so that it cannot deadlock with a transaction that signs out a whole class. Call it in a
+    /// transaction. It takes two statements, because H2 would repeat a locking subquery for every row.
     void extend(List<String> tokens, Duration validity) {
         for (List<String> hashes : hashesPerStatement(tokens)) {
-            sql.sql("""
-                            update sign_in set expires_at = :end where token_hash in (
-                                select token_hash from sign_in where token_hash in (:hashes) and not replaced
-                                for update skip locked)""").param("end", in(validity)).param("hashes", hashes).update();
+            List<String> locked = sql.sql("""
+                            select token_hash from sign_in where token_hash in (:hashes) and not replaced
+                            for update skip locked""")
+                    .param("hashes", hashes)
+                    .query((row, _) -> row.getString("token_hash"))
+                    .list();
+            if (!locked.isEmpty()) {
+                sql.sql("update sign_in set expires_at = :end where token_hash in (:hashes)")
+                        .param("end", in(validity))
+                        .param("hashes", locked)
+                        .update();
+            }
         }
     }
 

@@ -113,7 +113,7 @@ final class Visits {
     void extendStoredSignIns() {
         open.keySet().stream()
                 .collect(Collectors.groupingBy(visit -> visit.idleTimeout))
-                .forEach((timeout, visits) -> stored.extend(tokens(visits), timeout));
+                .forEach((timeout, visits) -> transactions.run(() -> stored.extend(tokens(visits), timeout)));
         stored.deleteExpired();
     }
 

@@ -26,9 +26,10 @@ public record DataFolder(Path path, Path backups, boolean backupsSpecified) {
     /// `WRITE_DELAY=0` lets no commit return before it is written, and `synced:` ([SyncedFile]) keeps it through a
     /// power cut. `RETENTION_TIME` lets H2 reuse its space after 2 s instead of 45, which is safe because `synced:`
     /// keeps writes in order. H2's trace file is off: it has no useful limit, and every error reaches the log as an
-    /// exception.
+    /// exception. With the default `QUERY_CACHE_SIZE` of 8, a page load would parse most of its statements again.
     private static final String SETTINGS =
-            ";WRITE_DELAY=0;RETENTION_TIME=2000;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0;TRACE_LEVEL_SYSTEM_OUT=0";
+            ";WRITE_DELAY=0;RETENTION_TIME=2000;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0;TRACE_LEVEL_SYSTEM_OUT=0"
+                    + ";QUERY_CACHE_SIZE=64";
 
     private static final Pattern OWN_FILE = Pattern.compile(
             "faultline\\.(mv\\.db|trace\\.db)(\\.\\w+)*|faultline(-[\\d-]+)?\\.zip|backups|replaced|upkeep|making-\\d+");

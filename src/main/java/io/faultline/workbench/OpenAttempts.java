@@ -135,6 +135,7 @@ final class OpenAttempts {
     /// To be called about twenty times a second.
     void tick(long wallNanos) {
         around.journal().watchdog().check(wallNanos);
+        around.overload().setOpenAttempts(live.size());
         boolean late = around.journal().isLate();
         for (LiveAttempt attempt : live.values()) {
             if (late != wasLate) {

@@ -57,6 +57,25 @@ class PublishingTest {
     }
 
     @Test
+    void progressIsSentOnceASecondAboveAHundredOpenAttempts() {
+        bench.attempt(id).subscribe(true, screen);
+        for (int open = 1; open < 100; open++) {
+            bench.attempt(bench.open(TestBench.TASK));
+        }
+        bench.attempt(id).submit("Move-ClusterVirtualMachineRole -Name SQL01 -Node HV02 -MigrationType Live");
+        bench.pass(Duration.ofSeconds(4));
+        screen.take();
+        bench.pass(Duration.ofSeconds(3));
+        assertThat(screen.take()).isBetween(9, 12);
+
+        bench.attempt(bench.open(TestBench.TASK));
+        bench.pass(Duration.ofSeconds(2));
+        screen.take();
+        bench.pass(Duration.ofSeconds(4));
+        assertThat(screen.take()).isEqualTo(4);
+    }
+
+    @Test
     void whatTheLearnerDoesIsShownWithoutWaitingForASlot() {
         bench.attempt(id).subscribe(true, screen);
         bench.pass(Duration.ofSeconds(10));

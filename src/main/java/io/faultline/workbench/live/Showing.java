@@ -74,6 +74,7 @@ final class Showing {
         if (!lively && pacer.pace().speed() == Speed.X1 && !notices.has(Notice.Kind.WAITING)) {
             return slots.nextWhileIdle();
         }
-        return slots.nextAfter(lively && !around.overload().isOn(wall));
+        Overload load = around.overload();
+        return slots.nextAfter(lively && !load.isOn(wall) && (changed || load.allowsFastProgress()));
     }
 }
