@@ -43,6 +43,9 @@ final class Chromium {
                                     "--in-process-gpu",
                                     "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
                                     "--js-flags=--no-opt --min-semi-space-size=32",
+                                    // Test servers have self-signed certificates. With Playwright's option, a
+                                    // request restarts for each new connection, and can run out of restarts.
+                                    "--ignore-certificate-errors",
                                     "--disable-quic",
                                     "--disable-background-networking")));
             browser.onContext(ProblemGuard::watch);

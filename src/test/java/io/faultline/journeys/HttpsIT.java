@@ -3,7 +3,6 @@ package io.faultline.journeys;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import io.faultline.testing.TestCertificate;
@@ -110,7 +109,7 @@ class HttpsIT extends Journey {
     }
 
     private BrowserContext newVisitor() {
-        return page.context().browser().newContext(new Browser.NewContextOptions().setIgnoreHTTPSErrors(true));
+        return page.context().browser().newContext();
     }
 
     private void maintain(String name) throws IOException, InterruptedException {

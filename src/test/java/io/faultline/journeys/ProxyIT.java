@@ -3,7 +3,6 @@ package io.faultline.journeys;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
 import io.faultline.testing.HttpsProxy;
 import java.net.URI;
@@ -19,9 +18,7 @@ class ProxyIT extends Journey {
     void aLabRunsOverHttpsAndItsCookiesStayThere(@TempDir Path data) throws Exception {
         try (var server = FaultlineServer.on(data, "--proxy", "127.0.0.1");
                 var proxy = new HttpsProxy(URI.create(server.url().replace("localhost", "127.0.0.1")), data);
-                var visitor = page.context()
-                        .browser()
-                        .newContext(new Browser.NewContextOptions().setIgnoreHTTPSErrors(true))) {
+                var visitor = page.context().browser().newContext()) {
             var there = visitor.newPage();
             there.navigate(proxy.url() + "/join?code=" + Desk.told(server, Desk.CODE));
             there.getByLabel("Your name").fill("Ada Proxy");
