@@ -6,6 +6,7 @@ import io.faultline.bench.learners.Lesson;
 import io.faultline.bench.learners.Observed;
 import io.faultline.bench.learners.PackagedProgram;
 import io.faultline.bench.learners.PageOpening;
+import io.faultline.course.classes.CourseClass;
 import io.faultline.journeys.FaultlineServer;
 import io.faultline.testing.PostgresServer;
 import java.lang.management.ManagementFactory;
@@ -48,12 +49,7 @@ final class ClassSizeBench {
     private final Table databaseTable = new Table("server", "counter", "per second", "per learner and second");
 
     private record Result(
-            Observed few,
-            Observed all,
-            Optional<Observed> doubled,
-            double heapPerPageMib,
-            double openingMillis,
-            double rowUpdates) {
+            Observed few, Observed all, Optional<Observed> doubled, double heapPerPageMib, double rowUpdates) {
         double p95() {
             return all.answerWithin(0.95);
         }
@@ -90,10 +86,16 @@ final class ClassSizeBench {
     }
 
     private void compare(boolean withPostgres, Optional<PackagedProgram> baseline) throws Exception {
+        boolean doubles = baseline.isPresent() && 2 * many <= CourseClass.MOST_MEMBERS;
+        if (baseline.isPresent() && !doubles) {
+            System.out.println("Twice as many pages are not measured, because they do not fit in one class.");
+        }
+        double openingBefore = baseline.isPresent() ? measureOpening("baseline", baseline.get()) : Double.NaN;
+        double opening = measureOpening("H2", PackagedProgram.current());
         Optional<Result> before = baseline.isPresent()
                 ? Optional.of(measure("baseline", baseline.get(), Optional.empty(), false))
                 : Optional.empty();
-        Result h2 = measure("H2", PackagedProgram.current(), Optional.empty(), baseline.isPresent());
+        Result h2 = measure("H2", PackagedProgram.current(), Optional.empty(), doubles);
         Optional<Result> postgresBefore = withPostgres && baseline.isPresent()
                 ? Optional.of(measureOnPostgres("baseline, PostgreSQL", baseline.get()))
                 : Optional.empty();
@@ -111,9 +113,11 @@ final class ClassSizeBench {
         before.ifPresent(old -> {
             Goal.atMost(
                     "p95 with " + 2 * many + " pages beside the baseline with " + many,
-                    h2.doubled().orElseThrow().answerWithin(0.95) / old.p95(),
+                    h2.doubled()
+                            .map(seen -> seen.answerWithin(0.95) / old.p95())
+                            .orElse(Double.NaN),
                     1);
-            Goal.atMost("CPU to open a lab page beside the baseline", h2.openingMillis() / old.openingMillis(), 0.5);
+            Goal.atMost("CPU to open a lab page beside the baseline", opening / openingBefore, 0.5);
             Goal.atMost(
                     "server CPU on H2 beside the baseline",
                     h2.all().serverCores() / old.all().serverCores(),
@@ -125,6 +129,19 @@ final class ClassSizeBench {
             Goal.atMost("p95 on PostgreSQL beside H2, " + many + " pages", other.p95() / h2.p95(), 1.5);
             Goal.atMost("lines without an answer, pages cut off, on PostgreSQL", other.failures(), 0);
         });
+    }
+
+    /// Uses a server of its own, because its learner would take a place in the class that the others fill.
+    private static double measureOpening(String name, PackagedProgram program) throws Exception {
+        Path data = Files.createTempDirectory("faultline-learners");
+        try (FaultlineServer server =
+                program.run(LearnersBench.SERVER, List.of("--port", "0", "--data", data.toString()))) {
+            double millis = PageOpening.cpuMillis(server);
+            System.out.printf(Locale.ROOT, "CPU time to open a lab page, %s: %.1f ms%n", name, millis);
+            return millis;
+        } finally {
+            FileSystemUtils.deleteRecursively(data);
+        }
     }
 
     private Result measureOnPostgres(String name, PackagedProgram program) throws Exception {
@@ -150,8 +167,6 @@ final class ClassSizeBench {
             throws Exception {
         try (Lesson lesson = new Lesson(server, 0)) {
             Footprint footprint = new Footprint(server.process());
-            double opening = PageOpening.cpuMillis(server);
-            System.out.printf(Locale.ROOT, "CPU time to open a lab page: %.1f ms%n", opening);
             lesson.fill(FEW);
             lesson.observe(warming);
             long heap = footprint.heapBytes();
@@ -176,7 +191,6 @@ final class ClassSizeBench {
                     all,
                     doubled,
                     (fuller - heap) / MIB / (many - FEW),
-                    opening,
                     rates.getOrDefault("rows updated", Double.NaN));
         } catch (ExecutionException failure) {
             throw new IllegalStateException("A learner could not join:\n" + String.join("\n", server.log()), failure);
