@@ -96,7 +96,7 @@ final class StoredSignIns {
     }
 
     /// Skips locked rows, so that it cannot deadlock with a transaction that signs out a whole class. Call it in a
-    /// transaction. It takes two statements, because H2 would repeat a locking subquery for every row.
+    /// transaction. It takes two statements, because an update with a locking subquery is slow on H2.
     void extend(List<String> tokens, Duration validity) {
         for (List<String> hashes : hashesPerStatement(tokens)) {
             List<String> locked = sql.sql("""

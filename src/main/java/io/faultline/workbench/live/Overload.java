@@ -15,7 +15,7 @@ public final class Overload {
     }
 
     /// Returns whether the mere progress of a transfer is sent three times a second instead of once. With many
-    /// open attempts, those updates would be most of the server's work.
+    /// open attempts, those updates are a large part of the server's work.
     boolean allowsFastProgress() {
         return openAttempts <= MAX_ATTEMPTS_WITH_FAST_PROGRESS;
     }
