@@ -161,8 +161,10 @@ public final class Launcher {
         if (name.equals("cluster") || arguments.contains("--postgresql")) {
             TestPrograms.findOrInstallPostgres().ifPresent(folder -> command.add("-Dfaultline.postgresql=" + folder));
         }
-        if (name.equals("cluster")) {
+        if (name.equals("cluster") || name.equals("journeys")) {
             command.add("-Dfaultline.jar=" + project.target("app").resolve("faultline.jar")); // with its startup cache
+        }
+        if (name.equals("cluster")) {
             TestPrograms.findOrInstallHaproxy().ifPresent(program -> command.add("-Dfaultline.haproxy=" + program));
         }
         String classPath = Maven.CLASSES + File.pathSeparator + Files.readString(project.target("test-class-path.txt"));

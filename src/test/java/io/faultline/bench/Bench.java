@@ -16,12 +16,15 @@ public final class Bench {
         void run() throws Exception;
     }
 
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) {
         try {
             System.exit(exitCode(() -> run(args)));
         } catch (MissingProgramException missing) {
             System.err.println(missing.getMessage());
             System.exit(2);
+        } catch (Exception failure) {
+            failure.printStackTrace();
+            System.exit(1); // the threads of a load generator would keep the JVM alive
         }
     }
 

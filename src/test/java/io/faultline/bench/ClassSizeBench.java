@@ -23,8 +23,7 @@ import org.springframework.util.FileSystemUtils;
 
 /// Measures command latency with a few open pages and with many. `--postgresql` repeats the workload on PostgreSQL,
 /// and `--baseline DIR` with another checkout, against which this one also serves twice as many pages.
-/// The servers run one after another, because each needs
-/// more than one core.
+/// The servers run one after another, because each needs more than one core.
 final class ClassSizeBench {
     private static final int FEW = 20;
     private static final double MIB = 1024 * 1024;
@@ -63,7 +62,7 @@ final class ClassSizeBench {
     }
 
     private ClassSizeBench(Options options) {
-        many = Math.clamp(options.number("--pages", 1_000), FEW + 1, 1_000);
+        many = Math.clamp(options.number("--pages", 1_000), FEW + 1, CourseClass.MOST_MEMBERS);
         length = Duration.ofSeconds(Math.clamp(options.number("--seconds", 90), 10, 600));
         warming = Duration.ofSeconds(Math.clamp(options.number("--warm", 180), 0, 600));
     }
@@ -86,22 +85,18 @@ final class ClassSizeBench {
     }
 
     private void compare(boolean withPostgres, Optional<PackagedProgram> baseline) throws Exception {
-        boolean doubles = baseline.isPresent() && 2 * many <= CourseClass.MOST_MEMBERS;
-        if (baseline.isPresent() && !doubles) {
-            System.out.println("Twice as many pages are not measured, because they do not fit in one class.");
-        }
-        double openingBefore = baseline.isPresent() ? measureOpening("baseline", baseline.get()) : Double.NaN;
-        double opening = measureOpening("H2", PackagedProgram.current());
+        Result h2 = measure("H2", PackagedProgram.current(), Optional.empty(), baseline.isPresent());
         Optional<Result> before = baseline.isPresent()
                 ? Optional.of(measure("baseline", baseline.get(), Optional.empty(), false))
                 : Optional.empty();
-        Result h2 = measure("H2", PackagedProgram.current(), Optional.empty(), doubles);
         Optional<Result> postgresBefore = withPostgres && baseline.isPresent()
                 ? Optional.of(measureOnPostgres("baseline, PostgreSQL", baseline.get()))
                 : Optional.empty();
         Optional<Result> postgres = withPostgres
                 ? Optional.of(measureOnPostgres("PostgreSQL", PackagedProgram.current()))
                 : Optional.empty();
+        double openingBefore = baseline.isPresent() ? measureOpening("baseline", baseline.get()) : Double.NaN;
+        double opening = measureOpening("H2", PackagedProgram.current());
         table.print();
         postgres.ifPresent(_ -> databaseTable.print());
         Goal.atMost(
@@ -199,6 +194,12 @@ final class ClassSizeBench {
 
     private Observed observe(Lesson lesson, String name, int pages, long heap) throws InterruptedException {
         Observed seen = lesson.observe(length);
+        System.out.printf(
+                Locale.ROOT,
+                "  %d pages: p95 %.0f ms, %.2f cores%n",
+                pages,
+                seen.answerWithin(0.95),
+                seen.serverCores());
         table.row(
                 name,
                 pages,

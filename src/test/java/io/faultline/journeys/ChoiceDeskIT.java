@@ -26,7 +26,7 @@ class ChoiceDeskIT extends Journey {
             page.waitForURL(Pattern.compile("/assignments/1$"));
 
             var learner = anotherVisitor();
-            learner.navigate(server.url() + "/join?code=" + Desk.told(server, Desk.CODE));
+            learner.navigate(server.url() + "/join?code=" + server.classCode());
             learner.getByLabel("Your name").fill("Zoe Learner");
             JoinIT.button(learner, "Join").click();
             JoinIT.button(learner, "I have written it down").click();

@@ -4,13 +4,10 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The instructor's way in.
 final class Desk {
-    static final Pattern CODE = Pattern.compile("with the class code (\\S+)");
-    private static final Pattern PASSWORD = Pattern.compile("one-time password (\\S+)");
     private static final String OWN = "four hosts and a witness";
 
     private static boolean sharedPasswordChosen;
@@ -39,7 +36,7 @@ final class Desk {
 
     /// The same through a proxy at this address.
     static void signIn(Page page, FaultlineServer server, String url) {
-        var once = told(server, PASSWORD);
+        var once = server.oneTimePassword();
         page.navigate(url + "/teach");
         field(page, "Name").fill("instructor");
         field(page, "Password").fill(once);
@@ -63,15 +60,6 @@ final class Desk {
         field(page, "Password").fill(OWN);
         page.keyboard().press("Enter");
         page.waitForURL("**/teach");
-    }
-
-    static String told(FaultlineServer server, Pattern what) {
-        return server.log().stream()
-                .map(what::matcher)
-                .filter(Matcher::find)
-                .map(found -> found.group(1))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static Locator field(Page page, String label) {

@@ -78,7 +78,7 @@ class DeskIT extends Journey {
     }
 
     private void work(FaultlineServer server, Page learner, Way way) {
-        learner.navigate(server.url() + "/join?code=" + Desk.told(server, Desk.CODE));
+        learner.navigate(server.url() + "/join?code=" + server.classCode());
         learner.getByLabel("Your name").fill("Zoe Learner");
         JoinIT.button(learner, "Join").click();
         JoinIT.button(learner, "I have written it down").click();

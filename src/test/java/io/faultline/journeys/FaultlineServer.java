@@ -20,6 +20,7 @@ public final class FaultlineServer implements AutoCloseable {
     private static final String JAR = System.getProperty("faultline.jar", "target/faultline.jar");
     private static final String READY = "Faultline is ready: ";
     private static final Pattern CODE = Pattern.compile("with the class code (\\S+)");
+    private static final Pattern PASSWORD = Pattern.compile("one-time password (\\S+)");
 
     private final Process process;
     private final Thread reader;
@@ -102,8 +103,17 @@ public final class FaultlineServer implements AutoCloseable {
 
     /// The code of the class that a new server begins with.
     public String classCode() {
+        return logged(CODE);
+    }
+
+    /// Returns the password with which the first instructor of a new server signs in.
+    public String oneTimePassword() {
+        return logged(PASSWORD);
+    }
+
+    private String logged(Pattern value) {
         return log.stream()
-                .map(CODE::matcher)
+                .map(value::matcher)
                 .filter(Matcher::find)
                 .map(found -> found.group(1))
                 .findFirst()

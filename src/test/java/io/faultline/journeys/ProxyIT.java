@@ -20,7 +20,7 @@ class ProxyIT extends Journey {
                 var proxy = new HttpsProxy(URI.create(server.url().replace("localhost", "127.0.0.1")), data);
                 var visitor = page.context().browser().newContext()) {
             var there = visitor.newPage();
-            there.navigate(proxy.url() + "/join?code=" + Desk.told(server, Desk.CODE));
+            there.navigate(proxy.url() + "/join?code=" + server.classCode());
             there.getByLabel("Your name").fill("Ada Proxy");
             JoinIT.button(there, "Join").click();
             JoinIT.button(there, "I have written it down").click();

@@ -1,16 +1,20 @@
 package io.faultline.bench.learners;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
-/// What the server has put on a page, as far as somebody must find it again: by its words, its label or its tag.
+/// The nodes that the server has put on a page, to be found by their text, label or tag.
 final class Elements {
-    private static final int TEXTS_IN_ERROR = 30;
+    private static final int VALUES_IN_ERROR = 30;
 
     private final Map<Integer, Integer> parents = new HashMap<>();
-    private final Map<String, Integer> found = new HashMap<>();
+    private final Map<Integer, String> texts = new LinkedHashMap<>();
+    private final Map<Integer, String> labels = new LinkedHashMap<>();
+    private final Map<Integer, String> tags = new LinkedHashMap<>();
 
     /// @param message what Vaadin's server answers: a list of changes, each to a numbered node
     void read(JsonNode message) {
@@ -18,38 +22,45 @@ final class Elements {
             int node = change.path("node").asInt();
             change.path("addNodes").forEach(child -> parents.put(child.asInt(), node));
             switch (change.path("key").asString("")) {
-                case "text", "label", "tag" ->
-                    found.put(
-                            change.path("key").asString() + change.path("value").asString(""), node);
+                case "text" -> texts.put(node, change.path("value").asString(""));
+                case "label" -> labels.put(node, change.path("value").asString(""));
+                case "tag" -> tags.put(node, change.path("value").asString(""));
                 default -> {}
             }
         }
     }
 
-    /// The element that has this text in it.
-    int withText(String text) {
-        return parents.getOrDefault(number("text", text), -1);
+    int button(String text) {
+        return parentOf(findLast(
+                texts, text, node -> tags.getOrDefault(parentOf(node), "").endsWith("button")));
     }
 
     int labelled(String label) {
-        return number("label", label);
+        return findLast(labels, label, _ -> true);
     }
 
     int tagged(String tag) {
-        return number("tag", tag);
+        return findLast(tags, tag, _ -> true);
     }
 
-    private int number(String key, String value) {
-        Integer node = found.get(key + value);
-        if (node == null) {
-            List<String> texts = found.keySet().stream()
-                    .filter(name -> name.startsWith("text"))
-                    .map(name -> name.substring("text".length()))
-                    .sorted()
-                    .limit(TEXTS_IN_ERROR)
-                    .toList();
-            throw new IllegalStateException("There is no " + key + " “" + value + "” on the page: " + texts);
-        }
-        return node;
+    List<String> texts() {
+        return List.copyOf(texts.values());
+    }
+
+    private int parentOf(int node) {
+        return parents.getOrDefault(node, -1);
+    }
+
+    private static int findLast(Map<Integer, String> values, String value, Predicate<Integer> condition) {
+        return values.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(value))
+                .map(Map.Entry::getKey)
+                .filter(condition)
+                .reduce((_, later) -> later)
+                .orElseThrow(() -> new IllegalStateException("The page has no “" + value + "”, but "
+                        + values.values().stream()
+                                .distinct()
+                                .limit(VALUES_IN_ERROR)
+                                .toList()));
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.bench.learners;
 
+import io.faultline.course.classes.CourseClass;
 import io.faultline.journeys.FaultlineServer;
 import java.io.IOException;
 import java.net.URI;
@@ -51,6 +52,7 @@ public final class Lesson implements AutoCloseable {
     private static final long COSTLY_PATIENCE_SECONDS = 600;
 
     private final FaultlineServer server;
+    private final List<String> classCodes = new ArrayList<>();
     private final Set<Learner> scripters = ConcurrentHashMap.newKeySet();
     private final int scripterSeats;
     private final AtomicInteger costlyScripts = new AtomicInteger();
@@ -65,6 +67,7 @@ public final class Lesson implements AutoCloseable {
     ///     timed
     public Lesson(FaultlineServer server, int scripterSeats) {
         this.server = server;
+        classCodes.add(server.classCode());
         this.scripterSeats = scripterSeats;
     }
 
@@ -91,15 +94,19 @@ public final class Lesson implements AutoCloseable {
                                 .toList()));
     }
 
-    /// Lets learners in until there are so many.
-    public void fill(int wanted) throws InterruptedException, ExecutionException {
+    /// Lets learners in until there are so many, up to two full classes.
+    public void fill(int wanted) throws IOException, InterruptedException, ExecutionException {
+        if (wanted > classCodes.size() * CourseClass.MOST_MEMBERS) {
+            classCodes.add(Instructor.createSecondClass(server));
+        }
         try (ExecutorService doors = Executors.newFixedThreadPool(DOORS)) {
             List<Future<Learner>> coming = new ArrayList<>();
             for (int number = learners.size(); number < wanted; number++) {
                 String name = "Learner " + number;
                 int seat = number;
+                String code = classCodes.get(seat / CourseClass.MOST_MEMBERS);
                 coming.add(doors.submit(() -> {
-                    Learner learner = Learner.join(URI.create(server.url()), server.classCode(), name, LAB);
+                    Learner learner = Learner.join(URI.create(server.url()), code, name, LAB);
                     long phase;
                     synchronized (phases) {
                         phase = phases.nextLong(EVERY_MILLIS);

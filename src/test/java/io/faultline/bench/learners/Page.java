@@ -78,7 +78,7 @@ final class Page {
         for (String place : new String[] {"clientX", "clientY", "screenX", "screenY"}) {
             click.put("event." + place, 100);
         }
-        elements.read(JSON.readTree(event(elements.withText(text), "click", click)));
+        elements.read(JSON.readTree(event(elements.button(text), "click", click)));
     }
 
     /// Sends Vaadin's heartbeat if it is due. The server closes a page that misses three, even if commands arrive.
