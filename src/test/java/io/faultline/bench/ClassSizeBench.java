@@ -9,6 +9,7 @@ import io.faultline.bench.learners.PageOpening;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.journeys.FaultlineServer;
 import io.faultline.testing.PostgresServer;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,13 +175,7 @@ final class ClassSizeBench {
             Map<String, Double> rates =
                     database.map(DatabaseLoad::ratesSinceStart).orElse(Map.of());
             rates.forEach((counter, rate) -> databaseTable.row(name, counter, rate, rate / many));
-            Optional<Observed> doubled = Optional.empty();
-            if (alsoDoubled) {
-                lesson.fill(2 * many);
-                long fullest = footprint.heapBytes();
-                lesson.observe(length.dividedBy(2));
-                doubled = Optional.of(observe(lesson, name, 2 * many, fullest));
-            }
+            Optional<Observed> doubled = alsoDoubled ? observeDoubled(lesson, name, footprint) : Optional.empty();
             return new Result(
                     few,
                     all,
@@ -190,6 +185,20 @@ final class ClassSizeBench {
         } catch (ExecutionException failure) {
             throw new IllegalStateException("A learner could not join:\n" + String.join("\n", server.log()), failure);
         }
+    }
+
+    /// Returns nothing if the server cannot open that many pages.
+    private Optional<Observed> observeDoubled(Lesson lesson, String name, Footprint footprint)
+            throws IOException, InterruptedException {
+        try {
+            lesson.fill(2 * many);
+        } catch (ExecutionException failure) {
+            System.out.println("  Only " + lesson.pages() + " pages could be opened. " + failure.getMessage());
+            return Optional.empty();
+        }
+        long heap = footprint.heapBytes();
+        lesson.observe(length.dividedBy(2));
+        return Optional.of(observe(lesson, name, 2 * many, heap));
     }
 
     private Observed observe(Lesson lesson, String name, int pages, long heap) throws InterruptedException {

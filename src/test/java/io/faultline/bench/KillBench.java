@@ -79,6 +79,9 @@ public final class KillBench {
             } finally {
                 delete(folder);
             }
+            if ((kill + 1) % 10 == 0) {
+                System.out.printf("%d of %d kills%n", kill + 1, kills);
+            }
         }
         return new Result(kills, acknowledged, List.copyOf(lost));
     }

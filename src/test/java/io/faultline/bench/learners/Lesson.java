@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 public final class Lesson implements AutoCloseable {
     static final String LAB = "patch-a-host-without-downtime";
     private static final long EVERY_MILLIS = 20_000;
+    private static final Duration LONGEST_FILL = Duration.ofMinutes(15);
     /// So many come in at once.
     private static final int DOORS = 3;
 
@@ -115,10 +117,21 @@ public final class Lesson implements AutoCloseable {
                     return learner;
                 }));
             }
-            for (Future<Learner> learner : coming) {
-                learners.add(learner.get());
+            long deadline = System.nanoTime() + LONGEST_FILL.toNanos();
+            try {
+                for (Future<Learner> learner : coming) {
+                    learners.add(learner.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+                }
+            } catch (TimeoutException late) {
+                throw new ExecutionException("Joining took more than " + LONGEST_FILL.toMinutes() + " min.", late);
+            } finally {
+                doors.shutdownNow();
             }
         }
+    }
+
+    public int pages() {
+        return learners.size();
     }
 
     /// Types an ordinary line after each costly script, and otherwise as often as the others.
