@@ -10,6 +10,7 @@ import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Subscription;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,12 +62,23 @@ final class Feed implements AutoCloseable {
     private void access(Command work) {
         // A thread of our own: with the session free, the work would else be done on the workbench's.
         Thread.ofVirtual().name("bench-view").start(() -> {
-            try {
-                ui.access(work);
-            } catch (UIDetachedException gone) {
+            if (!tryAccess(ui, work)) {
                 close();
             }
         });
+    }
+
+    /// Returns false if the page has been closed, or if the server is stopping and no longer sends updates.
+    static boolean tryAccess(UI ui, Command work) {
+        try {
+            ui.access(work);
+            return true;
+        } catch (RuntimeException failure) {
+            if (failure instanceof UIDetachedException || failure.getCause() instanceof RejectedExecutionException) {
+                return false;
+            }
+            throw failure;
+        }
     }
 
     private void show() {
