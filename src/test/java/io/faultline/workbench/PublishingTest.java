@@ -45,6 +45,36 @@ class PublishingTest {
     }
 
     @Test
+    void aCommandAndItsEffectComeInOneView() {
+        bench.attempt(id).subscribe(true, screen);
+        screen.take();
+
+        var _ = bench.attempt(id).submit("Stop-VM -Name WEB01 -TurnOff");
+        bench.pass(Duration.ofMillis(100));
+
+        assertThat(screen.views).hasSize(1);
+        assertThat(screen.last().newEvents()).isNotEmpty();
+        assertThat(screen.last().newConsole())
+                .extracting(ConsoleEntry::typed)
+                .containsExactly("Stop-VM -Name WEB01 -TurnOff");
+    }
+
+    @Test
+    void aSlowCommitHoldsBackOnlyTheConsoleEntryAfterAQuarterOfASecond() {
+        bench.attempt(id).subscribe(true, screen);
+        screen.take();
+        bench.commits = false;
+
+        var _ = bench.attempt(id).submit("Stop-VM -Name WEB01 -TurnOff");
+        bench.pass(Duration.ofMillis(200));
+        assertThat(screen.views).isEmpty();
+        bench.pass(Duration.ofMillis(50));
+
+        assertThat(screen.last().newEvents()).isNotEmpty();
+        assertThat(screen.last().newConsole()).isEmpty();
+    }
+
+    @Test
     void whileSomethingMovesThereAreThreeOrFourASecondAndNeverMore() {
         bench.attempt(id).subscribe(true, screen);
         bench.attempt(id).submit("Move-ClusterVirtualMachineRole -Name SQL01 -Node HV02 -MigrationType Live");
@@ -81,6 +111,7 @@ class PublishingTest {
         bench.pass(Duration.ofSeconds(10));
         screen.take();
         bench.attempt(id).submit("Stop-VM -Name WEB01");
+        bench.commit();
         assertThat(screen.last().newEvents()).isNotEmpty();
     }
 

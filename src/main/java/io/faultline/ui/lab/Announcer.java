@@ -54,6 +54,11 @@ final class Announcer extends Div implements Pane {
     }
 
     @Override
+    public void showConsole(Glance later) {
+        show(later);
+    }
+
+    @Override
     public void show(Glance glance) {
         List<String> said = news(glance);
         if (!said.isEmpty()) {

@@ -78,6 +78,8 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
         last = now;
         if (before != null && now.isOnlyLaterThan(before)) {
             panes.forEach(pane -> pane.pass(now));
+        } else if (before != null && now.isSameExceptForTimeAndConsole(before)) {
+            panes.forEach(pane -> pane.showConsole(now));
         } else {
             showAgain();
         }

@@ -1,5 +1,6 @@
 package io.faultline.workbench.live;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.model.Pace;
@@ -40,11 +41,17 @@ final class ClockMarks {
     }
 
     boolean isNeeded(Run run) {
+        return !neededAt(run).isAfter(run.now());
+    }
+
+    /// Returns the simulated time at which a mark is needed if nothing else happens.
+    SimTime neededAt(Run run) {
         return changed
-                || last == null
-                || last.events() != run.events()
-                || !run.flows().isEmpty()
-                || run.now().microsSince(last.at()) >= LONGEST_IDLE_MICROS;
+                        || last == null
+                        || last.events() != run.events()
+                        || !run.flows().isEmpty()
+                ? run.now()
+                : last.at().plusMicros(LONGEST_IDLE_MICROS);
     }
 
     Write next(Run run, long lines, Pace pace, Mark.Why why, Wall clock) {

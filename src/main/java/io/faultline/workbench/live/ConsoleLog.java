@@ -73,6 +73,10 @@ public final class ConsoleLog {
         committed = Math.max(committed, entry);
     }
 
+    boolean hasUncommitted() {
+        return committed < number;
+    }
+
     long shown() {
         return committed;
     }

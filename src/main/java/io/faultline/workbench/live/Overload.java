@@ -5,7 +5,7 @@ package io.faultline.workbench.live;
 public final class Overload {
     private static final long LATE = 100_000_000L;
     private static final long EASED = 5 * Slots.SECOND;
-    private static final int MAX_ATTEMPTS_WITH_FAST_PROGRESS = 100;
+    private static final int FEW_ATTEMPTS = 100;
 
     private volatile long until = Long.MIN_VALUE;
     private volatile int openAttempts;
@@ -14,10 +14,10 @@ public final class Overload {
         openAttempts = count;
     }
 
-    /// Returns whether the mere progress of a transfer is sent three times a second instead of once. With many
-    /// open attempts, those updates are a large part of the server's work.
-    boolean allowsFastProgress() {
-        return openAttempts <= MAX_ATTEMPTS_WITH_FAST_PROGRESS;
+    /// Returns whether so many attempts are open that views which only show time or the progress of a transfer
+    /// would be a large part of the server's work.
+    boolean hasManyAttempts() {
+        return openAttempts > FEW_ATTEMPTS;
     }
 
     /// @param due when a turn was asked for

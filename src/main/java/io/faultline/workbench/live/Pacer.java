@@ -12,6 +12,7 @@ final class Pacer {
     private boolean held;
     private boolean suspended;
     private long wall;
+    private long plannedGap;
 
     /// @param held stands still whatever the pace says, until [#release]
     Pacer(Pace pace, boolean held, long wallNanos) {
@@ -47,15 +48,20 @@ final class Pacer {
     /// reached, since the next call counts from here.
     SimTime target(SimTime now, long wallNanos) {
         long gap = Math.max(0, wallNanos - wall);
-        if (!isMoving() || gap > LONGEST_GAP) {
+        long longest = plannedGap + LONGEST_GAP;
+        if (!isMoving() || gap > longest) {
             wall = wallNanos;
         } else {
             wall += gap / 1_000 * 1_000;
         }
         return isMoving()
-                ? now.plusMicros(
-                        Math.min(gap, LONGEST_GAP) / 1_000 * pace.speed().factor())
+                ? now.plusMicros(Math.min(gap, longest) / 1_000 * pace.speed().factor())
                 : now;
+    }
+
+    /// Announces that nobody will ask for the time for so many nanoseconds, which are then made up for in full.
+    void planGap(long nanos) {
+        plannedGap = Math.max(0, nanos);
     }
 
     /// Wall time at which the next thing is due, if this clock moves.

@@ -5,10 +5,12 @@ import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.replay.Run;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// What of an attempt its screens have still to be shown, and when. What the learner does is shown at once; what
 /// they only watch has its slots, and fewer of them while the server is late.
 final class Showing {
+    private static final long LONGEST_WAIT_FOR_COMMIT = Slots.SECOND / 4;
 
     private final AttemptId id;
     private final Surroundings around;
@@ -17,6 +19,8 @@ final class Showing {
 
     private boolean changed;
     private boolean acted;
+    /// Until when a view waits for the console entry of a command, so that both go out together.
+    private OptionalLong heldUntil = OptionalLong.empty();
 
     Showing(AttemptId id, Surroundings around) {
         this.id = id;
@@ -39,6 +43,11 @@ final class Showing {
     }
 
     void publish(long wall, Run run, Pacer pacer, Notices notices, ConsoleLog console) {
+        if (!acted || !console.hasUncommitted()) {
+            heldUntil = OptionalLong.empty();
+        } else if (heldUntil.isEmpty()) {
+            heldUntil = OptionalLong.of(wall + LONGEST_WAIT_FOR_COMMIT);
+        }
         boolean welcomed = audience.hasFresh();
         if (welcomed) {
             send(true, run, pacer, notices, console);
@@ -60,6 +69,7 @@ final class Showing {
         slots.sent(wall);
         changed = false;
         acted = false;
+        heldUntil = OptionalLong.empty();
     }
 
     /// When there is something to show; never while nobody watches, or nothing moves.
@@ -68,13 +78,13 @@ final class Showing {
             return Long.MAX_VALUE;
         }
         if (acted) {
-            return wall;
-        }
-        boolean lively = changed || !run.flows().isEmpty();
-        if (!lively && pacer.pace().speed() == Speed.X1 && !notices.has(Notice.Kind.WAITING)) {
-            return slots.nextWhileIdle();
+            return heldUntil.orElse(wall);
         }
         Overload load = around.overload();
-        return slots.nextAfter(lively && !load.isOn(wall) && (changed || load.allowsFastProgress()));
+        boolean lively = changed || !run.flows().isEmpty();
+        if (!lively && pacer.pace().speed() == Speed.X1 && !notices.has(Notice.Kind.WAITING)) {
+            return slots.nextWhileIdle(load.hasManyAttempts());
+        }
+        return slots.nextAfter(lively && !load.isOn(wall) && (changed || !load.hasManyAttempts()));
     }
 }

@@ -31,8 +31,10 @@ public final class Slots {
     }
 
     /// The next moment for a view in which only time has passed. The browser runs its clocks meanwhile.
-    long nextWhileIdle() {
-        return inPhase(sent[(next + MOST - 1) % MOST] + IDLE - SECOND / 2);
+    ///
+    /// @param rarely doubles the interval, which is still less than a browser's clock runs alone
+    long nextWhileIdle(boolean rarely) {
+        return inPhase(sent[(next + MOST - 1) % MOST] + (rarely ? 2 * IDLE : IDLE) - SECOND / 2);
     }
 
     void sent(long wallNanos) {

@@ -51,6 +51,7 @@ public final class Turns implements AttemptRole {
     private final LabSide lab;
     private final TaskTyping tasks;
     private final Pacer pacer;
+    private final TurnSchedule schedule;
     private Run run;
     private boolean stepQueued;
     private volatile long dueAt = Long.MAX_VALUE;
@@ -86,6 +87,7 @@ public final class Turns implements AttemptRole {
         this.marks =
                 new ClockMarks(opening.id(), written.lastMark(), around.wall().nanos());
         this.pacer = new Pacer(written.pace(beginning), true, around.wall().nanos());
+        this.schedule = new TurnSchedule(pacer, marks, showing, notices, presence);
         notices.loaded(written, journal.acknowledged()::isSubmitted);
         console.begin(run, loaded.typed());
         setReplaced(opening.replaced());
@@ -261,7 +263,7 @@ public final class Turns implements AttemptRole {
             keepTime(wall);
         }
         showing.publish(wall, run, pacer, notices, console.log());
-        dueAt = nextTurn(wall);
+        dueAt = schedule.nextTurn(wall, run, given.wakesAt(run));
     }
 
     /// Stops the clock, scripts and queued lines while the owner may not work.
@@ -387,13 +389,5 @@ public final class Turns implements AttemptRole {
         showing.audience().refresh();
         showing.changed();
         setPace(guilty < 0 ? pacer.pace().paused() : pacer.pace(), Mark.Why.PACE, () -> {});
-    }
-
-    private long nextTurn(long wall) {
-        long shown = showing.nextAt(wall, run, pacer, notices);
-        long wakes = given.wakesAt(run).map(at -> pacer.at(wall, run.now(), at)).orElse(Long.MAX_VALUE);
-        return pacer.isMoving()
-                ? Math.min(Math.min(shown, wakes), Math.min(marks.dueAt(), pacer.nextDue(wall, run)))
-                : shown;
     }
 }

@@ -8,9 +8,12 @@ import io.faultline.workbench.TestBench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.model.Speed;
+import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,48 @@ class IdleAttemptTest {
     void anIdleMinuteIsStoredSixTimesAndShownTwelveTimes() {
         assertThat(countStoredTimes(60)).isBetween(6, 7);
         assertThat(screen.views).hasSizeBetween(11, 13);
+    }
+
+    @Test
+    void anIdleAttemptRunsOnlyToBeShownOrStoredAndLosesNoTime() {
+        assertThat(countTurnsInAMinute(true)).isLessThanOrEqualTo(20);
+        assertThat(countTurnsInAMinute(false)).isGreaterThanOrEqualTo(55);
+    }
+
+    @Test
+    void anIdleMinuteIsShownSixTimesAboveAHundredOpenAttempts() {
+        for (int open = 1; open <= 100; open++) {
+            bench.attempt(bench.open(TestBench.TASK));
+        }
+
+        assertThat(countStoredTimes(60)).isBetween(6, 7);
+        assertThat(screen.views).hasSizeBetween(6, 7);
+    }
+
+    /// An attempt whose owner is absent has to notice when to pause.
+    private static int countTurnsInAMinute(boolean watchedByOwner) {
+        try (TestBench counted = TestBench.inMemory()) {
+            var turns = new AtomicInteger();
+            Executor counting = turn -> {
+                turns.incrementAndGet();
+                turn.run();
+            };
+            counted.live(counting, () -> counted.nanos);
+            AttemptId attempt = counted.open(TestBench.TASK);
+            var page = new Screen();
+            Subscription owner = counted.attempt(attempt).subscribe(true, page);
+            if (!watchedByOwner) {
+                counted.attempt(attempt).subscribe(false, page);
+                owner.close();
+            }
+            turns.set(0);
+            counted.pass(Duration.ofSeconds(59));
+            int count = turns.get();
+            var _ = counted.attempt(attempt).submit("Get-Date");
+            counted.pass(Duration.ofMillis(50));
+            assertThat(page.last().now().seconds()).isBetween(59.0, 59.1);
+            return count;
+        }
     }
 
     @Test

@@ -118,6 +118,11 @@ public final class ConsoleFeed implements Pane {
     }
 
     @Override
+    public void showConsole(Glance later) {
+        show(later);
+    }
+
+    @Override
     public void show(Glance glance) {
         BenchView view = glance.view();
         boolean first = state == null || view.full();

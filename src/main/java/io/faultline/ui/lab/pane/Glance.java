@@ -40,10 +40,14 @@ public record Glance(BenchView view, List<Recorded<Event>> events, SortedMap<Int
 
     /// Whether nothing but time has passed since another glance, and what flows has flowed.
     public boolean isOnlyLaterThan(Glance before) {
+        return view.newConsole().isEmpty() && isSameExceptForTimeAndConsole(before);
+    }
+
+    /// Returns whether the cluster and the grades are unchanged, as they are after a query or a refused command.
+    public boolean isSameExceptForTimeAndConsole(Glance before) {
         BenchView was = before.view;
         return events == before.events
                 && view.state() == was.state()
-                && view.newConsole().isEmpty()
                 && view.sheet().equals(was.sheet())
                 && view.pace().equals(was.pace())
                 && view.notices().equals(was.notices());

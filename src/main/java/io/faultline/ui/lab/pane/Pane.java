@@ -6,4 +6,9 @@ public interface Pane {
 
     /// Only time has passed since the last glance, and what flows has flowed. Most panes show neither.
     default void pass(Glance later) {}
+
+    /// The same, except that the console has new entries. A pane that reads those must override this.
+    default void showConsole(Glance later) {
+        pass(later);
+    }
 }

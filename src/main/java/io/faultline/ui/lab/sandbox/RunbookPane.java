@@ -104,6 +104,11 @@ public final class RunbookPane extends Div implements Pane {
     }
 
     @Override
+    public void showConsole(Glance later) {
+        show(later);
+    }
+
+    @Override
     public void show(Glance glance) {
         glance.view().newConsole().stream().map(entry -> entry.typed().strip()).forEach(this::noteEntered);
         boolean asking = glance.view().notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.CONFIRMING);

@@ -92,6 +92,11 @@ public final class LabText extends Div implements Pane {
     }
 
     @Override
+    public void showConsole(Glance later) {
+        show(later);
+    }
+
+    @Override
     public void show(Glance glance) {
         last = glance;
         introduction.ifPresent(pane -> pane.show(glance));
