@@ -34,7 +34,7 @@ final class Faults implements ErrorHandler {
 
     @Override
     public void error(ErrorEvent event) {
-        if (isClientDisconnect(event.getThrowable())) {
+        if (isClientDisconnect(event.getThrowable()) || LostPushConnection.caused(event.getThrowable())) {
             LOG.debug("The client disconnected before the response was complete");
             return;
         }

@@ -1,0 +1,19 @@
+package io.faultline.ui.shell;
+
+import com.vaadin.flow.server.communication.PushHandler;
+import java.util.stream.Stream;
+
+/// Recognizes a race in the push library. When a page closes during an update, two threads release its connection,
+/// and the slower one fails on a request that has already been destroyed.
+final class LostPushConnection {
+    private LostPushConnection() {}
+
+    static boolean caused(Throwable failure) {
+        StackTraceElement[] frames = failure.getStackTrace();
+        return frames.length > 0
+                && frames[0].getClassName().startsWith("org.atmosphere.")
+                && Stream.of(frames)
+                        .anyMatch(frame -> frame.getClassName().equals(PushHandler.class.getName())
+                                && frame.getMethodName().equals("connectionLost"));
+    }
+}
