@@ -7,6 +7,8 @@ import io.faultline.workbench.replay.Run;
 /// Wall time into virtual time. A gap in wall time, as when the machine slept, is not made up for.
 final class Pacer {
     private static final long LONGEST_GAP = 2_000_000_000L;
+    /// A longer gap means that the machine slept, and it is unknown how much of a planned gap had passed by then.
+    private static final long LONGEST_DELAY = 60 * Slots.SECOND;
 
     private Pace pace;
     private boolean held;
@@ -48,7 +50,7 @@ final class Pacer {
     /// reached, since the next call counts from here.
     SimTime target(SimTime now, long wallNanos) {
         long gap = Math.max(0, wallNanos - wall);
-        long longest = plannedGap + LONGEST_GAP;
+        long longest = gap > LONGEST_DELAY ? LONGEST_GAP : plannedGap + LONGEST_GAP;
         if (!isMoving() || gap > longest) {
             wall = wallNanos;
         } else {
@@ -62,6 +64,10 @@ final class Pacer {
     /// Announces that nobody will ask for the time for so many nanoseconds, which are then made up for in full.
     void planGap(long nanos) {
         plannedGap = Math.max(0, nanos);
+    }
+
+    boolean isInPlannedGap() {
+        return plannedGap > 0;
     }
 
     /// Wall time at which the next thing is due, if this clock moves.

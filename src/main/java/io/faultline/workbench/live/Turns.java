@@ -271,6 +271,9 @@ public final class Turns implements AttemptRole {
         boolean closed = presence.gate().refusal().isPresent();
         if (closed != pacer.isSuspended()) {
             if (pacer.isMoving()) {
+                if (pacer.isInPlannedGap()) { // the page's own clock has already shown this time
+                    guarded(() -> passTo(pacer.target(run.now(), wall)));
+                }
                 mark(pacer.pace(), Mark.Why.CLOCK, () -> {});
             }
             pacer.suspend(closed, wall);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.Screen;
 import io.faultline.workbench.TestBench;
+import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.model.Speed;
@@ -12,6 +13,7 @@ import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +48,32 @@ class IdleAttemptTest {
     void anIdleAttemptRunsOnlyToBeShownOrStoredAndLosesNoTime() {
         assertThat(countTurnsInAMinute(true)).isLessThanOrEqualTo(20);
         assertThat(countTurnsInAMinute(false)).isGreaterThanOrEqualTo(55);
+    }
+
+    @Test
+    void aSuspensionKeepsTheTimeThatHasPassedSinceTheLastTurn() {
+        bench.pass(Duration.ofSeconds(2));
+        setAccess(AttemptAccess.paused("Paused", Optional.empty()));
+        bench.pass(Duration.ofSeconds(3));
+
+        assertThat(screen.last().now().seconds()).isBetween(3.95, 4.05);
+        assertThat(stored().at().seconds()).isBetween(3.95, 4.05);
+    }
+
+    @Test
+    void theEndOfAnExamIsNoticedWithinASecond() {
+        setAccess(AttemptAccess.until(Optional.of(bench.around.wall().instant().plusMillis(1_500))));
+        bench.pass(Duration.ofMillis(1_400));
+        screen.take();
+        bench.pass(Duration.ofMillis(1_200));
+
+        assertThat(screen.last().pace().running()).isFalse();
+        assertThat(screen.last().now().seconds()).isLessThanOrEqualTo(3.5);
+    }
+
+    private void setAccess(AttemptAccess access) {
+        bench.attempt(id).presence().gate().set(access);
+        bench.attempt(id).stir();
     }
 
     @Test

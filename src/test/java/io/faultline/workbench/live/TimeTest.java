@@ -160,8 +160,7 @@ class TimeTest {
         bench.pass(Duration.ofSeconds(1));
         bench.nanos += Duration.ofHours(8).toNanos();
         bench.pass(Duration.ofSeconds(1));
-        // The idle page ran its own clock until the next view was due, and two seconds of a gap are made up for.
-        assertThat(screen.last().now().seconds()).isBetween(5.0, 8.0);
+        assertThat(screen.last().now().seconds()).isLessThan(5);
     }
 
     @Test
