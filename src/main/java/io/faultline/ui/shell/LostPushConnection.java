@@ -3,8 +3,8 @@ package io.faultline.ui.shell;
 import com.vaadin.flow.server.communication.PushHandler;
 import java.util.stream.Stream;
 
-/// Recognizes a race in the push library. When a page closes during an update, two threads release its connection,
-/// and the slower one fails on a request that has already been destroyed.
+/// Recognizes a race in the push library. When a page closes during an update, the library can report the lost
+/// connection with a request that it has already released.
 final class LostPushConnection {
     private LostPushConnection() {}
 
