@@ -13,6 +13,17 @@ import org.junit.jupiter.api.Test;
 
 /// From an empty environment to a replicated VM on S2D and its failover, without the console.
 class BuildClusterIT extends Journey {
+    /// A busy browser draws frames before it runs timers, such as the one that starts a dialog's focus trap.
+    private static final String HOLD_TIMERS = """
+            () => {
+              const original = window.setTimeout, held = [];
+              window.setTimeout = (...args) => args.length === 1 ? -held.push(args[0]) : original(...args);
+              window.releaseTimers = () => {
+                window.setTimeout = original;
+                held.forEach(callback => callback());
+              };
+            }""";
+
     private final List<String> accessibilityFindings = new ArrayList<>();
     private boolean byKeyboard;
 
@@ -81,13 +92,21 @@ class BuildClusterIT extends Journey {
         finish("Finish", "Start-VM -Name APP01");
         assertThat(mapItem("^VM APP01, .*4 GB, on HV01")).isVisible();
 
-        openFromMap(0, true, "Settings");
+        openSettingsWithLateFocusTrap();
         next("addDisk");
         next("switch");
         next("preferred");
         check(field("preferred").getByLabel("HV01"));
         inspect("wizard-vm-settings");
         finish("Apply", "Set-ClusterOwnerNode -Group APP01 -Owners HV01");
+    }
+
+    /// The first page of a running VM's settings has no input, so its title takes the focus.
+    private void openSettingsWithLateFocusTrap() {
+        page.evaluate(HOLD_TIMERS);
+        openFromMap(0, true, "Settings");
+        page.evaluate("releaseTimers()");
+        assertThat(page.locator(".form-page-title")).isFocused();
     }
 
     private void replicate() {

@@ -24,12 +24,15 @@ import java.util.stream.Stream;
 @StyleSheet("form-panel.css")
 public final class FormPanel extends Div {
     // Waits for a dialog to open, because that moves the focus. Input that starts before then keeps the focus.
+    // The dialog's focus trap starts on a timer, which can be later, and takes the focus from a page title.
     private static final String FOCUS = """
             const before = document.activeElement;
             requestAnimationFrame(() => requestAnimationFrame(() => {
               const now = document.activeElement;
               if (now !== before && this.parentElement?.contains(now)) return;
-              (this.querySelector('[type=radio]:checked') ?? this.querySelector('input:enabled') ?? this).focus();
+              const target = this.querySelector('[type=radio]:checked') ?? this.querySelector('input:enabled') ?? this;
+              target.focus();
+              setTimeout(() => document.activeElement === this.closest('vaadin-dialog') && target.focus());
             }))""";
 
     private final FormSpec form;
