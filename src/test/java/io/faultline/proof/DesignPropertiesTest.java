@@ -44,6 +44,14 @@ class DesignPropertiesTest {
     }
 
     @Test
+    void nothingIsMetOnAStatedPoolThatCannotBeBuilt() {
+        DesignProperties properties = new DesignProperties(1);
+        properties.check(263, RandomScenarios.small(263));
+
+        assertThat(properties.violations()).isEmpty();
+    }
+
+    @Test
     void noScenarioChangesTheFixedValuesOfItsTarget() {
         var assessor = new Assessor(Advisor.shipped());
         List<String> targets =

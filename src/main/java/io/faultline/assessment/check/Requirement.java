@@ -73,7 +73,7 @@ public record Requirement(VmGroup group, Demand demand, Technology technology) {
             case ALL -> true;
             case SECOND_HOST -> needsCluster() || needsSpareHost() || failsOverToLocalInstance();
             case FAILOVER -> needsCluster();
-            case CLUSTER -> usesCluster(topology);
+            case CLUSTER, POOL -> usesCluster(topology);
             case STRETCH_CLUSTER -> spansSites();
             case SECOND_SITE -> usesSecondSite();
             case CROSS_SITE_VMS ->

@@ -1,6 +1,7 @@
 package io.faultline.assessment.figures;
 
 import io.faultline.advisor.facts.Affects;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.MemoryCapacity;
@@ -98,6 +99,9 @@ public final class DesignFigures {
                         result.firing().affects(),
                         scope -> select(requirement -> requirement.isAmong(scope, context.topology)))
                 .clone();
+        if (affected.isEmpty() && isPoolFailure(result)) {
+            affected.set(0, context.requirements.size());
+        }
         for (DesignFact fact : result.firing().facts()) {
             Provenance known = facts.get(fact);
             if (known != null) {
@@ -105,6 +109,12 @@ public final class DesignFigures {
             }
         }
         return affected;
+    }
+
+    private boolean isPoolFailure(RuleResult result) {
+        return context.isPooled()
+                && result.firing().affects() == Affects.POOL
+                && result.outcome() == CheckOutcome.FAILED;
     }
 
     void add(DesignFact fact) {

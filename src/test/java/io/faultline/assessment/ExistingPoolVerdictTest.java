@@ -1,0 +1,53 @@
+package io.faultline.assessment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.assessment.check.VerdictState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Requirements that do not use the cluster, on VMs that are stored on its pool.
+class ExistingPoolVerdictTest {
+    private static final String STORAGE_MOVE = "storageMoveWithoutDowntime: yes";
+    private static final String SITE_FAILURE = "siteDisaster: { rpo: 15m, rto: 1h }";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        DST-003 | capacityDrives: ?                                | 4              | 3
+        DST-003 | capacityMedia: hdd, cacheDrives: ?               | 2              | 1
+        DST-004 | resiliency: ?                                    | threeWayMirror | fourCopyMirror
+        DST-006 | vmStorage: ?TB                                   | 26             | 27
+        DST-008 | capacityDrives: 24, sharedVolumes: 1, usableCapacity: ?TB | 64    | 65
+        DPL-009 | hosts: ?                                         | 16             | 17
+        """)
+    void aRequirementIsMetOnlyIfThePoolIsValid(String rule, String have, String valid, String invalid) {
+        for (String need : List.of(STORAGE_MOVE, SITE_FAILURE)) {
+            assertThat(assess(need, have.replace("?", valid)).recommended().state())
+                    .as(need)
+                    .isEqualTo(VerdictState.MET);
+            Assessment refused = assess(need, have.replace("?", invalid));
+            assertThat(refused.allDesigns()).as(need).noneMatch(design -> design.state() == VerdictState.MET);
+        }
+        assertThat(SoundScenario.objections(
+                        assess(STORAGE_MOVE, have.replace("?", invalid)).recommended()))
+                .containsExactly(rule);
+    }
+
+    @Test
+    void anOverfullPoolIsMetAfterAddingDrivesAndNotMetWithoutPurchases() {
+        AssessedDesign extended = assess(STORAGE_MOVE, "vmStorage: 27TB").recommended();
+
+        assertThat(extended.state()).isEqualTo(VerdictState.MET_IF);
+        assertThat(Assessments.changes(extended)).singleElement().asString().contains("capacity drives");
+        assertThat(assess(STORAGE_MOVE, "vmStorage: 27TB, buy: nothing")
+                        .recommended()
+                        .state())
+                .isEqualTo(VerdictState.NOT_MET);
+    }
+
+    private static Assessment assess(String need, String have) {
+        return Assessments.ASSESSOR.assess(SoundScenario.of(need, SoundScenario.POOL + ", secondVolume: yes, " + have));
+    }
+}
