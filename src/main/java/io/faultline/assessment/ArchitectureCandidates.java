@@ -151,10 +151,11 @@ final class ArchitectureCandidates {
             return answers(technology, need) || answers(Technology.FAILOVER_CLUSTERING, need);
         }
         if (technology == Technology.HYPER_V_REPLICA && need == Need.UNPLANNED_HOST_FAILURE) {
-            // It stands in for a cluster only where the rules doubt that one can be built.
+            // It stands in for a cluster only where the rules doubt that one can be built. The host that it adds to
+            // a single-node cluster would join the pool.
             return answers(technology, need)
                     && have.stretched() != Told.YES
-                    && !ExistingPool.isStatedIn(advice.scenario())
+                    && !ExistingPool.isStatedAfterAdding(advice.scenario(), 1)
                     && (have.sharedStorage() == Told.NO
                             || !advice.option(Technology.FAILOVER_CLUSTERING).meets(need));
         }

@@ -141,7 +141,8 @@ record RankedPlan(
                         .thenComparingLong(ranked -> ranked.plan.changes().stream()
                                 .filter(change -> !change.piece().isFree())
                                 .count())
-                        .thenComparing(RankedPlan::abandonsVolumeReplication);
+                        .thenComparing(RankedPlan::abandonsVolumeReplication)
+                        .thenComparing(ranked -> !ranked.plan.changes().isEmpty());
         };
         return byAim.thenComparing(CHEAPEST);
     }

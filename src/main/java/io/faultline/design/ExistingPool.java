@@ -13,10 +13,15 @@ public final class ExistingPool {
 
     /// Returns whether the hosts of one site form a cluster that has pool drives and no other shared storage.
     public static boolean isStatedIn(Scenario scenario) {
+        return isStatedAfterAdding(scenario, 0);
+    }
+
+    /// Returns the same for the cluster with more nodes.
+    public static boolean isStatedAfterAdding(Scenario scenario, int hosts) {
         Holdings have = scenario.have();
         return scenario.actual().vms().isEmpty()
                 && have.told(ScenarioField.ONE_CLUSTER) == Told.YES
-                && have.get(ScenarioField.HOSTS).orElse(0) > 1
+                && have.get(ScenarioField.HOSTS).orElse(0) + hosts > 1
                 && have.stretched() != Told.YES
                 && have.sharedStorage() != Told.YES
                 && have.localDrives() != Told.NO

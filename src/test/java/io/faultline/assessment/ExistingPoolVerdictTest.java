@@ -2,11 +2,14 @@ package io.faultline.assessment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.VerdictState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requirements that do not use the cluster, on VMs that are stored on its pool.
 class ExistingPoolVerdictTest {
@@ -45,6 +48,22 @@ class ExistingPoolVerdictTest {
                         .recommended()
                         .state())
                 .isEqualTo(VerdictState.NOT_MET);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {STORAGE_MOVE, SITE_FAILURE})
+    void aPoolWithoutDriveSizesIsUnknown(String need) {
+        String pool = "sharedStorage: no, localDrives: yes, secondVolume: yes, capacityDrives: 6, capacityMedia: ssd";
+        AssessedDesign unsized =
+                Assessments.ASSESSOR.assess(SoundScenario.of(need, pool)).recommended();
+        AssessedDesign sized = Assessments.ASSESSOR
+                .assess(SoundScenario.of(need, pool + ", capacityDriveSize: 4TB"))
+                .recommended();
+
+        assertThat(unsized.state()).isEqualTo(VerdictState.UNKNOWN);
+        assertThat(SoundScenario.objections(unsized)).containsExactly("DST-006");
+        assertThat(sized.state()).isEqualTo(VerdictState.MET);
+        assertThat(sized.checks(CheckOutcome.PASSED)).extracting(Check::rule).contains("DST-006");
     }
 
     private static Assessment assess(String need, String have) {

@@ -14,6 +14,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `bench designs` checks the same properties on 3,000 scenarios.
 @Tag("long")
@@ -30,6 +32,18 @@ class VerdictPropertiesTest {
         assertThat(properties.displaced()).isEmpty();
         assertThat(properties.worsened()).isGreaterThan(Sweep.of(30, 100));
         assertThat(properties.applied()).isGreaterThan(Sweep.of(6, 20));
+    }
+
+    /// Seed 163 extends a single-node cluster with a pool. In seed 300, a cheaper design needs one more setting.
+    @ParameterizedTest
+    @ValueSource(longs = {163, 300})
+    void aDesignIsStillOfferedAfterItsChanges(long seed) {
+        VerdictProperties properties = new VerdictProperties();
+        properties.check(seed, RandomScenarios.small(seed));
+
+        assertThat(properties.applied()).isPositive();
+        assertThat(properties.violations()).isEmpty();
+        assertThat(properties.displaced()).isEmpty();
     }
 
     @Test

@@ -9,7 +9,7 @@ public enum Affects {
     FAILOVER,
     /// The same, and live migration within a cluster.
     CLUSTER,
-    /// The same. If there are none, a failure counts for all, because the VMs are still stored on the pool.
+    /// The same. If there are none, all requirements, because the VMs are still stored on the pool.
     POOL,
     /// Those that need one cluster across both sites.
     STRETCH_CLUSTER,

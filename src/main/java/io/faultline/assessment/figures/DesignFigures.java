@@ -1,7 +1,6 @@
 package io.faultline.assessment.figures;
 
 import io.faultline.advisor.facts.Affects;
-import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.MemoryCapacity;
@@ -99,7 +98,7 @@ public final class DesignFigures {
                         result.firing().affects(),
                         scope -> select(requirement -> requirement.isAmong(scope, context.topology)))
                 .clone();
-        if (affected.isEmpty() && isPoolFailure(result)) {
+        if (affected.isEmpty() && result.firing().affects() == Affects.POOL && context.isPooled()) {
             affected.set(0, context.requirements.size());
         }
         for (DesignFact fact : result.firing().facts()) {
@@ -109,12 +108,6 @@ public final class DesignFigures {
             }
         }
         return affected;
-    }
-
-    private boolean isPoolFailure(RuleResult result) {
-        return context.isPooled()
-                && result.firing().affects() == Affects.POOL
-                && result.outcome() == CheckOutcome.FAILED;
     }
 
     void add(DesignFact fact) {
