@@ -76,16 +76,13 @@ public final class SheetTables {
             });
             for (int i = 0; i < sheet.verdicts().size(); i++) {
                 Verdict verdict = sheet.verdicts().get(i);
-                checks.add(new Object[] {
-                    verdict.state().name(),
-                    verdict.points(),
-                    verdict.at() == null ? null : verdict.at().micros(),
-                    StorableText.clean(verdict.seen(), LONGEST_SAID),
-                    StorableText.clean(
-                            sheet.answer(verdict.checkId()).map(Answered::given).orElse(""), LONGEST_ANSWER),
-                    id,
-                    i + 1
-                });
+                String state = verdict.state().name();
+                Long at = verdict.at() == null ? null : verdict.at().micros();
+                String seen = StorableText.clean(verdict.seen(), LONGEST_SAID);
+                String answer = StorableText.clean(
+                        sheet.answer(verdict.checkId()).map(Answered::given).orElse(""), LONGEST_ANSWER);
+                int points = verdict.points();
+                checks.add(new Object[] {state, points, at, seen, answer, id, i + 1, state, points, at, seen, answer});
             }
         }
         batches.batchUpdate("""
@@ -93,7 +90,8 @@ public final class SheetTables {
                 step_title = ?, moved_at = ? where attempt_id = ?""", sheets);
         batches.batchUpdate("""
                 update attempt_check set state = ?, points = ?, at_micros = ?, seen = ?, answer = ?
-                where attempt_id = ? and check_no = ?""", checks);
+                where attempt_id = ? and check_no = ?
+                and (state <> ? or points <> ? or at_micros is distinct from ? or seen <> ? or answer <> ?)""", checks);
     }
 
     public static List<CheckStanding> checks(JdbcClient sql, Collection<AttemptId> attempts) {
