@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.util.FileSystemUtils;
 
 /// What the instructor of a large class waits for.
 final class DeskBench {
@@ -23,14 +24,20 @@ final class DeskBench {
     static void run(Options options) throws IOException, InterruptedException {
         int times = options.number("--times", FreshJvm.TIMES);
         int attempts = options.number("--attempts", 1_000);
-        Optional<String> baseline = options.value("--baseline").map(Path::of).map(DeskBench::classPathOf);
+        Optional<Path> baseline = options.value("--baseline").map(Path::of);
         List<double[]> previous = new ArrayList<>();
         List<double[]> current = new ArrayList<>();
-        for (int turn = 0; turn < times; turn++) {
-            if (baseline.isPresent()) {
-                previous.add(FreshJvm.numbers(baseline.get(), RegradeWorkload.class, attempts));
+        Path adapted = Files.createTempDirectory("faultline-desk");
+        try {
+            String baselineClassPath = baseline.isPresent() ? classPathOf(baseline.get(), adapted) : "";
+            for (int turn = 0; turn < times; turn++) {
+                if (baseline.isPresent()) {
+                    previous.add(FreshJvm.numbers(baselineClassPath, RegradeWorkload.class, attempts));
+                }
+                current.add(FreshJvm.numbers(System.getProperty("java.class.path"), RegradeWorkload.class, attempts));
             }
-            current.add(FreshJvm.numbers(System.getProperty("java.class.path"), RegradeWorkload.class, attempts));
+        } finally {
+            FileSystemUtils.deleteRecursively(adapted);
         }
         double[] regrade = FreshJvm.medians(current);
         double[] grid = FreshJvm.medians(times, DeskLoad.class, "grid");
@@ -61,11 +68,15 @@ final class DeskBench {
     }
 
     /// The baseline's own test classes wire its services.
-    private static String classPathOf(Path checkout) {
+    ///
+    /// @param adapted an empty folder for the workload, linked against the baseline's packages
+    private static String classPathOf(Path checkout, Path adapted) throws IOException {
         Path fixtures = checkout.resolve("target/test-classes");
         if (!Files.isDirectory(fixtures)) {
             throw new IllegalArgumentException(fixtures + " does not exist. " + HOW_TO_GET_A_BASELINE);
         }
-        return fixtures + File.pathSeparator + FabricBench.classPathOf(checkout, HOW_TO_GET_A_BASELINE);
+        String program = FabricBench.classPathOf(checkout, HOW_TO_GET_A_BASELINE);
+        BaselineWorkload.write(checkout.resolve("target/classes"), adapted);
+        return String.join(File.pathSeparator, fixtures.toString(), adapted.toString(), program);
     }
 }
