@@ -2,6 +2,7 @@ package io.faultline.assessment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.VerdictState;
@@ -64,6 +65,20 @@ class ExistingPoolVerdictTest {
         assertThat(SoundScenario.objections(unsized)).containsExactly("DST-006");
         assertThat(sized.state()).isEqualTo(VerdictState.MET);
         assertThat(sized.checks(CheckOutcome.PASSED)).extracting(Check::rule).contains("DST-006");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, false", "no, true"})
+    void aSingleHostWithPoolDrivesGetsAReplicaOnlyOutsideACluster(String oneCluster, boolean replicated) {
+        Assessment assessment = assess(
+                "unplannedHostFailure: { rpo: 15m, rto: 1h }",
+                "hosts: 1, vmCount: 5, vmMemory: 40GB, vmStorage: 1TB, oneCluster: " + oneCluster);
+
+        List<Technology> offered = assessment.allDesigns().stream()
+                .flatMap(design -> design.technologies().stream())
+                .toList();
+        assertThat(offered).contains(Technology.FAILOVER_CLUSTERING);
+        assertThat(offered.contains(Technology.HYPER_V_REPLICA)).isEqualTo(replicated);
     }
 
     private static Assessment assess(String need, String have) {
