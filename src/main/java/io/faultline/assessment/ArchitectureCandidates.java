@@ -155,7 +155,7 @@ final class ArchitectureCandidates {
             // a single-node cluster would join the pool.
             return answers(technology, need)
                     && have.stretched() != Told.YES
-                    && !ExistingPool.isStatedAfterAdding(advice.scenario(), 1)
+                    && ExistingPool.poolNodes(advice.scenario()) == 0
                     && (have.sharedStorage() == Told.NO
                             || !advice.option(Technology.FAILOVER_CLUSTERING).meets(need));
         }

@@ -13,15 +13,25 @@ public final class ExistingPool {
 
     /// Returns whether the hosts of one site form a cluster that has pool drives and no other shared storage.
     public static boolean isStatedIn(Scenario scenario) {
-        return isStatedAfterAdding(scenario, 0);
+        return poolNodes(scenario) > 1;
     }
 
-    /// Returns the same for the cluster with more nodes.
-    public static boolean isStatedAfterAdding(Scenario scenario, int hosts) {
+    /// Returns whether that cluster has a single node, for which no pool is modeled.
+    public static boolean isOnOneHost(Scenario scenario) {
+        return poolNodes(scenario) == 1;
+    }
+
+    /// Returns the number of nodes of that cluster; 0 if there is none or the number is not stated.
+    public static int poolNodes(Scenario scenario) {
+        return hasClusterWithDrives(scenario)
+                ? scenario.have().get(ScenarioField.HOSTS).orElse(0)
+                : 0;
+    }
+
+    private static boolean hasClusterWithDrives(Scenario scenario) {
         Holdings have = scenario.have();
         return scenario.actual().vms().isEmpty()
                 && have.told(ScenarioField.ONE_CLUSTER) == Told.YES
-                && have.get(ScenarioField.HOSTS).orElse(0) + hosts > 1
                 && have.stretched() != Told.YES
                 && have.sharedStorage() != Told.YES
                 && have.localDrives() != Told.NO

@@ -81,6 +81,45 @@ class ExistingPoolVerdictTest {
         assertThat(offered.contains(Technology.HYPER_V_REPLICA)).isEqualTo(replicated);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {STORAGE_MOVE, SITE_FAILURE})
+    void thePoolOfASingleNodeClusterIsUnknown(String need) {
+        String host = "hosts: 1, witness: no, vmCount: 5, vmMemory: 40GB, vmStorage: 13TB, oneCluster: ";
+        Assessment clustered = assess(need, host + "yes");
+
+        assertThat(clustered.allDesigns()).noneMatch(design -> design.state() == VerdictState.MET);
+        assertThat(clustered.recommended().state()).isEqualTo(VerdictState.UNKNOWN);
+        assertThat(SoundScenario.objections(clustered.recommended())).containsExactly("DPL-020");
+        assertThat(assess(need, host + "no").recommended().state()).isEqualTo(VerdictState.MET);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        DST-007 | vmStorage: ?TB | 24             | 25
+        DST-015 | vmStorage: ?TB | 24             | 25
+        DST-012 | resiliency: ?  | threeWayMirror | twoWayMirror
+        DST-013 | resiliency: ?  | threeWayMirror | dualParity
+        """)
+    void theRisksOfThePoolAreReported(String rule, String have, String safe, String risky) {
+        for (String need : List.of(STORAGE_MOVE, SITE_FAILURE)) {
+            assertThat(assess(need, have.replace("?", safe)).recommended().checks(CheckOutcome.WARNING))
+                    .extracting(Check::rule)
+                    .doesNotContain(rule);
+            assertThat(assess(need, have.replace("?", risky)).recommended().checks(CheckOutcome.WARNING))
+                    .extracting(Check::rule)
+                    .contains(rule);
+        }
+    }
+
+    @Test
+    void theStorageNetworkMustCarryTheWritesOfThePool() {
+        assertThat(assess(STORAGE_MOVE, "writes: 2000MB/s").recommended().state())
+                .isEqualTo(VerdictState.MET);
+        assertThat(SoundScenario.objections(
+                        assess(STORAGE_MOVE, "writes: 2200MB/s").recommended()))
+                .contains("DST-009");
+    }
+
     private static Assessment assess(String need, String have) {
         return Assessments.ASSESSOR.assess(SoundScenario.of(need, SoundScenario.POOL + ", secondVolume: yes, " + have));
     }

@@ -21,5 +21,6 @@ public record DesignLayout(
 
         @Figure("VMs placed on another host") long movedVms,
         @Figure("Conflicting figures") String conflicts,
-        @Figure("Scenario states an existing pool") boolean existingPool)
+        @Figure("Scenario states an existing pool") boolean existingPool,
+        @Figure("Scenario states a pool on one host") boolean singleNodePool)
         implements DesignFact {}

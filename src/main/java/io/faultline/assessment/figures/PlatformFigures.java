@@ -13,6 +13,7 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.Scenario;
 import io.faultline.advisor.facts.DesignLayout;
 import io.faultline.advisor.facts.DesignPolicy;
 import io.faultline.advisor.facts.DesignSites;
@@ -79,6 +80,7 @@ final class PlatformFigures {
 
     private DesignLayout layout(Holdings stated) {
         int survivors = Math.max(1, Math.max(context.topology.nodes(), context.topology.primaryHosts()) - 1);
+        Scenario given = context.design.scenario().withHoldings(context.values.given());
         return new DesignLayout(
                 context.topology.nodes(),
                 context.design.vms().size(),
@@ -92,7 +94,8 @@ final class PlatformFigures {
                 stated.has(HOSTS) ? Math.ceilDiv(context.statedVms(_ -> true), survivors) : 0,
                 VmPlacement.movedVms(context.design),
                 String.join(" ", context.design.conflicts().values()),
-                ExistingPool.isStatedIn(context.design.scenario().withHoldings(context.values.given())));
+                ExistingPool.isStatedIn(given),
+                ExistingPool.isOnOneHost(given));
     }
 
     private DesignWindows windows(Holdings stated) {
