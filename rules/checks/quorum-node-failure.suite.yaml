@@ -40,6 +40,18 @@ reports:
       - QuorumVotes: { voters: 64, hasWitness: yes, witnessApart: yes, votesAfterNodeFailure: 64, requiredVotes: 33 }
       - DesignLayout: { nodes: 64 }
     state: passed
+  - case: a pool and a witness
+    facts:
+      - QuorumVotes: { voters: 7, witness: cloud witness, votesAfterNodeFailure: 6, requiredVotes: 4, tolerance: 3 nodes fail at once }
+      - DesignLayout: { nodes: 7, pooled: yes }
+    state: passed
+    says: 'at once. The pool has its own quorum'
+  - case: a pool without a witness
+    facts:
+      - QuorumVotes: { voters: 7, witness: '', votesAfterNodeFailure: 6, requiredVotes: 4, tolerance: 3 nodes fail at once }
+      - DesignLayout: { nodes: 7, pooled: yes }
+    state: passed
+    says: 'recommended. The pool has its own quorum'
   - case: too many nodes
     facts:
       - QuorumVotes: { voters: 65, hasWitness: yes, witnessApart: yes, votesAfterNodeFailure: 2, requiredVotes: 2 }

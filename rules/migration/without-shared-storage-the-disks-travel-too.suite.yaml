@@ -6,7 +6,19 @@ reports:
   - case: two hosts share nothing
     needs: { plannedHostMaintenance: yes }
     have: { sharedStorage: no, hosts: 2 }
+  - case: a cluster without pool drives
+    needs: { plannedHostMaintenance: yes }
+    have: { sharedStorage: no, oneCluster: yes, localDrives: no }
+  - case: standalone hosts with local drives
+    needs: { plannedHostMaintenance: yes }
+    have: { sharedStorage: no, oneCluster: no, localDrives: yes }
 silent:
+  - case: an existing pool
+    needs: { plannedHostMaintenance: yes }
+    have: { sharedStorage: no, oneCluster: yes, localDrives: yes }
+  - case: an existing pool that is described by its drives
+    needs: { plannedHostMaintenance: yes }
+    have: { sharedStorage: no, oneCluster: yes, capacityDrives: 4 }
   - case: shared storage
     needs: { plannedHostMaintenance: yes }
     have: { sharedStorage: yes, azure: no }
