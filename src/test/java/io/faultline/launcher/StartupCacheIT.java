@@ -4,14 +4,50 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// The startup caches that the test command has trained beside the extracted jar.
+@Tag("packaged")
 class StartupCacheIT {
     private static final Project PROJECT = new Project(Path.of(""));
     private static final Path JAR = Path.of(System.getProperty("faultline.jar", "target/app/faultline.jar"));
+
+    @ParameterizedTest
+    @EnumSource(StartupCache.class)
+    void aCacheLoadsNoMachineCode(StartupCache cache) throws IOException {
+        var result = startWith(cache, "-XX:+PrintFlagsFinal");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.output())
+                .containsPattern("AOTAdapterCaching += false")
+                .containsPattern("AOTStubCaching += false");
+    }
+
+    @Test
+    void theServiceUsesItsCacheOnALargeMachine() throws IOException {
+        assertThat(startWith(StartupCache.RUN, "-XX:MaxRAM=128g", "-XX:MaxRAMPercentage=50")
+                        .exitCode())
+                .isZero();
+        assertThat(startWith(StartupCache.RUN, "-Xmx64g").output()).contains("too large for Compressed Oops");
+    }
+
+    private static Programs.Result startWith(StartupCache cache, String... options) throws IOException {
+        var command = new ArrayList<>(List.of(
+                Programs.jdkTool("java"),
+                "@src/dist/" + cache.options(),
+                "-Xms64m",
+                "-XX:AOTMode=on",
+                "-XX:AOTCache=" + JAR.resolveSibling(cache.label() + ".aot")));
+        command.addAll(List.of(options));
+        command.addAll(List.of("-cp", JAR.toString(), "-version"));
+        return Programs.capture(PROJECT.process(command));
+    }
 
     @ParameterizedTest
     @CsvSource({
