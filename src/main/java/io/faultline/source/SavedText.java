@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -57,7 +56,7 @@ public record SavedText(String text, Optional<CodePage> guessed) {
 
     /// The text of a file, by its best guess.
     public static String read(Path file) throws IOException {
-        return of(Files.readAllBytes(file)).text();
+        return of(TextFileLimit.read(file)).text();
     }
 
     public static SavedText of(byte[] bytes) {
