@@ -42,6 +42,7 @@ class ReleasedLibrariesTest {
     private Advisor first = Advisor.shipped();
     private Advisor second = Advisor.shipped();
     private Advisor third = Advisor.shipped();
+    private Advisor fourth = Advisor.shipped();
 
     @BeforeAll
     void extractReleases(@TempDir Path directory) throws IOException {
@@ -50,6 +51,7 @@ class ReleasedLibrariesTest {
         first = Advisor.of(RuleLibrary.in(firstFolder));
         second = Advisor.of(RuleLibrary.in(secondFolder));
         third = Advisor.of(RuleLibrary.in(ReleasedFolders.extract("d2f01924", "rules", directory)));
+        fourth = Advisor.of(RuleLibrary.in(ReleasedFolders.extract("0b365305", "rules", directory)));
     }
 
     @Test
@@ -65,6 +67,9 @@ class ReleasedLibrariesTest {
         assertThat(third.library().rules()).hasSize(395);
         assertThat(RuleLint.failures(third)).isEmpty();
         assertThat(third.compiled().oldestModel()).isEqualTo(FactModel.V3);
+        assertThat(fourth.library().rules()).hasSize(487);
+        assertThat(RuleLint.failures(fourth)).isEmpty();
+        assertThat(fourth.compiled().oldestModel()).isEqualTo(FactModel.V4);
     }
 
     @Test
@@ -73,7 +78,8 @@ class ReleasedLibrariesTest {
                 .allMatch(RuleFinding::warning)
                 .anyMatch(finding -> finding.problem().message().contains("plannedSiteMove"));
         assertThat(RuleSpace.check(second, SCENARIOS)).allMatch(RuleFinding::warning);
-        assertThat(RuleSpace.check(third, Sweep.of(100, LINT_SCENARIOS)))
+        assertThat(List.of(third, fourth))
+                .flatMap(advisor -> RuleSpace.check(advisor, Sweep.of(100, LINT_SCENARIOS)))
                 .filteredOn(finding -> Sweep.EXHAUSTIVE || !finding.code().equals("R050"))
                 .allMatch(RuleFinding::warning);
     }
@@ -81,7 +87,7 @@ class ReleasedLibrariesTest {
     @Test
     void theShippedDesignRulesJudgeTheirDesigns() {
         String have = "windows: 2022, hosts: 3, hostCores: 16, sharedStorage: yes, spareMemoryForOneHost: yes, vcpus: ";
-        for (Advisor advisor : List.of(first, second, third)) {
+        for (Advisor advisor : List.of(first, second, third, fourth)) {
             Assessor assessor = new Assessor(advisor);
             assertThat(assessor.assess(scenario("unplannedHostFailure: yes", have + 128))
                             .recommended()
@@ -100,7 +106,7 @@ class ReleasedLibrariesTest {
     @Test
     void theirFormAndSourcesAreStillValid() {
         Facts facts = Facts.load();
-        for (Advisor advisor : List.of(first, second, third)) {
+        for (Advisor advisor : List.of(first, second, third, fourth)) {
             assertThat(advisor.library().rules())
                     .flatMap(rule -> RuleForm.check(rule, facts))
                     .isEmpty();

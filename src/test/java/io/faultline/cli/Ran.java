@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 /// A command line that has been run.
 ///
 /// @param code how it ended
-record Ran(int code, String out, String err) {
-    static Ran by(String... line) {
+public record Ran(int code, String out, String err) {
+    public static Ran by(String... line) {
         PrintStream out = System.out;
         PrintStream err = System.err;
         ByteArrayOutputStream told = new ByteArrayOutputStream();

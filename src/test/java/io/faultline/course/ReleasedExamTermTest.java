@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The term that release d2f01924 wrote: sign-ins, receipts, grades, result pages, the workshop and the audit log.
 /// `ReleasedDataTest` resumes its attempts.
 @Tag("long")
+@Tag("essential")
 class ReleasedExamTermTest {
 
     private static final Path DATA = Path.of("src/test/resources/released/d2f01924/data");
@@ -60,7 +61,7 @@ class ReleasedExamTermTest {
             var room = new CourseRoom(LabLibrary.shipped(), accounts, new GivenAttempts(accounts.database.sql()));
             assertLearners(room);
             assertStaff(room);
-            assertAttempts(room);
+            assertAttempts(room, DATA, 11);
         } finally {
             accounts.actAsNobody();
             source.dispose();
@@ -131,25 +132,29 @@ class ReleasedExamTermTest {
                 .isEqualToNormalizingNewlines(Files.readString(DATA.resolve("term-workshop-record.txt")));
     }
 
-    private static void assertAttempts(CourseRoom room) throws IOException {
-        try (var file = Files.newBufferedReader(DATA.resolve("term-attempts.csv"))) {
+    static void assertAttempts(CourseRoom room, Path data, int graded) throws IOException {
+        try (var file = Files.newBufferedReader(data.resolve("term-attempts.csv"))) {
             var rows = CSVFormat.DEFAULT.builder().setHeader().get().parse(file).getRecords();
-            assertThat(rows).hasSize(11).allSatisfy(row -> {
-                var id = new AttemptId(Long.parseLong(row.get("ATTEMPT")));
-                Standing standing = room.bench.standings.of(List.of(id)).getFirst();
-                assertThat(List.of(standing.earned(), standing.possible(), standing.stepsDone()))
-                        .map(Object::toString)
-                        .containsExactly(row.get("EARNED"), row.get("POSSIBLE"), row.get("STEPS_DONE"));
-                assertThat(standing.handedIn().map(Receipt::code).orElse("")).isEqualTo(row.get("RECEIPT"));
-            });
+            assertThat(rows)
+                    .filteredOn(row -> !row.get("LAB").isEmpty())
+                    .hasSize(graded)
+                    .allSatisfy(row -> {
+                        var id = new AttemptId(Long.parseLong(row.get("ATTEMPT")));
+                        Standing standing = room.bench.standings.of(List.of(id)).getFirst();
+                        assertThat(List.of(standing.earned(), standing.possible(), standing.stepsDone()))
+                                .map(Object::toString)
+                                .containsExactly(row.get("EARNED"), row.get("POSSIBLE"), row.get("STEPS_DONE"));
+                        assertThat(standing.handedIn().map(Receipt::code).orElse(""))
+                                .isEqualTo(row.get("RECEIPT"));
+                    });
         }
     }
 
-    private static void signIn(CourseRoom room, String code, String name, String phrase) {
+    static void signIn(CourseRoom room, String code, String name, String phrase) {
         actAs(room, room.joining.comeBack(code, name, phrase, ADDRESS));
     }
 
-    private static void actAs(CourseRoom room, SignInResult result) {
+    static void actAs(CourseRoom room, SignInResult result) {
         room.accounts.actAs(((SignInResult.SignedIn) result).admission());
     }
 }

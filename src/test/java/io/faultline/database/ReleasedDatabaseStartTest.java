@@ -10,13 +10,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The databases of both releases pass the checks with which the server opens its data and writes a backup.
+/// The databases of all releases pass the checks with which the server opens its data and writes a backup.
 @Tag("long")
+@Tag("essential")
 class ReleasedDatabaseStartTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"51d5e79/data/learning", "51d5e79/data/midway", "51d5e79/data/teaching", "2caa9699/data/term"})
+            strings = {
+                "51d5e79/data/learning",
+                "51d5e79/data/midway",
+                "51d5e79/data/teaching",
+                "2caa9699/data/term",
+                "d2f01924/data/term",
+                "0b365305/data/term"
+            })
     void itOpensAndItsBackupHasEveryRow(String name, @TempDir Path folder) throws IOException {
         var data = new DataFolder(Files.createDirectory(folder.resolve("data")));
         Files.write(data.database(), Files.readAllBytes(Path.of("src/test/resources/released", name + ".mv.db")));

@@ -3,12 +3,16 @@ package io.faultline.testing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /// The complete `labs` and `rules` folders of earlier releases, kept as the output of `git archive RELEASE FOLDER`.
 public final class ReleasedFolders {
+    /// The commits of all releases, the oldest first.
+    public static final List<String> RELEASES = List.of("51d5e79", "2caa9699", "d2f01924", "0b365305");
+
     private ReleasedFolders() {}
 
     /// Unpacks a folder of a release below `directory` and returns it.
@@ -20,6 +24,7 @@ public final class ReleasedFolders {
                 if (entry.isDirectory()) {
                     Files.createDirectories(root.resolve(entry.getName()));
                 } else {
+                    Files.createDirectories(root.resolve(entry.getName()).resolveSibling(""));
                     Files.copy(tar, root.resolve(entry.getName()));
                 }
             }

@@ -44,22 +44,27 @@ class ReleasedDataTest {
     Path folder;
 
     @ParameterizedTest
+    @Tag("essential")
     @ValueSource(
             strings = {
                 "51d5e79/data/learning",
                 "51d5e79/data/midway",
                 "51d5e79/data/teaching",
-                "ebed8a7/data/labs",
-                "7fa49ae5/data/labs",
-                "e50a3426/data/labs",
-                "970fdef4/data/labs",
-                "e8628018/data/labs",
-                "fbf2b5cb/data/labs",
-                "1bddadd6/data/labs",
                 "2caa9699/data/term",
-                "d2f01924/data/term"
+                "d2f01924/data/term",
+                "0b365305/data/term"
             })
     void everyAttemptGoesOnWhereItWas(String name) throws IOException {
+        assertAttemptsResume(name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ebed8a7", "7fa49ae5", "e50a3426", "970fdef4", "e8628018", "fbf2b5cb", "1bddadd6"})
+    void attemptsOfBuildsBetweenReleasesResume(String commit) throws IOException {
+        assertAttemptsResume(commit + "/data/labs");
+    }
+
+    private void assertAttemptsResume(String name) throws IOException {
         Files.copy(RELEASED.resolve(name + ".mv.db"), folder.resolve("faultline.mv.db"));
         try (TestBench bench = TestBench.on("jdbc:h2:file:" + folder.resolve("faultline"))) {
             bench.keepsRevisions();
