@@ -7,13 +7,12 @@ import java.util.Optional;
 
 /// Times a whole assessment and a cold `advise` process, in turns with a built checkout of the last release.
 final class AdviseComparison {
-    private static final double ASSESSMENT_GOAL = 2;
-    private static final double PROCESS_GOAL = 1.25;
+
     private static final int ROUNDS = 400;
     private static final int PROCESSES_PER_TURN = 3;
     private static final String HOW_TO_GET_A_BASELINE = """
             To build the baseline and compare with it:
-              git worktree add ../baseline d2f01924
+              git worktree add ../baseline 0b365305
               (cd ../baseline && ./faultline advise --help)
               ./faultline bench advise --baseline ../baseline""";
 
@@ -59,8 +58,8 @@ final class AdviseComparison {
         table.row("whole assessment, warm CPU time", assessment.current(), assessment.baseline(), assessment.ratio());
         table.row("cold advise process, elapsed", process.current(), process.baseline(), process.ratio());
         table.print();
-        Goal.atMost("whole assessment, to the baseline", assessment.ratio(), ASSESSMENT_GOAL);
-        Goal.atMost("cold advise process, to the baseline", process.ratio(), PROCESS_GOAL);
+        Goal.noRegression("whole assessment, to the baseline", assessment.ratio());
+        Goal.noRegression("cold advise process, to the baseline", process.ratio());
     }
 
     private static Medians inTurns(int turns, TimedRun current, TimedRun baseline)

@@ -1,5 +1,7 @@
 package io.faultline.bench;
 
+import io.faultline.cli.ReleaseRecorder;
+import io.faultline.testing.ReleasedFolders;
 import io.faultline.workbench.AttemptsToKeep;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -39,6 +41,17 @@ public final class Bench {
         return missed > 0 ? 1 : 0;
     }
 
+    private static void recordRelease(Options options) throws Exception {
+        Path checkout = Path.of(options.value("--baseline").orElse("../baseline"));
+        FreshJvm.output(
+                        List.of(),
+                        FabricBench.classPathOf(checkout),
+                        ReleaseRecorder.class,
+                        ReleasedFolders.RELEASES.getLast(),
+                        checkout)
+                .forEach(System.out::println);
+    }
+
     private static void run(String[] args) throws Exception {
         String verb = args.length == 0 ? "help" : args[0];
         String[] rest = Arrays.copyOfRange(args, Math.min(1, args.length), args.length);
@@ -68,6 +81,7 @@ public final class Bench {
             case "start" -> StartBench.run(Options.of(rest));
             case "swarm" -> SwarmBench.run(Options.of(rest));
             case "kill" -> KillBench.main(rest);
+            case "record" -> recordRelease(Options.of(rest));
             case "keep" -> AttemptsToKeep.write(Path.of(rest.length == 0 ? "target/labs" : rest[0]));
             default -> {
                 System.out.println("""
@@ -98,6 +112,7 @@ public final class Bench {
                         bench swarm [--seeds N]            random commands and faults, with invariants checked
                         bench kill [N]                     kills under load; every acknowledged command is looked up
                         bench kill --cuts [N]              power cuts on a simulated disk; every row is looked up
+                        bench record --baseline DIR        records the behavior of the last release from its built checkout
                         bench keep [FILE]                  writes sample data of this build, for later builds to open""");
                 System.exit(verb.equals("help") ? 0 : 2);
             }

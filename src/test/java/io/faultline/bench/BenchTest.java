@@ -71,9 +71,9 @@ class BenchTest {
 
     @Test
     void adviseFailsIfEitherTimeExceedsItsRatioToTheBaseline() throws Exception {
-        assertThat(compareAdvise(200, 1250)).isZero();
-        assertThat(compareAdvise(201, 1250)).isEqualTo(1);
-        assertThat(compareAdvise(200, 1260)).isEqualTo(1);
+        assertThat(compareAdvise(110, 1100)).isZero();
+        assertThat(compareAdvise(111, 1100)).isEqualTo(1);
+        assertThat(compareAdvise(110, 1110)).isEqualTo(1);
     }
 
     private static int compareAdvise(double assessmentMillis, double processMillis) throws Exception {

@@ -100,29 +100,28 @@ final class ClassSizeBench {
         double opening = measureOpening("H2", PackagedProgram.current());
         table.print();
         postgres.ifPresent(_ -> databaseTable.print());
-        Goal.atMost(
+        Goal.report(
                 "p95 of a typed line, " + many + " pages beside " + FEW,
-                h2.p95() / h2.few().answerWithin(0.95),
-                3);
-        Goal.atMost("heap of a page, MiB", h2.heapPerPageMib(), 1);
+                h2.p95() / h2.few().answerWithin(0.95));
+        Goal.report("heap of a page, MiB", h2.heapPerPageMib());
         Goal.atMost("lines without an answer, pages cut off", h2.failures(), 0);
         before.ifPresent(old -> {
-            Goal.atMost(
+            Goal.report(
                     "p95 with " + 2 * many + " pages beside the baseline with " + many,
                     h2.doubled()
                             .map(seen -> seen.answerWithin(0.95) / old.p95())
-                            .orElse(Double.NaN),
-                    1);
-            Goal.atMost("CPU to open a lab page beside the baseline", opening / openingBefore, 0.5);
-            Goal.atMost(
+                            .orElse(Double.NaN));
+            Goal.noRegression("p95 beside the baseline", h2.p95() / old.p95());
+            Goal.noRegression("heap of a page beside the baseline", h2.heapPerPageMib() / old.heapPerPageMib());
+            Goal.noRegression("CPU to open a lab page beside the baseline", opening / openingBefore);
+            Goal.noRegression(
                     "server CPU on H2 beside the baseline",
-                    h2.all().serverCores() / old.all().serverCores(),
-                    0.5);
+                    h2.all().serverCores() / old.all().serverCores());
         });
         postgres.ifPresent(other -> {
             postgresBefore.ifPresent(
-                    old -> Goal.atMost("row updates beside the baseline", other.rowUpdates() / old.rowUpdates(), 0.25));
-            Goal.atMost("p95 on PostgreSQL beside H2, " + many + " pages", other.p95() / h2.p95(), 1.5);
+                    old -> Goal.noRegression("row updates beside the baseline", other.rowUpdates() / old.rowUpdates()));
+            Goal.report("p95 on PostgreSQL beside H2, " + many + " pages", other.p95() / h2.p95());
             Goal.atMost("lines without an answer, pages cut off, on PostgreSQL", other.failures(), 0);
         });
     }

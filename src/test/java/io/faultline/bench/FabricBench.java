@@ -29,7 +29,7 @@ final class FabricBench {
 
     private static final String HOW_TO_GET_A_BASELINE = """
             To build the baseline and compare with it:
-              git worktree add ../baseline d2f01924
+              git worktree add ../baseline 0b365305
               (cd ../baseline && ./faultline simulate --help)
               ./faultline bench fabric --baseline ../baseline""";
 
@@ -47,11 +47,6 @@ final class FabricBench {
         Path resources = Files.createTempDirectory("faultline-bench");
         try {
             FileSystemUtils.copyRecursively(baseline.orElse(Path.of(".")).resolve("labs"), resources.resolve("labs"));
-            if (baseline.isPresent()) {
-                Path adapted =
-                        BaselineWorkload.write(baseline.get().resolve("target/classes"), resources.resolve("adapted"));
-                baselineClassPath = baselineClassPath.map(path -> adapted + File.pathSeparator + path);
-            }
             for (int turn = 1; turn <= turns; turn++) {
                 System.out.println("Turn " + turn + " of " + turns);
                 if (baselineClassPath.isPresent()) {

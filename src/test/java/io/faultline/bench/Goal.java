@@ -7,7 +7,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Goal {
     private static final AtomicInteger MISSED = new AtomicInteger();
 
+    /// The highest ratio to the last release, for every figure without a goal of its own.
+    private static final double REGRESSION_LIMIT = 1.1;
+
     private Goal() {}
+
+    static void noRegression(String what, double ratioToBaseline) {
+        atMost(what, ratioToBaseline, REGRESSION_LIMIT);
+    }
+
+    /// Prints a figure that has no goal.
+    static void report(String what, double value) {
+        System.out.printf(Locale.ROOT, "%-60s %10.2f%n", what, value);
+    }
 
     /// Returns how many goals this process has missed so far.
     static int missed() {

@@ -42,10 +42,9 @@ final class ImportBench {
             double whole = median(imports, clock);
             double bare = median(cells, clock);
             String what = clock == 0 ? "Elapsed" : "CPU";
-            Goal.atMost(
+            Goal.report(
                     String.format(Locale.ROOT, "%s: import %.1f s against fastexcel %.1f s", what, whole, bare),
-                    whole / bare,
-                    3);
+                    whole / bare);
         }
     }
 

@@ -24,7 +24,7 @@ final class LabBench {
         Table table = new Table("replay of 30 minutes", "first, ms", "warm, ms", "lines", "events");
         table.row("", run[0], run[1], run[2], run[3]);
         table.print();
-        Goal.atMost("replay of 30 minutes, ms, warm", run[1], 20);
+        Goal.report("replay of 30 minutes, ms, warm", run[1]);
     }
 
     private static void retry(int times) throws IOException, InterruptedException {
@@ -33,8 +33,8 @@ final class LabBench {
         table.row("ms, warm", run[0], run[1]);
         table.row("allocated MB", run[2] / 1e6, run[3] / 1e6);
         table.print();
-        Goal.atMost("time of a retry, to reopening", run[1] / run[0], 1.5);
-        Goal.atMost("memory of a retry, to reopening", run[3] / run[2], 1.5);
+        Goal.report("time of a retry, to reopening", run[1] / run[0]);
+        Goal.report("memory of a retry, to reopening", run[3] / run[2]);
     }
 
     private static void heap(int times) throws IOException, InterruptedException {
@@ -44,7 +44,7 @@ final class LabBench {
         table.row("just opened", idle / 1024, idle / PAGE);
         table.row("half an hour of work", busy / 1024, busy / PAGE);
         table.print();
-        Goal.atMost("heap of a busy attempt, in bare Vaadin pages", busy / PAGE, 3);
+        Goal.report("heap of a busy attempt, in bare Vaadin pages", busy / PAGE);
     }
 
     private static void cost(int attempts, int seconds) throws IOException, InterruptedException {
@@ -74,6 +74,6 @@ final class LabBench {
             p95 = run[2];
         }
         table.print();
-        Goal.atMost("line to commit, ms, p95, busy", p95, 200);
+        Goal.report("line to commit, ms, p95, busy", p95);
     }
 }

@@ -24,11 +24,6 @@ final class StartBench {
             "advise, the example file",
             "simulate, the example file");
 
-    /// The highest ratio to release d2f01924 for each step; 0 where the figure is only reported.
-    private static final List<Double> CHECKOUT_GOALS = List.of(0.75, 1.0, 0.0, 0.0, 0.0, 0.0);
-
-    private static final List<Double> ARCHIVE_GOALS = List.of(0.35, 0.0, 0.0, 0.0, 0.35, 0.35);
-
     private StartBench() {}
 
     static void run(Options options) throws Exception {
@@ -53,10 +48,10 @@ final class StartBench {
                 }
             }
         }
-        report(seconds, options.value("--archive").isPresent() ? ARCHIVE_GOALS : CHECKOUT_GOALS);
+        report(seconds);
     }
 
-    private static void report(double[][][] seconds, List<Double> goals) {
+    private static void report(double[][][] seconds) {
         boolean compared = seconds.length > 1;
         var table = new Table("median, seconds", "this build", "baseline", "ratio");
         double[] ratios = new double[STEPS.size()];
@@ -67,13 +62,11 @@ final class StartBench {
         }
         table.print();
         if (!compared) {
-            System.out.println("The goals were not checked. They need --baseline DIR, a build of d2f01924.");
+            System.out.println("The goals were not checked. They need --baseline DIR, a build of 0b365305.");
             return;
         }
         for (int step = 0; step < STEPS.size(); step++) {
-            if (goals.get(step) > 0) {
-                Goal.atMost(STEPS.get(step), ratios[step], goals.get(step));
-            }
+            Goal.noRegression(STEPS.get(step), ratios[step]);
         }
     }
 

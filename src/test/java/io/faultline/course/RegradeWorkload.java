@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// Regrades attempts that differ in their variant, their commands and their timing. It prints the seconds for the
 /// regrade, for its preview (twice) and for publishing it.
 ///
-/// It also runs against release d2f01924 and its test classes, so it uses only what exists there.
+/// It also runs against the last release and its test classes, so it uses only what exists there.
 public final class RegradeWorkload {
     private static final int LEARNERS = 500;
     private static final int SECONDS = 1_800;
