@@ -7,13 +7,13 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.2</version>
+    <version>4.1.3</version>
     <relativePath/>
   </parent>
 
   <groupId>io.faultline</groupId>
   <artifactId>faultline</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <name>Faultline</name>
   <description>Learn Hyper-V high availability by breaking a simulated cluster.</description>
   <licenses>
@@ -27,6 +27,9 @@
     <java.version>25</java.version>
     <vaadin.version>25.2.3</vaadin.version>
     <modulith.version>2.1.1</modulith.version>
+    <!-- Patch releases that are newer than those of Spring Boot; remove them when it has caught up. -->
+    <tomcat.version>11.0.30</tomcat.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <!-- Pinned, because PendingHeader writes the private file format of H2. -->
         <h2.version>2.4.240</h2.version>
         <drools.version>10.2.0</drools.version>
@@ -41,20 +44,25 @@
     <shedlock.version>7.10.1</shedlock.version>
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <jimfs.version>1.3.2</jimfs.version>
     <exec.version>3.6.4</exec.version>
     <error-prone.version>2.52.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <license.version>2.7.1</license.version>
     <spotless.version>3.11.0</spotless.version>
     <palantir.version>2.103.0</palantir.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- JUnit tags that the tests leave out; the quick test run sets "long". -->
     <excludedGroups>nothing</excludedGroups>
+    <essential.tags>essential | !(long | browser | packaged)</essential.tags>
     <!-- With C1 alone the code cache would be 48 MB, which the tests overflow. Huge pages exist on Linux only. -->
-    <test.jvm.options>-ea -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</test.jvm.options>
+    <test.jvm.options>-ea -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -Xms1500m -XX:NewSize=700m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</test.jvm.options>
+    <!-- The launcher passes the last release, so that only files changed since then are formatted. -->
+    <faultline.formatted>NONE</faultline.formatted>
+    <!-- The build directory; `dev` and `test NAME` have their own. -->
+    <faultline.target>target</faultline.target>
     <!-- The launcher passes the commit that it builds. -->
     <faultline.commit>unknown</faultline.commit>
         <!-- The launcher passes one for each core, as far as the memory allows. -->
@@ -334,9 +342,16 @@
       <build>
         <plugins>
           <plugin>
-            <!-- What `./faultline bench` needs to start from the test classes. -->
+            <!-- What `bench`, `dev` and `test NAME` need to start from compiled classes. -->
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
+              <execution>
+                <id>class-path</id>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <outputFile>${project.build.directory}/class-path.txt</outputFile>
+                </configuration>
+              </execution>
               <execution>
                 <id>test-class-path</id>
                 <phase>process-test-classes</phase>
@@ -386,6 +401,7 @@
   </profiles>
 
   <build>
+    <directory>${project.basedir}/${faultline.target}</directory>
     <finalName>faultline</finalName>
     <resources>
       <resource>
@@ -532,6 +548,28 @@
           <excludedGroups>postgresql-only,${excludedGroups}</excludedGroups>
                     <trimStackTrace>true</trimStackTrace>
         </configuration>
+        <!-- The two tiers of `./faultline test`. In each, unit and integration tests share one queue. -->
+        <executions>
+          <execution>
+            <id>essential</id>
+            <configuration>
+              <includes>
+                <include>**/*Test.java, **/*Tests.java, **/*IT.java</include>
+              </includes>
+              <groups>${essential.tags}</groups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>remaining</id>
+            <configuration>
+              <includes>
+                <include>**/*Test.java, **/*Tests.java, **/*IT.java</include>
+              </includes>
+              <groups>!(${essential.tags})</groups>
+              <reportNameSuffix>full</reportNameSuffix>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- Browser journeys (*IT) drive the packaged jar, started as a process of its own. -->
@@ -566,6 +604,7 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless.version}</version>
         <configuration>
+          <ratchetFrom>${faultline.formatted}</ratchetFrom>
           <java>
             <palantirJavaFormat>
               <version>${palantir.version}</version>

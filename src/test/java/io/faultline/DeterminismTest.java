@@ -26,12 +26,14 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The same seed gives the same history on every machine, so the sealed core may not use ambient time, chance, order or
 /// the outside world. A text that is stored, compared or read back may not depend on the language, the time zone or the
 /// encoding of the machine that made it: that holds for every plain room. Each ban says what to use instead: a ban
 /// without a way out only makes people angry.
+@Tag("long")
 class DeterminismTest {
 
     /// Rooms that make or read texts which outlive them: histories, verdicts, names, JSON, files.

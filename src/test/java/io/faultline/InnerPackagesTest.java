@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Inside of a large package, too, arrows go down: what stands in it uses its sub-packages, and none of them leads back
 /// to it or to itself.
+@Tag("long")
 class InnerPackagesTest {
 
     /// Each line lists the sub-packages from the lowest layer up; "." is the package itself. The references that

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,6 +13,7 @@ import org.springframework.modulith.core.ApplicationModules;
 
 /// Holds the picture of the house: a room uses only the rooms that its `package-info` names, there are no circles,
 /// and nobody reaches into a room's inner packages.
+@Tag("long")
 class ModularityTests {
 
     @Test

@@ -4,6 +4,7 @@ import static io.faultline.cli.OptionInput.problem;
 
 import io.faultline.Application;
 import io.faultline.ServerSettings;
+import io.faultline.cli.demo.DemoServer;
 import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
@@ -133,7 +134,9 @@ final class Run implements Callable<Integer> {
             allowOnly(given, "--demo", List.of("--port"));
             validate();
             requireFreePort();
-            return DemoServer.run(port);
+            DemoServer.run(port);
+            BackgroundTraining.start();
+            return 0;
         }
         if (once) {
             // Training must not reach the database or the backups that a settings file or the environment names.

@@ -19,6 +19,7 @@ public final class DemoFolder {
     private static final String PREFIX = "faultline-demo-";
     private static final String LOCK = "demo.lock";
     private static final String DATA = "data";
+    private static final String LINKS = "links.txt";
 
     private final Path path;
     private final FileChannel lock;
@@ -48,6 +49,25 @@ public final class DemoFolder {
             throw ProblemException.of(Problem.at("--demo", 0, "", message)
                     .maybe("Specify a writable folder with FAULTLINE_OPTS=-Djava.io.tmpdir=DIR."));
         }
+    }
+
+    /// Opens or creates the folder of `./faultline dev`. Sample data that was left incomplete is deleted.
+    ///
+    /// @throws IOException if the folder exists and is not that of a demo
+    public static DemoFolder reopen(Path path) throws IOException {
+        if (!Files.exists(path)) {
+            Files.createFile(OwnerOnly.createFolder(path).resolve(LOCK));
+        }
+        var folder = new DemoFolder(path, FileChannel.open(path.resolve(LOCK), StandardOpenOption.WRITE));
+        if (!Files.exists(folder.links())) {
+            FileSystemUtils.deleteRecursively(path.resolve(DATA));
+        }
+        return folder;
+    }
+
+    /// Returns the file with the sign-in links, which is written when the sample data is complete.
+    public Path links() {
+        return path.resolve(LINKS);
     }
 
     public DataFolder data() {

@@ -54,9 +54,9 @@ final class AppBuild {
         }
         try (var file = FileChannel.open(
                         project.target("build.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                var _ = lock(file)) {
+                var _ = lock(file, progress)) {
             FileTime started = FileTime.from(Instant.now());
-            String content = contentDigest();
+            String content = contentDigest(project, INPUTS);
             if (!FileTrees.readIfPresent(app.resolve("content")).equals(content)
                     || !FileTrees.readIfPresent(app.resolve("release")).equals(jdk)) {
                 buildJar();
@@ -67,14 +67,15 @@ final class AppBuild {
             }
             new CacheFolder(app).resetJarTimes();
             Files.writeString(ready, root);
-            if (!contentDigest().equals(content)) {
+            if (!contentDigest(project, INPUTS).equals(content)) {
                 // A file was edited during the build. With the earlier time, the next start notices it.
                 Files.setLastModifiedTime(ready, started);
             }
         }
     }
 
-    private FileLock lock(FileChannel file) throws IOException {
+    /// Locks a file until its channel is closed.
+    static FileLock lock(FileChannel file, Progress progress) throws IOException {
         FileLock lock = file.tryLock();
         if (lock != null) {
             return lock;
@@ -115,9 +116,9 @@ final class AppBuild {
         new CacheFolder(folder).markExtracted();
     }
 
-    private String contentDigest() throws IOException {
+    static String contentDigest(Project project, List<String> inputs) throws IOException {
         var lines = new StringBuilder();
-        for (String input : INPUTS) {
+        for (String input : inputs) {
             for (Path file : FileTrees.files(project.file(input))) {
                 String name = project.nameOf(file);
                 if (!FrontendBundle.isGenerated(name)) {

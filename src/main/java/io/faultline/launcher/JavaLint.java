@@ -98,6 +98,10 @@ record JavaLint(Project tools, Project project, PrintStream out) {
             arguments.addAll(files);
             var command =
                     new ArrayList<>(List.of(Programs.jdkTool("javac"), "-J-XX:+UseSerialGC", "-J-Duser.language=en"));
+            if (!Programs.WINDOWS) {
+                // Tests that run at the same time come first.
+                Programs.find("nice").ifPresent(nice -> command.addAll(0, List.of(nice.toString(), "-n", "6")));
+            }
             // The options that open the compiler to Error Prone are the same as for Maven.
             for (String option : Files.readAllLines(tools.file(".mvn/jvm.config"))) {
                 command.add("-J" + option.replace(' ', '='));

@@ -31,8 +31,12 @@ public final class Launcher {
               lint rules        check the rules against their cards, test suites and generated scenarios
               package           build the portable zip and an archive with a Java runtime, in target/dist/
                   [--windows-runtime DIR]                 also build a zip with this Java runtime for Windows
-              test              run the tests and linters
-                  [--quick | --exhaustive]                without the browser and the long tests; with every variant
+              dev [--port N]    serve sample data on this computer; recompile and restart after each change
+              test              run the unit tests, the labs, the rule suites and one browser journey
+                  [--full]                                then all other tests and the linters; the default if CI is set
+                  [--exhaustive]                          as --full, with every variant of each sweep
+                  [--quick]                               only the short unit tests, and the linters on changed files
+              test NAME...      compile what changed and run these classes; NAME#METHOD runs one method
               check             run only the linters: Error Prone, Biome and the TypeScript check
                   [--classes PATH]                        use compiled classes; PATH is relative to the project
               bench [NAME]      measure against the goals
@@ -68,7 +72,8 @@ public final class Launcher {
     }
 
     private int run(List<String> args) throws IOException {
-        String command = args.isEmpty() ? "help" : args.getFirst();
+        boolean asksForHelp = args.isEmpty() || String.join(" ", args).matches("(dev|test) (--help|-h)");
+        String command = asksForHelp ? "help" : args.getFirst();
         List<String> rest = args.isEmpty() ? args : args.subList(1, args.size());
         switch (command) {
             case "build" -> {
@@ -87,8 +92,9 @@ public final class Launcher {
                         .forEach(System.out::println);
             }
             case "test" -> {
-                return new TestRun(project, TestRun.Depth.of(rest)).run() ? 0 : 1;
+                return new TestRun(project, TestPlan.of(project, rest, System.getenv())).run() ? 0 : 1;
             }
+            case "dev" -> new DevLoop(project, rest).run();
             case "check" -> {
                 return check(rest) ? 0 : 1;
             }
@@ -97,7 +103,8 @@ public final class Launcher {
             }
             case "bundle" -> new FrontendBundle(project).rebuild();
             case "format" -> {
-                return new Maven(project).run(List.of("spotless:apply")) ? 0 : 1;
+                var maven = new Maven(project);
+                return maven.run(maven.spotless("apply")) ? 0 : 1;
             }
             case "--version", "-V" ->
                 System.out.println("Faultline " + project.version() + " (commit " + project.commit() + ")");

@@ -33,6 +33,12 @@ final class Maven {
             "Packaging the jar");
     private static final int DOWNLOADS_PER_MESSAGE = 100;
 
+    /// Compiling uses one core, which leaves another for the optimizing compiler and the collector.
+    private static final String COMPILE_OPTIONS = "-XX:TieredStopAtLevel=4 -XX:-UseSerialGC -XX:+UseParallelGC";
+
+    /// A commit in which every file is formatted by the current formatter.
+    private static final String FORMATTED_COMMIT = "0b3653053";
+
     private final Project project;
     private final Map<String, String> environment;
     private int downloads;
@@ -49,6 +55,16 @@ final class Maven {
     /// Runs Maven so that it prints only errors, and returns whether it succeeded.
     boolean run(List<String> arguments) throws IOException {
         return Programs.run(process(List.of("-q", "-ntp"), arguments)) == 0;
+    }
+
+    /// Returns the arguments for a goal of Spotless. Without the Git history, it reads all files and not only changed
+    /// ones.
+    List<String> spotless(String goal) throws IOException {
+        boolean history = !project.commit().equals("unknown")
+                && Programs.capture(project.process(
+                                List.of("git", "merge-base", "--is-ancestor", FORMATTED_COMMIT, "HEAD")))
+                        .succeeded();
+        return List.of("spotless:" + goal, "-Dfaultline.formatted=" + (history ? FORMATTED_COMMIT : "NONE"));
     }
 
     /// Builds `target/faultline.jar` without tests, and reports each phase.
@@ -99,6 +115,9 @@ final class Maven {
         command.addAll(arguments);
         ProcessBuilder builder = project.process(command);
         builder.environment().putAll(environment);
+        if (arguments.getFirst().matches("package|process-.*")) {
+            builder.environment().merge("MAVEN_OPTS", COMPILE_OPTIONS, (given, ours) -> ours + " " + given);
+        }
         return builder;
     }
 }

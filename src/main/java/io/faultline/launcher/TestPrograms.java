@@ -61,7 +61,7 @@ final class TestPrograms {
         return Programs.find("haproxy").or(() -> Programs.findIn(Path.of("/usr/sbin"), "haproxy"));
     }
 
-    private static Optional<Path> findPostgres() throws IOException {
+    static Optional<Path> findPostgres() throws IOException {
         var folders = new ArrayList<Path>();
         addBinFolders(Path.of("/usr/lib/postgresql"), "*", folders);
         addBinFolders(Path.of("/usr"), "pgsql-*", folders);

@@ -21,9 +21,7 @@ final class TestProgress {
 
     void report(String line) {
         var result = CLASS_RESULT.matcher(line);
-        if (line.contains(":test (postgresql)")) {
-            progress.phase("Running the database tests on PostgreSQL");
-        } else if (result.find()) {
+        if (result.find()) {
             classes++;
             tests += Integer.parseInt(result.group(1));
             if (line.contains("<<<")) {

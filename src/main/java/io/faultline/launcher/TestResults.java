@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,12 +22,16 @@ import org.xml.sax.SAXException;
 /// Collects the results of tests and of other steps, and prints their summary.
 final class TestResults {
 
+    /// Among the reports: the tests append one line for each expensive resource that they use.
+    static final String USAGE_FILE = "usage.log";
+
     private static final int SLOWEST = 20;
     private static final int LINES_PER_FAILURE = 25;
 
     private final Map<String, Double> secondsByClass = new TreeMap<>();
     private final Map<String, Set<String>> skippedByReason = new TreeMap<>();
     private final List<String> failures = new ArrayList<>();
+    private final List<String> usage = new ArrayList<>();
     private int passed;
     private int skipped;
 
@@ -41,6 +46,7 @@ final class TestResults {
 
     /// Adds the XML reports of Surefire or Failsafe in a folder.
     synchronized void read(Path folder) throws IOException {
+        FileTrees.readIfPresent(folder.resolve(USAGE_FILE)).lines().forEach(line -> usage.add(line.split(" ", 2)[0]));
         for (Path report : FileTrees.files(folder)) {
             String file = String.valueOf(report.getFileName());
             if (file.matches("TEST-.*\\.xml")) {
@@ -103,14 +109,20 @@ final class TestResults {
     /// Prints the summary, whose last line is the total, and returns whether the run passed.
     ///
     /// @param strict whether a skipped test counts as failed
-    synchronized boolean print(PrintStream out, boolean strict) {
-        if (!secondsByClass.isEmpty()) {
+    /// @param remark follows the total
+    synchronized boolean print(PrintStream out, boolean strict, String remark) {
+        if (secondsByClass.size() > 1) {
             out.println("Slowest test classes:");
         }
         secondsByClass.entrySet().stream()
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
                 .limit(SLOWEST)
                 .forEach(entry -> out.printf(Locale.ROOT, "%6.0f s  %s%n", entry.getValue(), entry.getKey()));
+        if (!usage.isEmpty()) {
+            out.println("Servers started: " + Collections.frequency(usage, "SERVER") + "; browser contexts: "
+                    + Collections.frequency(usage, "BROWSER_CONTEXT") + "; axe scans: "
+                    + Collections.frequency(usage, "AXE_SCAN"));
+        }
         skippedByReason.forEach(
                 (reason, names) -> out.println("SKIPPED " + String.join(", ", names) + "\n  " + reason));
         failures.forEach(out::print);
@@ -119,7 +131,7 @@ final class TestResults {
         }
         int failed = failures.size() + (strict ? skipped : 0);
         out.println(passed + " passed, " + failed + " failed"
-                + (strict || skipped == 0 ? "" : ", " + skipped + " skipped"));
+                + (strict || skipped == 0 ? "" : ", " + skipped + " skipped") + remark);
         return failed == 0;
     }
 }

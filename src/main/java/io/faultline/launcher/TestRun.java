@@ -1,6 +1,7 @@
 package io.faultline.launcher;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.faultline.launcher.TestPlan.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -15,31 +16,9 @@ import java.util.concurrent.CompletableFuture;
 /// counts as one failed test.
 final class TestRun {
 
-    /// How much is tested.
-    enum Depth {
-        /// Without the browser, the second run on PostgreSQL and the tests with the tag `long`.
-        QUICK,
-        /// Every test, with a fixed sample of each sweep.
-        STANDARD,
-        EXHAUSTIVE;
-
-        static Depth of(List<String> arguments) {
-            return switch (String.join(" ", arguments)) {
-                case "" -> STANDARD;
-                case "--quick" -> QUICK;
-                case "--exhaustive" -> EXHAUSTIVE;
-                default ->
-                    throw new LauncherException(
-                            "Usage: faultline test [--quick | --exhaustive]. To run one class, use ./mvnw test -Dtest=NAME");
-            };
-        }
-    }
-
     private interface Step {
         void run() throws IOException;
     }
-
-    private static final List<String> REPORTS = List.of("surefire-reports", "failsafe-reports");
 
     /// The tests use a copy of their own, so that a server may keep running from `target/app`.
     private static final String APP = "journeys/app";
@@ -48,61 +27,75 @@ final class TestRun {
     private static final long BYTES_PER_FORK = 3L << 30;
 
     private final Project project;
-    private final Depth depth;
+    private final TestPlan plan;
+    private final boolean incremental;
+    private final Path reports;
+    private final List<String> properties = new ArrayList<>();
     private final Maven maven;
     private final Progress progress = new Progress();
     private final TestResults results = new TestResults();
     private final List<CompletableFuture<Boolean>> background = new ArrayList<>();
 
-    TestRun(Project project, Depth depth) {
+    TestRun(Project project, TestPlan plan) {
         this.project = project;
-        this.depth = depth;
+        this.plan = plan;
+        this.incremental = plan.tier() == Tier.NAMED && !plan.needsJar();
+        this.reports = project.file(incremental ? DevBuild.FOLDER : "target").resolve("surefire-reports");
         this.maven = new Maven(project);
     }
 
     /// Returns whether everything passed.
     boolean run() throws IOException {
-        for (String folder : REPORTS) {
-            FileTrees.delete(project.target(folder));
-        }
+        FileTrees.delete(reports);
         if (step("The build", this::build)) {
             test();
         }
         background.forEach(CompletableFuture::join);
-        for (String folder : REPORTS) {
-            results.read(project.target(folder));
-        }
-        progress.phase("Finished. The output of the tests is in target/" + String.join(" and target/", REPORTS) + ".");
-        return results.print(System.out, !System.getenv().getOrDefault("CI", "").matches("(?i)|0|false"));
+        results.read(reports);
+        progress.phase("Finished. The output of the tests is in " + project.nameOf(reports) + ".");
+        return results.print(System.out, plan.strict(), plan.tier().remark());
     }
 
     /// The checks that need no classes use the core that is idle while Maven compiles.
     private void build() throws IOException {
+        if (incremental) {
+            var build = new DevBuild(project, progress);
+            build.update(true);
+            properties.addAll(List.of(
+                    "-Dfaultline.target=" + DevBuild.FOLDER, "-Dfaultline.classPath=" + build.classPathOptions()));
+            return;
+        }
         progress.phase("Building Faultline and its tests");
         boolean fresh = new FrontendBundle(project).isFresh();
-        if (!fresh && depth != Depth.QUICK) {
+        if (!fresh && plan.needsJar()) {
             throw new LauncherException(FrontendBundle.STALE);
         } else if (!fresh) {
             results.fail("The frontend bundle", FrontendBundle.STALE);
         }
         maven.removeCopiedResources();
-        inBackground("The TypeScript linters", this::lintTypeScript);
+        boolean lint = plan.tier() == Tier.QUICK || plan.tier() == Tier.FULL;
+        if (lint) {
+            inBackground("The TypeScript linters", this::lintTypeScript);
+        }
         maven.build(
-                List.of(
-                        depth == Depth.QUICK ? "process-test-classes" : "package",
-                        "-DskipTests",
-                        "-Dvaadin.skip=" + !fresh),
+                List.of(plan.needsJar() ? "package" : "process-test-classes", "-DskipTests", "-Dvaadin.skip=" + !fresh),
                 "build.log",
                 line -> {
                     maven.report(line, progress);
                     // Not earlier: two Maven wrappers must not download Maven at once.
-                    if (line.contains(":resources (default-resources) @")) {
+                    if (lint && line.contains(":resources (default-resources) @")) {
                         inBackground(
                                 "The format check (run ./faultline format)",
-                                () -> maven.build(List.of("spotless:check"), "format.log", _ -> {}));
+                                () -> maven.build(maven.spotless("check"), "format.log", _ -> {}));
                     }
                 });
-        inBackground("The Java linters", this::lintJava);
+        if (lint) {
+            inBackground("The Java linters", this::lintJava);
+        }
+        if (plan.needsJar()) {
+            AppBuild.extract(project, project.target(APP));
+            properties.add("-Dfaultline.jar=" + project.target(APP).resolve("faultline.jar"));
+        }
     }
 
     private void lintTypeScript() throws IOException {
@@ -117,50 +110,83 @@ final class TestRun {
     private void lintJava() throws IOException {
         progress.phase("Linting in the background");
         if (!new JavaLint(project, project, System.err)
-                .check(Maven.CLASSES, depth == Depth.QUICK ? JavaLint.Scope.CHANGED : JavaLint.Scope.ALL)) {
+                .check(Maven.CLASSES, plan.tier() == Tier.QUICK ? JavaLint.Scope.CHANGED : JavaLint.Scope.ALL)) {
             throw new LauncherException("See the findings above.");
         }
         progress.phase("The Java linters found nothing");
     }
 
     private void test() throws IOException {
-        if (depth == Depth.QUICK) {
-            runTests("unit", List.of("surefire:test", "-DexcludedGroups=long"));
-            return;
+        switch (plan.tier()) {
+            case NAMED -> runNamedTests();
+            case QUICK -> runTests("unit", List.of("surefire:test", "-DexcludedGroups=long"));
+            case ESSENTIAL -> runEssentialTests();
+            case FULL -> {
+                runEssentialTests();
+                runRemainingTests();
+            }
         }
-        Optional<Path> browser = TestPrograms.findOrInstallBrowser();
-        var unit = new ArrayList<>(List.of("surefire:test"));
-        var integration = new ArrayList<>(List.of(
-                "failsafe:integration-test",
-                "failsafe:verify",
-                "-Dfaultline.jar=" + project.target(APP).resolve("faultline.jar"),
-                "-Dfaultline.chromium=" + browser.map(Path::toString).orElse("none")));
-        TestPrograms.findOrInstallPostgres()
-                .ifPresentOrElse(
-                        folder -> {
-                            unit.addAll(List.of("surefire:test@postgresql", "-Dfaultline.postgresql=" + folder));
-                            integration.add("-Dfaultline.postgresql=" + folder);
-                        },
-                        () -> results.skip("The second run of the database tests", "PostgreSQL is not installed."));
-        inBackground("Training the startup caches", () -> {
-            AppBuild.extract(project, project.target(APP));
-            new CacheTrainer(project.root(), project.target(APP))
-                    .train(List.of(StartupCache.values()), CacheTrainer.Mode.BACKGROUND, progress::phase);
-        });
-        runTests("unit", unit);
-        background.forEach(CompletableFuture::join);
-        runTests("integration", integration);
+    }
+
+    private void runNamedTests() throws IOException {
+        if (plan.names().stream().anyMatch(name -> name.matches(".*IT(#.*)?"))) {
+            useBrowser();
+            if (!new FrontendBundle(project).isFresh()) {
+                results.fail("The frontend bundle", FrontendBundle.STALE);
+            }
+        }
+        TestPrograms.findPostgres().ifPresent(folder -> properties.add("-Dfaultline.postgresql=" + folder));
+        if (plan.needsJar()) {
+            trainCaches().join();
+        }
+        runTests("selected", List.of("surefire:test", "-Dtest=" + String.join(",", plan.names())));
+    }
+
+    private void runEssentialTests() throws IOException {
+        useBrowser();
+        runTests("essential", List.of("surefire:test@essential"));
+    }
+
+    private void runRemainingTests() throws IOException {
+        CompletableFuture<Boolean> training = trainCaches();
+        Optional<Path> postgres = TestPrograms.findOrInstallPostgres();
+        if (postgres.isPresent()) {
+            properties.add("-Dfaultline.postgresql=" + postgres.get());
+            runTests("PostgreSQL", List.of("surefire:test@postgresql"));
+        } else {
+            results.skip("The second run of the database tests", "PostgreSQL is not installed.");
+        }
+        training.join();
+        runTests("remaining", List.of("surefire:test@remaining"));
+    }
+
+    private void useBrowser() throws IOException {
+        properties.add("-Dfaultline.chromium="
+                + TestPrograms.findOrInstallBrowser().map(Path::toString).orElse("none"));
+    }
+
+    private CompletableFuture<Boolean> trainCaches() {
+        inBackground(
+                "Training the startup caches",
+                () -> new CacheTrainer(project.root(), project.target(APP))
+                        .train(List.of(StartupCache.values()), CacheTrainer.Mode.FOREGROUND, progress::phase));
+        return background.getLast();
     }
 
     private void runTests(String kind, List<String> goals) {
         long memory =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         int forks = Math.clamp(memory / BYTES_PER_FORK, 1, Runtime.getRuntime().availableProcessors());
+        if (plan.names().size() == 1) {
+            forks = 1;
+        }
         progress.phase("Running the " + kind + " tests, " + forks + " at a time");
         var arguments = new ArrayList<>(goals);
+        arguments.addAll(properties);
         arguments.addAll(List.of(
                 "-Dfaultline.forks=" + forks,
-                "-Dfaultline.exhaustive=" + (depth == Depth.EXHAUSTIVE),
+                "-Dfaultline.exhaustive=" + plan.exhaustive(),
+                "-Dfaultline.usage=" + reports.resolve(TestResults.USAGE_FILE),
                 "-DfailIfNoTests=true",
                 "-Dmaven.test.failure.ignore=true",
                 "-Dmaven.test.redirectTestOutputToFile=true"));

@@ -35,11 +35,13 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Compares Least cost with every combination on a grid of purchases. The grid uses neither the planner nor its
 /// remedies: it builds each combination and asks the rules.
+@Tag("long")
 class LeastCostSearchTest {
 
     private static final long GB = 1L << 30;

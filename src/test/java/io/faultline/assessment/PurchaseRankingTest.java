@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -169,6 +170,7 @@ class PurchaseRankingTest {
     }
 
     @Test
+    @Tag("long")
     void theSearchForAnOvercommittedInventoryIsBounded() {
         var inventory = TestInventories.of(
                 IntStream.range(0, 12)

@@ -84,14 +84,15 @@ final class SimulateCommandTest {
         Path large = Files.writeString(
                 folder.resolve("large.yaml"),
                 "cluster: { nodes: [{ name: HV01, memory: 4TB }, HV02] }\nvms:\n" + vms + "script:\n"
-                        + "  - Get-VM\n".repeat(50));
+                        + "  - Get-VM\n".repeat(2) + "  - \"[pscustomobject]@{ Text = 'x' * 90000 }\"\n".repeat(700));
         Ran answer = java(List.of("-Xmx48m", "-XX:+UseSerialGC"), "simulate", large.toString());
         assertThat(answer.err().lines().filter(line -> !line.startsWith("Progress: ")))
                 .containsExactly(
                         "Warning: " + large.toString().replace('\\', '/')
                                 + ":1027: The host HV01 has 2,000 running VMs; Hyper-V supports 1,024 per host.",
                         "Move VM1024 and the VMs after it to another host, or give them 'state: off'.");
-        assertThat(answer.out().lines()).hasSize(51);
+        assertThat(answer.out().lines()).hasSize(703);
+        assertThat(answer.out().length()).isGreaterThan(48 << 20);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.faultline.fabric.command.OperatorCommand.SuspendNode;
 import io.faultline.fabric.command.OperatorCommand.SuspendVm;
 import io.faultline.fabric.state.FabricState;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -259,6 +260,7 @@ class LanguageTest {
                 "try { while ($true) { } } catch { 'escaped' }",
                 "foreach ($i in 1..90000) { 'x' * 100 }"
             })
+    @Tag("long")
     void aScriptThatGoesTooFarEndsWithAClearWord(String script) {
         assertThat(said(script)).endsWith("BudgetExceeded").doesNotContain("escaped");
     }

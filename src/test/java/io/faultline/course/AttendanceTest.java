@@ -21,6 +21,7 @@ import org.springframework.security.access.AccessDeniedException;
 
 @Tag("long")
 @Tag("database")
+@Tag("essential")
 class AttendanceTest {
 
     private final TaughtLab lab;

@@ -34,6 +34,7 @@ import org.springframework.security.access.AccessDeniedException;
 /// Real attempts at a small lab, from the first line to the released grade.
 @Tag("long")
 @Tag("database")
+@Tag("essential")
 class GradebookTest {
 
     private final TaughtLab taught;

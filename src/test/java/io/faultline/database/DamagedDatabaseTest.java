@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("essential")
 class DamagedDatabaseTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/51d5e79/data/teaching.mv.db");
 

@@ -7,6 +7,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import io.faultline.Sweep;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -31,8 +32,9 @@ final class Axe {
               document.documentElement.knowsAxe = true;
             })()""";
 
+    /// By default axe downloads every style sheet again for each shadow root, for one experimental rule that is off.
     private static final String RUN = """
-            which => axe.run(document, { resultTypes: ['violations'], ...which }).then(result => result.violations
+            which => axe.run(document, { resultTypes: ['violations'], preload: { assets: ['media'] }, ...which }).then(result => result.violations
                 .filter(rule => rule.impact === 'serious' || rule.impact === 'critical')
                 .map(rule => `${rule.id} at ${rule.nodes[0].target}, ${rule.nodes[0].failureSummary}`))""";
 
@@ -40,15 +42,21 @@ final class Axe {
     private static final Map<String, List<String>> COLOURS =
             Map.of("runOnly", List.of("color-contrast", "link-in-text-block"));
 
+    private static final Map<String, List<String>> FINDINGS_BY_SCREEN = new HashMap<>();
+
     private Axe() {}
 
     /// Checks all rules. A normal run uses one theme, which the name of the page selects; an exhaustive run uses both.
+    /// A normal run scans a page or dialog of that name once, however often journeys pass it.
     static List<String> serious(Page page, String where) {
         if (Sweep.EXHAUSTIVE) {
             return seriousInBothThemes(page, where);
         }
-        page.frames().forEach(Axe::bring);
-        return seriousIn(page, where.length() % 2 == 0 ? ColorScheme.LIGHT : ColorScheme.DARK, where, Map.of());
+        String route = page.url().replaceAll("\\d+", "");
+        return FINDINGS_BY_SCREEN.computeIfAbsent(where + " " + route + " " + page.viewportSize().width, _ -> {
+            page.frames().forEach(Axe::bring);
+            return seriousIn(page, where.length() % 2 == 0 ? ColorScheme.LIGHT : ColorScheme.DARK, where, Map.of());
+        });
     }
 
     static List<String> seriousInBothThemes(Page page, String where) {
@@ -65,6 +73,7 @@ final class Axe {
     }
 
     private static List<String> seriousIn(Page page, ColorScheme light, String where, Map<String, List<String>> which) {
+        ResourceUsage.AXE_SCAN.count(where + " at " + page.url());
         page.emulateMedia(new Page.EmulateMediaOptions()
                 .setColorScheme(light)
                 .setReducedMotion(ReducedMotion.REDUCE)); // no colour is caught on its way to another

@@ -49,6 +49,7 @@ final class Chromium {
                                     "--disable-quic",
                                     "--disable-background-networking")));
             browser.onContext(ProblemGuard::watch);
+            browser.onContext(_ -> ResourceUsage.BROWSER_CONTEXT.count(""));
         }
         return browser;
     }

@@ -22,6 +22,11 @@ final class Desk {
             signIn(page, Journey.server());
             sharedPasswordChosen = true;
         }
+        return addClass(page, name);
+    }
+
+    /// Creates a class for an instructor who is signed in, and returns the address of its page.
+    static String addClass(Page page, String name) {
         JoinIT.button(page, "New class…").click();
         page.getByPlaceholder("HA-24, group A").last().fill(name);
         JoinIT.button(page, "Create class").click();
@@ -31,13 +36,8 @@ final class Desk {
 
     /// For the first time: with the password that the server has printed, which works once.
     static void signIn(Page page, FaultlineServer server) {
-        signIn(page, server, server.url());
-    }
-
-    /// The same through a proxy at this address.
-    static void signIn(Page page, FaultlineServer server, String url) {
         var once = server.oneTimePassword();
-        page.navigate(url + "/teach");
+        page.navigate(server.url() + "/teach");
         field(page, "Name").fill("instructor");
         field(page, "Password").fill(once);
         page.keyboard().press("Enter");
@@ -55,7 +55,11 @@ final class Desk {
 
     /// Later, with the password that was chosen then.
     static void signInAgain(Page page, FaultlineServer server) {
-        page.navigate(server.url() + "/teach");
+        signInAgain(page, server.url());
+    }
+
+    static void signInAgain(Page page, String url) {
+        page.navigate(url + "/teach");
         field(page, "Name").fill("instructor");
         field(page, "Password").fill(OWN);
         page.keyboard().press("Enter");

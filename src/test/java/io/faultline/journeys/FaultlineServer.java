@@ -74,7 +74,9 @@ public final class FaultlineServer implements AutoCloseable {
         var command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(jvm);
-        command.addAll(List.of("-jar", JAR));
+        // `test NAME` runs the program from its compiled classes.
+        String classPath = System.getProperty("faultline.classPath");
+        command.addAll(classPath == null ? List.of("-jar", JAR) : List.of("@" + classPath, "io.faultline.cli.Main"));
         command.addAll(arguments);
         return new ProcessBuilder(command);
     }
@@ -86,6 +88,7 @@ public final class FaultlineServer implements AutoCloseable {
             var server = new FaultlineServer(process);
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
             server.awaitReady();
+            ResourceUsage.SERVER.count(server.url);
             return server;
         } catch (IOException broken) {
             throw new java.io.UncheckedIOException(broken);

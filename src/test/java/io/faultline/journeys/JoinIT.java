@@ -62,24 +62,6 @@ class JoinIT extends Journey {
     }
 
     @Test
-    void whatIsWrongIsSaidBesideItsField() {
-        open("/join?code=ZZZ-ZZZ");
-        page.getByLabel("Your name").fill("Nobody");
-        button(page, "Join").click();
-        assertThat(fieldError("No class has this code.")).isVisible();
-
-        page.getByLabel("Class code").fill(classCode());
-        page.getByLabel("Your name").fill("12");
-        button(page, "Join").click();
-        assertThat(fieldError("The name must contain at least one letter.")).isVisible();
-    }
-
-    /// Vaadin also copies the text into a live region, so the text alone matches twice.
-    private Locator fieldError(String text) {
-        return page.locator("[slot=error-message]").getByText(text);
-    }
-
-    @Test
     void whoeverHasTheNameAlreadyIsAskedForTheKey() {
         joinByForm(page, "Twice");
         var second = anotherVisitor();
@@ -146,13 +128,17 @@ class JoinIT extends Journey {
     }
 
     static void join(Page visitor, String name, String code) {
-        String cookies = LearnerSession.create(URI.create(server().url()), code, name);
+        join(visitor, server().url(), name, code);
+    }
+
+    static void join(Page visitor, String url, String name, String code) {
+        String cookies = LearnerSession.create(URI.create(url), code, name);
         visitor.context()
                 .addCookies(Stream.of(cookies.split("; *", -1))
                         .map(cookie -> cookie.split("=", 2))
-                        .map(parts -> new Cookie(parts[0], parts[1]).setUrl(server().url()))
+                        .map(parts -> new Cookie(parts[0], parts[1]).setUrl(url))
                         .toList());
-        visitor.navigate(server().url());
+        visitor.navigate(url);
         assertThat(identity(visitor)).containsText(name, FIRST_VISIT);
     }
 

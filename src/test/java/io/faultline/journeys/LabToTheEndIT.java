@@ -17,29 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Labs from the first page to their results, and once a wrong way. `./faultline bench journeys` takes any of them.
 class LabToTheEndIT extends Journey {
 
-    @Test
-    void pullThePlugIsDoneWithTheMouseAndEarnsEverythingThatNoPersonHasToRead() {
-        LabJourney journey = new LabJourney("pull-the-plug", page, Hands.withMouse(page));
-        journey.begin("Paula Plug");
-        journey.follow();
-        picture("lab-answered");
-        journey.handIn();
-        isWhole(journey);
-        assertThat(page.locator(".result-head")).containsText("Passed");
-        assertThat(page.getByText(Pattern.compile("15 points? .*which you assess yourself"))
-                        .first())
-                .isVisible();
-        picture("result");
-        org.assertj.core.api.Assertions.assertThat(Axe.serious(page, "a result"))
-                .isEmpty();
-
-        open("/");
-        assertThat(page.locator(".lab .pass")).hasText("Passed with guidance");
-        assertThat(page.locator(".returning")).containsText("Repeat unaided: Unplanned failover");
-        picture("study-progress");
-    }
-
-    /// A normal run has one lab with the mouse, above, and one by keys, below.
+    /// A normal run has one lab with the mouse, in [FirstSessionIT], and one by keys, below.
     static List<Arguments> otherLabs() {
         return Sweep.of(
                 List.of(),

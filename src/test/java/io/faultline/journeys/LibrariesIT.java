@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The list of Java libraries and their licences is that of the jar.
+@Tag("packaged")
 class LibrariesIT {
 
     private static final Path LIST = Path.of("src/main/resources/META-INF/resources/java-libraries.txt");

@@ -3,6 +3,7 @@ package io.faultline.journeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.bench.learners.Learner;
+import io.faultline.cli.Ran;
 import io.faultline.database.DataFolder;
 import io.faultline.inventory.reader.SampleFiles;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,6 +30,7 @@ import picocli.CommandLine.Command;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Every command of the packaged jar, in a process of its own.
+@Tag("packaged")
 class PackagedCommandsIT {
     private static final String EXAMPLES = "src/test/resources/examples/";
     private static final String LAB = "patch-a-host-without-downtime";
@@ -55,8 +58,8 @@ class PackagedCommandsIT {
             assertThat(run(where, "backup", backup).out()).startsWith("Backup saved to " + backup);
             Learner.join(address, server.classCode(), "After", LAB).type("Get-VM");
             assertThat(run(where, "password", "instructor").out()).contains("one-time password");
-            assertFails(run(where, "password", "nobody"), "The instructor 'nobody' was not found");
-            assertFails(run(where, "restore", folder.toString()), "does not exist");
+            assertFails(runHere(where, "password", "nobody"), "The instructor 'nobody' was not found");
+            assertFails(runHere(where, "restore", folder.toString()), "does not exist");
             assertFails(run(where, "run", "--port", "0"), "The data is in use");
 
             Outcome restored = run(where, "restore", backup);
@@ -81,7 +84,7 @@ class PackagedCommandsIT {
             assertThat(get(server.url() + "/actuator/prometheus").statusCode()).isEqualTo(302);
             assertThat(get(server.url() + "/actuator/env").statusCode()).isEqualTo(302);
             Learner.join(address, server.classCode(), "Later", LAB).type("Get-VM");
-            assertThat(run(where, "backup", backup).exitCode()).isZero();
+            assertThat(runHere(where, "backup", backup).exitCode()).isZero();
         }
         assertThat(server.log()).noneMatch(line -> line.contains("ERROR") || line.contains("\tat "));
         assertThat(names(deep)).containsExactly("Before", "Later", "instructor");
@@ -100,16 +103,16 @@ class PackagedCommandsIT {
         assertThat(run(where, "restore", "src/test/resources/released/51d5e79/data/teaching.mv.db")
                         .exitCode())
                 .isZero();
-        assertThat(run(where, "backup", newest.toString()).exitCode()).isZero();
+        assertThat(runHere(where, "backup", newest.toString()).exitCode()).isZero();
         Files.copy(newest, backups.resolve("faultline-2026-12-01.zip"));
         List<String> names = names(data);
         Files.write(data.resolve("faultline.mv.db"), new byte[0]);
 
         assertFails(run(where, "run", "--port", "0", "--backups", backups.toString()), "is empty", newest.toString());
-        assertFails(run(where, "password", "instructor"), "is empty");
+        assertFails(runHere(where, "password", "instructor"), "is empty");
 
-        assertThat(run(where, "restore", newest.toString()).exitCode()).isZero();
-        assertThat(run(where, "password", "instructor").out()).contains("one-time password");
+        assertThat(runHere(where, "restore", newest.toString()).exitCode()).isZero();
+        assertThat(runHere(where, "password", "instructor").out()).contains("one-time password");
         assertThat(names(data)).isEqualTo(names);
     }
 
@@ -238,6 +241,13 @@ class PackagedCommandsIT {
             return client.send(
                     HttpRequest.newBuilder(URI.create(address)).build(), HttpResponse.BodyHandlers.ofString());
         }
+    }
+
+    /// Runs a command in this JVM, where another call already shows that it works as a process.
+    private static Outcome runHere(String[] options, String... arguments) {
+        Ran result =
+                Ran.by(Stream.concat(Stream.of(arguments), Stream.of(options)).toArray(String[]::new));
+        return new Outcome(result.code(), result.out(), result.err());
     }
 
     private Outcome run(String[] options, String... arguments) throws Exception {

@@ -9,18 +9,23 @@ import io.faultline.testing.PostgresServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/// Two servers share one PostgreSQL database. Server A is killed while people work on it, and their pages go
+/// Two servers share one PostgreSQL database. The last test kills server A while people work on it, and their pages go
 /// on at server B.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TwoServersIT extends Journey {
     private static final String FIRST = "Suspend-ClusterNode -Name HV01";
     private static final String WATCHED = "Resume-ClusterNode -Name HV01 -Failback NoFailback";
@@ -34,35 +39,58 @@ class TwoServersIT extends Journey {
               if (document.querySelector('.v-system-error')?.checkVisibility()) sessionStorage.sawDialog = 'yes';
             }, 20)""";
 
+    private static final List<FaultlineServer> servers = new ArrayList<>();
+    private static String database = "";
+
     @BeforeAll
-    static void requirePostgres() {
-        if (!PostgresServer.isInstalled()) {
-            System.err.println("TwoServersIT is skipped because PostgreSQL is not installed.");
-        }
+    static void startServers(@TempDir Path folder, @TempDir Path labs) {
         assumeTrue(PostgresServer.isInstalled(), "PostgreSQL is not installed.");
+        Chromium.assumeInstalled();
+        ClassLeading.writeLab(labs);
+        database = PostgresServer.shared().newDatabase();
+        for (String name : List.of("a", "b")) {
+            servers.add(FaultlineServer.on(folder.resolve(name), "--database", database, "--labs", labs.toString()));
+        }
+        Page instructor = anotherVisitor();
+        Desk.signIn(instructor, servers.getFirst());
+        instructor.context().close();
+    }
+
+    @AfterAll
+    static void stopServers() {
+        servers.forEach(FaultlineServer::close);
     }
 
     @Test
-    void openPagesContinueOnTheOtherServer(@TempDir Path folder) throws IOException {
-        String database = PostgresServer.shared().newDatabase();
-        try (var a = start(folder.resolve("a"), database);
-                var slowBalancer = new TcpForwarder(a);
+    @Order(1)
+    void announcementsHelpRequestsAndAnswersCrossServers() {
+        Desk.signInAgain(page, servers.getFirst());
+        new ClassLeading(page).run(servers.getFirst(), servers.getLast());
+    }
+
+    @Test
+    @Order(2)
+    void openPagesContinueOnTheOtherServer() throws IOException {
+        FaultlineServer a = servers.getFirst();
+        try (var slowBalancer = new TcpForwarder(a);
                 var fastBalancer = new TcpForwarder(a)) {
             Page teach = anotherVisitor();
-            Desk.signIn(teach, a, fastBalancer.url());
-            var starting = CompletableFuture.supplyAsync(() -> start(folder.resolve("b"), database));
+            Desk.signInAgain(teach, fastBalancer.url());
+            Desk.addClass(teach, "Failover");
+            assertThat(teach.getByText("No learners have joined yet.")).isVisible();
+            String code = teach.locator(".join-code").textContent();
             Page idle = anotherVisitor();
-            join(idle, fastBalancer.url(), a.classCode(), "Ben");
+            JoinIT.join(idle, fastBalancer.url(), "Ben", code);
             openPausedSandbox(idle);
             Page displaced = anotherVisitor();
-            String phrase = join(displaced, fastBalancer.url(), a.classCode(), "Cy");
+            String phrase = join(displaced, fastBalancer.url(), code, "Cy");
             String shared = openPausedSandbox(displaced);
-            join(page, slowBalancer.url(), a.classCode(), "Ada");
+            join(page, slowBalancer.url(), code, "Ada");
             String bench = openPausedSandbox(page);
             run(page, FIRST);
 
-            try (var b = starting.join()) {
-                openInSecondBrowser(displaced, b.url() + shared, a.classCode(), phrase);
+            try (var b = servers.getLast()) {
+                openInSecondBrowser(displaced, b.url() + shared, code, phrase);
                 Page watcher = watch(b, bench);
                 loseAReply(slowBalancer, watcher);
                 List<Page> onA = List.of(page, idle, displaced, teach);
@@ -98,10 +126,6 @@ class TwoServersIT extends Journey {
                         .containsExactly(FIRST, WATCHED, REPLY_LOST, NEVER_ARRIVED);
             }
         }
-    }
-
-    private static FaultlineServer start(Path data, String database) {
-        return FaultlineServer.on(data, "--database", database);
     }
 
     /// Joins the class and returns the recovery phrase.

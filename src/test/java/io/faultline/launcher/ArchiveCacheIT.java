@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The startup caches of an installation, through its script, without a locale, in a folder with a space in its name.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "It tests the shell script and POSIX permissions.")
+@Tag("packaged")
 class ArchiveCacheIT {
 
     private final Path folder;

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Both archives, unpacked in a folder with a space in its name and started by their own script.
+@Tag("packaged")
 class DistributionIT {
     private static List<Path> archives = List.of();
 

@@ -73,7 +73,7 @@ class TestResultsTest {
     private boolean passes(boolean strict) throws IOException {
         var results = new TestResults();
         results.read(folder);
-        return results.print(new PrintStream(output, true, StandardCharsets.UTF_8), strict);
+        return results.print(new PrintStream(output, true, StandardCharsets.UTF_8), strict, "");
     }
 
     private List<String> lines() {

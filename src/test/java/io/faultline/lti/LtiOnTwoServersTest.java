@@ -31,6 +31,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The slow server can be held up after a statement while the server of the fixture acts.
 @Tag("database")
+@Tag("long")
 class LtiOnTwoServersTest {
 
     private static final String CLAIM = "claimed_until = ?";

@@ -52,8 +52,9 @@ class LabLibraryTest {
 
     @TestFactory
     Stream<DynamicTest> everyCarelessLearnerLosesPoints() {
-        List<String> simulated =
-                LABS.ids().stream().filter(id -> LABS.lab(id).hasFabric()).toList();
+        List<String> simulated = LABS.ids().stream()
+                .filter(id -> LabLibrary.shipped().lab(id).hasFabric())
+                .toList();
         return Sweep.every(14, simulated).stream()
                 .map(id -> dynamicTest(id, () -> {
                     Findings findings = new Findings(LABS.folder(id));
@@ -68,6 +69,7 @@ class LabLibraryTest {
 
     @Test
     void everyLabRequiresEvidence() {
-        assertThat(LABS.ids()).allMatch(id -> LABS.lab(id).scoring().rules().requiresEvidence());
+        assertThat(LABS.ids())
+                .allMatch(id -> LabLibrary.shipped().lab(id).scoring().rules().requiresEvidence());
     }
 }

@@ -6,10 +6,15 @@ import io.faultline.account.DemoAccounts;
 import io.faultline.account.Door;
 import io.faultline.account.person.Person;
 import io.faultline.account.person.PersonId;
+import io.faultline.database.DemoFolder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,8 +30,10 @@ final class DemoLinks {
     private final DemoAccounts accounts;
     private final CurrentPerson current;
     private final Door door;
+    private final Path file;
 
-    DemoLinks(DemoAccounts accounts, CurrentPerson current, Door door) {
+    DemoLinks(DemoAccounts accounts, CurrentPerson current, Door door, DemoFolder folder) {
+        this.file = folder.links();
         this.accounts = accounts;
         this.current = current;
         this.door = door;
@@ -37,6 +44,22 @@ final class DemoLinks {
         String path = PATH + UUID.randomUUID();
         destinations.put(path, new Destination(person, page));
         return path;
+    }
+
+    void save() throws IOException {
+        var lines = new ArrayList<String>();
+        destinations.forEach(
+                (path, target) -> lines.add(path + " " + target.person().value() + " " + target.page()));
+        Files.write(file, lines);
+    }
+
+    /// Reads the links that an earlier process saved, and returns whether there are any.
+    boolean restore() throws IOException {
+        for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            String[] parts = line.split(" ", 3);
+            destinations.put(parts[0], new Destination(new PersonId(Long.parseLong(parts[1])), parts[2]));
+        }
+        return !destinations.isEmpty();
     }
 
     /// Answers a request for a link.

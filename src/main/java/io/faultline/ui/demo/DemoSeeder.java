@@ -5,6 +5,7 @@ import io.faultline.account.FirstInstructor;
 import io.faultline.account.person.PersonId;
 import io.faultline.ui.course.Desk;
 import io.faultline.workshop.WorkshopId;
+import java.io.IOException;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.core.annotation.Order;
@@ -39,7 +40,10 @@ final class DemoSeeder implements ApplicationRunner {
     }
 
     @Override
-    public void run(ApplicationArguments arguments) {
+    public void run(ApplicationArguments arguments) throws IOException {
+        if (links.restore()) {
+            return;
+        }
         PersonId instructor = firstInstructor.id();
         String password = accounts.assignPassword(instructor);
         var sample = accounts.callAs(instructor, () -> classSeeder.seed(this::printProgress));
@@ -54,6 +58,7 @@ final class DemoSeeder implements ApplicationRunner {
         System.out.printf(
                 "New learners join with the class code %s%n%n",
                 sample.courseClass().code());
+        links.save();
     }
 
     private void printProgress(String activity) {

@@ -18,10 +18,12 @@ import io.faultline.ui.lab.map.MapPreview;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("long")
 class ItemFormsTest {
 
     static List<EnvironmentTemplate> templates() {

@@ -32,12 +32,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs every action that the menus offer, with its defaults, on every shipped blueprint and lab.
 ///
 /// The same is done in states derived from these, for one object per action unless the run is exhaustive.
+@Tag("long")
 class OfferedActionsTest {
     private static final LabLibrary LABS = LabLibrary.shipped();
 

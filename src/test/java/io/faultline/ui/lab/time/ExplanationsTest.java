@@ -37,10 +37,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares forecasts, vote counts and causes with what happens in the reference run of every lab. Forecasts are
 /// checked on a copy of the simulation after each line, so nothing intervenes.
+@Tag("long")
 class ExplanationsTest {
     private static final Duration HORIZON = Duration.ofMinutes(15);
     private static final List<Sample> SAMPLES = new ArrayList<>();

@@ -54,6 +54,17 @@ class JoinViewTest extends SpringBrowserlessTest {
     }
 
     @Test
+    void aNameWithoutALetterIsRefusedAtItsField() {
+        join("ZZZ-ZZZ", "Nobody");
+        assertThat(field("Class code").isInvalid()).isTrue();
+
+        join(code, "12");
+
+        assertThat(field("Your name").isInvalid()).isTrue();
+        assertThat(field("Your name").getErrorMessage()).contains("The name must contain at least one letter.");
+    }
+
+    @Test
     void emptyFieldsAreBothTold() {
         join("", " ");
         assertThat(List.of(field("Class code"), field("Your name"))).allMatch(TextField::isInvalid);

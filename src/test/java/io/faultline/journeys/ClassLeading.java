@@ -1,24 +1,21 @@
 package io.faultline.journeys;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static io.faultline.journeys.Journey.anotherVisitor;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import io.faultline.testing.DraftLab;
-import io.faultline.testing.PostgresServer;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// An instructor leads three learners on two servers. Ada shares the instructor's server; Ben and Cy use the other.
-class LeadClassIT extends Journey {
+final class ClassLeading {
 
     private static final String MARKUP = "Use <b>HV02</b> & ignore <img src=x> in step 2.";
     private static final String LONG = "The migration does not start. ".repeat(12) + "x".repeat(120);
@@ -27,38 +24,37 @@ class LeadClassIT extends Journey {
 
     private final List<String> problems = new ArrayList<>();
 
-    @Test
-    void announcementsHelpRequestsAndAnswersCrossServers(@TempDir Path folder, @TempDir Path labs) {
-        assumeTrue(PostgresServer.isInstalled(), "PostgreSQL is not installed.");
-        writeLab(labs);
-        String[] options = {"--database", PostgresServer.shared().newDatabase(), "--labs", labs.toString()};
-        try (var a = FaultlineServer.on(folder.resolve("a"), options);
-                var b = FaultlineServer.on(folder.resolve("b"), options)) {
-            Desk.signIn(page, a);
-            link("Answer chart").click();
-            assertThat(page.getByText("There is nothing to chart yet.")).isVisible();
-            picture("answer-chart-empty");
-            assign(a);
-            Page ada = join(a, a.classCode(), "Ada");
-            Page ben = join(b, a.classCode(), "Ben");
-            Page cy = join(b, a.classCode(), "Cy Montgomery-Wolfeschlegel");
-            assertThat(page.getByText("Online, not started")).hasCount(3);
-            Locator online = page.locator(".figure:has-text('online') .count");
-            assertThat(online).hasText("3");
-            start(ada);
-            start(ben);
-            assertThat(page.getByText("Assignment: Lesson 1")).hasCount(2);
+    private final Page page;
 
-            announce(List.of(ada, ben, cy));
-            requestHelp(ben, cy);
-            start(cy);
-            chartAnswers(ada, ben, cy);
+    /// @param page the instructor's, on the live view of the first class
+    ClassLeading(Page page) {
+        this.page = page;
+    }
 
-            cy.navigate("about:blank");
-            openExam(a);
-            assertThat(online).hasText("2");
-            Assertions.assertThat(problems).isEmpty();
-        }
+    void run(FaultlineServer a, FaultlineServer b) {
+        link("Answer chart").click();
+        assertThat(page.getByText("There is nothing to chart yet.")).isVisible();
+        Journey.picture("answer-chart-empty", page);
+        assign(a);
+        Page ada = join(a, a.classCode(), "Ada");
+        Page ben = join(b, a.classCode(), "Ben");
+        Page cy = join(b, a.classCode(), "Cy Montgomery-Wolfeschlegel");
+        assertThat(page.getByText("Online, not started")).hasCount(3);
+        Locator online = page.locator(".figure:has-text('online') .count");
+        assertThat(online).hasText("3");
+        start(ada);
+        start(ben);
+        assertThat(page.getByText("Assignment: Lesson 1")).hasCount(2);
+
+        announce(List.of(ada, ben, cy));
+        requestHelp(ben, cy);
+        start(cy);
+        chartAnswers(ada, ben, cy);
+
+        cy.navigate("about:blank");
+        openExam(a);
+        assertThat(online).hasText("2");
+        Assertions.assertThat(problems).isEmpty();
     }
 
     private void announce(List<Page> learners) {
@@ -152,7 +148,7 @@ class LeadClassIT extends Journey {
         assertThat(page.locator(".answer-bars")).hasCount(0);
         link("Live").click();
         assertThat(link("Supervise “Final”")).isVisible();
-        picture("live-with-exam");
+        Journey.picture("live-with-exam", page);
     }
 
     private static void sendByKeyboard(Page sender, String message) {
@@ -170,11 +166,11 @@ class LeadClassIT extends Journey {
             if ((boolean) shown.evaluate("document.documentElement.scrollWidth > innerWidth")) {
                 problems.add(name + " is wider than " + width + " px");
             }
-            picture(name + "-" + width, shown);
+            Journey.picture(name + "-" + width, shown);
         }
     }
 
-    private static void writeLab(Path labs) {
+    static void writeLab(Path labs) {
         DraftLab draft = DraftLab.in(labs);
         draft.with("lab.yaml", "level: 1\n", "level: 1\nmodes: [guided, exam]\n");
         draft.write("catalog.yaml", "labs:\n  - { id: draft, status: active }\n");
@@ -204,10 +200,7 @@ class LeadClassIT extends Journey {
 
     private static Page join(FaultlineServer server, String code, String name) {
         Page learner = anotherVisitor();
-        learner.navigate(server.url() + "/join?code=" + code);
-        learner.getByLabel("Your name").fill(name);
-        JoinIT.button(learner, "Join").click();
-        JoinIT.button(learner, "I have written it down").click();
+        JoinIT.join(learner, server.url(), name, code);
         assertThat(learner.getByText("Your assignments")).isVisible();
         return learner;
     }

@@ -1,4 +1,4 @@
-package io.faultline.cli;
+package io.faultline.cli.demo;
 
 import io.faultline.Application;
 import io.faultline.ServerSettings;
@@ -7,6 +7,7 @@ import io.faultline.database.DemoFolder;
 import io.faultline.monitoring.Monitoring;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.boot.SpringApplication;
@@ -16,7 +17,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.web.context.support.StandardServletEnvironment;
 
 /// Starts `run --demo`: a server on a temporary folder, which the package `ui.demo` fills with sample data.
-final class DemoServer {
+public final class DemoServer {
     /// Not `localhost`, so that open pages and browser storage of a real server on the same port stay separate.
     private static final String HOST = "127.0.0.1";
 
@@ -28,14 +29,19 @@ final class DemoServer {
 
     private DemoServer() {}
 
-    /// Starts the server, and returns the exit code once the sample data exists.
+    /// Starts the server, and returns once the sample data exists.
     ///
     /// @param port 0 for any free port
-    static int run(int port) {
+    public static void run(int port) {
         var folder = DemoFolder.createIn(Path.of(System.getProperty("java.io.tmpdir")));
         // These handlers run after the application context has closed the database.
         SpringApplication.getShutdownHandlers().add(folder::delete);
         System.out.println("Starting a demo with sample data. All changes are deleted when it stops.");
+        serve(folder, port, List.of());
+    }
+
+    /// @param beans additional singletons
+    static void serve(DemoFolder folder, int port, List<Object> beans) {
         var monitoring = new Monitoring(Deployment.SINGLE, false, Optional.empty());
         var settings = new ServerSettings(
                 folder.data(),
@@ -51,25 +57,26 @@ final class DemoServer {
                 monitoring,
                 Optional.empty());
         monitoring.reportReady(Application.start(settings, application -> {
-            application.setEnvironment(isolatedEnvironment());
+            application.setEnvironment(isolatedEnvironment(port));
             application.addInitializers(context -> {
                 context.getBeanFactory().registerSingleton("demoFolder", folder);
+                beans.forEach(bean -> context.getBeanFactory()
+                        .registerSingleton(bean.getClass().getName(), bean));
                 // Added this late, it overrides the server's arguments.
                 context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("noUpkeep", NO_UPKEEP));
             });
         }));
-        BackgroundTraining.start();
-        return 0;
     }
 
     /// Returns an environment without variables, system properties and external configuration files.
-    private static ConfigurableEnvironment isolatedEnvironment() {
+    private static ConfigurableEnvironment isolatedEnvironment(int port) {
         var environment = new StandardServletEnvironment();
         var sources = environment.getPropertySources();
         sources.remove(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
         sources.remove(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
         // Browsers share cookies between the ports of a host.
-        String sessionCookie = "demo-session-" + ProcessHandle.current().pid();
+        String sessionCookie =
+                "demo-session-" + (port == 0 ? ProcessHandle.current().pid() : port);
         sources.addFirst(new MapPropertySource(
                 "demo",
                 Map.of(

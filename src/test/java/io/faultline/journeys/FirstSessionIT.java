@@ -1,0 +1,52 @@
+package io.faultline.journeys;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Page.GetByRoleOptions;
+import com.microsoft.playwright.options.AriaRole;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The one browser journey of a plain `./faultline test`.
+@NullMarked
+@Tag("essential")
+class FirstSessionIT extends Journey {
+    @Test
+    void aNewVisitorTriesItCompletesALabAndGetsARecommendation() {
+        open("/");
+        JoinIT.button(page, "Try it in one minute").click();
+        assertThat(JoinIT.button(page, "Live migrate WEB01")).isVisible();
+
+        page = anotherVisitor();
+        completeALab();
+
+        open("/advisor");
+        page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("Unattended host failure"))
+                .click();
+        assertThat(page.locator("main")).containsText("Use Failover Clustering");
+    }
+
+    private void completeALab() {
+        var journey = new LabJourney("pull-the-plug", page, Hands.withMouse(page));
+        journey.begin("Paula Plug");
+        journey.follow();
+        picture("lab-answered");
+        journey.handIn();
+
+        assertEquals(List.of(), journey.result().wrong());
+        assertThat(page.locator(".result-head")).containsText("Passed");
+        assertThat(page.getByText(Pattern.compile("15 points? .*which you assess yourself"))
+                        .first())
+                .isVisible();
+        picture("result");
+        assertEquals(List.of(), Axe.serious(page, "a result"));
+        open("/");
+        assertThat(page.locator(".lab .pass")).hasText("Passed with guidance");
+        assertThat(page.locator(".returning")).containsText("Repeat unaided: Unplanned failover");
+        picture("study-progress");
+    }
+}
