@@ -52,7 +52,9 @@ class GuideExamplesTest {
                 "advise",
                 folder.resolve("scenario.yaml").toString(),
                 "--policy",
-                folder.resolve("policy.yaml").toString());
+                folder.resolve("policy.yaml").toString(),
+                "--format",
+                "text");
 
         assertQuotes(readme, advise);
     }
@@ -68,7 +70,8 @@ class GuideExamplesTest {
     private static void assertQuotes(String page, Ran advise) {
         assertThat(page.lines().filter(line -> line.startsWith("> ")))
                 .isNotEmpty()
-                .allSatisfy(quote -> assertThat(advise.out()).contains(quote.substring(2)));
+                .allSatisfy(quote ->
+                        assertThat(advise.out().replaceAll("\\s+", " ")).contains(quote.substring(2)));
     }
 
     private static String extract(String page, Path folder) throws IOException {
