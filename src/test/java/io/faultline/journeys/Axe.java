@@ -32,9 +32,8 @@ final class Axe {
               document.documentElement.knowsAxe = true;
             })()""";
 
-    /// By default axe downloads every style sheet again for each shadow root, for one experimental rule that is off.
     private static final String RUN = """
-            which => axe.run(document, { resultTypes: ['violations'], preload: { assets: ['media'] }, ...which }).then(result => result.violations
+            which => axe.run(document, { resultTypes: ['violations'], ...which }).then(result => result.violations
                 .filter(rule => rule.impact === 'serious' || rule.impact === 'critical')
                 .map(rule => `${rule.id} at ${rule.nodes[0].target}, ${rule.nodes[0].failureSummary}`))""";
 
