@@ -177,6 +177,23 @@ class SiteDesignTest {
                 .allMatch(change -> change.startsWith("Arrange hosts at another location for 300 GB"));
     }
 
+    /// A host of 512 GB has 504 GB for VMs, which is 300 GB plus 68 %.
+    @ParameterizedTest
+    @CsvSource({"67, false", "69, true"})
+    void restoreHostsMustHoldTheExpectedGrowth(int percent, boolean tooSmall) {
+        AssessedDesign design = assess(
+                        "siteDisaster: { rpo: 48h, rto: 24h }",
+                        "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, backupLink: 1Gbit/s, buy: nothing, "
+                                + "secondSite: yes, betweenSites: 1Mbit/s, secondSiteHosts: 1, secondSiteHostMemory: 512GB, growthPercent: "
+                                + percent)
+                .recommended();
+
+        assertThat(design.technologies()).containsExactly(Technology.BACKUP);
+        assertThat(changes(design))
+                .filteredOn(change -> change.startsWith("Arrange hosts"))
+                .hasSize(tooSmall ? 1 : 0);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             betweenSites: 100Mbit/s, roundTrip: 2ms, vmMemory: 900GB  | exceed the WAN link
