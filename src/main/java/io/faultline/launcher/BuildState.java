@@ -94,14 +94,15 @@ final class BuildState {
     /// central class, that is nearly everything.
     ///
     /// @param classes qualified names of top-level classes
-    void invalidateDependents(Set<String> classes) throws IOException {
+    /// @param folder  only files whose path starts with this can depend on them
+    void invalidateDependents(Set<String> classes, String folder) throws IOException {
         if (classes.isEmpty()) {
             return;
         }
         var usersByClass = new HashMap<String, List<String>>();
         var classByFile = new HashMap<String, String>();
         for (String name : versions.keySet()) {
-            if (name.endsWith(".java") || name.endsWith(".drl")) {
+            if (name.startsWith(folder) && (name.endsWith(".java") || name.endsWith(".drl"))) {
                 var source = SourceReferences.of(FileTrees.readIfPresent(project.file(name)));
                 classByFile.put(
                         name,

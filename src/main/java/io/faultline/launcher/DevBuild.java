@@ -114,6 +114,9 @@ final class DevBuild {
 
     private Map<String, String> copyChanges(BuildState state, String source, Path target) throws IOException {
         Map<String, String> changes = state.changes(source);
+        if (changes.size() == 1) {
+            progress.phase("Updating " + changes.keySet().iterator().next());
+        }
         for (String name : changes.keySet()) {
             Path copy = target.resolve(name.substring(source.length() + 1));
             Files.deleteIfExists(copy);

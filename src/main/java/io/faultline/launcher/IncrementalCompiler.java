@@ -50,10 +50,12 @@ record IncrementalCompiler(Project project, BuildState state, String tree, Path 
         }
         Map<Path, String> before = signatures(classes, sources);
         Map<Path, String> after = signatures(scratch, sources);
-        state.invalidateDependents(Stream.concat(before.keySet().stream(), after.keySet().stream())
-                .filter(file -> !before.getOrDefault(file, "").equals(after.getOrDefault(file, "")))
-                .map(file -> file.toString().replaceFirst("[$.].*", "").replace(File.separatorChar, '.'))
-                .collect(Collectors.toSet()));
+        state.invalidateDependents(
+                Stream.concat(before.keySet().stream(), after.keySet().stream())
+                        .filter(file -> !before.getOrDefault(file, "").equals(after.getOrDefault(file, "")))
+                        .map(file -> file.toString().replaceFirst("[$.].*", "").replace(File.separatorChar, '.'))
+                        .collect(Collectors.toSet()),
+                tree.startsWith("src/test/") ? tree : "");
         boolean complete = changes.keySet().containsAll(state.changes(tree).keySet());
         for (Path file : before.keySet()) {
             Files.delete(classes.resolve(file));

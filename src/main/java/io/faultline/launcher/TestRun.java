@@ -180,7 +180,7 @@ final class TestRun {
         if (plan.names().size() == 1) {
             forks = 1;
         }
-        progress.phase("Running the " + kind + " tests, " + forks + " at a time");
+        progress.phase("Running the " + kind + " tests" + (forks > 1 ? ", " + forks + " at a time" : ""));
         var arguments = new ArrayList<>(goals);
         arguments.addAll(properties);
         arguments.addAll(List.of(

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
 /// The server process of `./faultline dev`: a demo whose data survives a restart.
@@ -17,6 +18,14 @@ public final class DevServer {
     ///
     /// @param args the port, the folder of the sample data and the source folder of the style sheets
     public static void main(String[] args) throws IOException {
+        // A server would otherwise start without a lab that has an error.
+        Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
+            if (failure instanceof ProblemException) {
+                System.err.println(failure.getMessage());
+                Runtime.getRuntime().halt(2);
+            }
+            LoggerFactory.getLogger(DevServer.class).error("A thread has failed.", failure);
+        });
         try {
             DemoServer.serve(
                     DemoFolder.reopen(Path.of(args[1])),
