@@ -13,8 +13,8 @@ import java.util.Map;
 ///
 /// Maven builds it at first, and again when a file changes that only Maven can process.
 final class DevBuild {
-    /// The build directory, relative to the project.
-    static final String FOLDER = "target/dev";
+    /// The build directory, relative to the project. ArchUnit recognizes tests by the path `target/test-classes`.
+    static final String FOLDER = "target/dev/target";
 
     private static final String SOURCES = "src/main/java";
     private static final List<String> MAVEN_INPUTS = List.of("pom.xml", "src/main/antlr4", "src/main/bundles");
