@@ -1,30 +1,30 @@
 package io.faultline.testing;
 
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.h2.jdbcx.JdbcDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/// Creates the current schema in an empty H2 database. Loading its script is ten times as fast as migrating.
+/// Creates the current schema in an empty H2 database. Repeating its statements is much faster than migrating.
 public final class H2Schema {
 
-    private static final String SCRIPT = migrateOnce();
+    /// Kept apart, because H2 tokenizes the rest of a script again after each of its statements.
+    private static final String[] STATEMENTS = migrateOnce();
 
     private H2Schema() {}
 
     public static <T extends DataSource> T create(T empty) {
-        new JdbcTemplate(empty).execute(SCRIPT);
+        new JdbcTemplate(empty).batchUpdate(STATEMENTS);
         return empty;
     }
 
-    private static String migrateOnce() {
+    private static String[] migrateOnce() {
         var source = new JdbcDataSource();
         source.setURL("jdbc:h2:mem:schema-template;DB_CLOSE_DELAY=-1");
         Flyway.configure().dataSource(source).load().migrate();
         return new JdbcTemplate(source)
                 .queryForList("script nopasswords nosettings", String.class).stream()
                         .filter(statement -> statement != null && !statement.startsWith("CREATE USER"))
-                        .collect(Collectors.joining("\n"));
+                        .toArray(String[]::new);
     }
 }

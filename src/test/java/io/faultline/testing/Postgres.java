@@ -9,6 +9,19 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /// Our tables on PostgreSQL, empty for each test that asks: one test has them at a time. The tests of tables run on H2,
 /// and once more with `-Dfaultline.database=postgresql`.
 public final class Postgres {
+    /// Faster than `truncate`, which creates new files for every table and index. The role turns foreign keys off.
+    private static final String EMPTY_TABLES = """
+            do $$
+            declare name text;
+            begin
+                set local session_replication_role = replica;
+                for name in select tablename from pg_tables
+                        where schemaname = 'public' and tablename <> 'flyway_schema_history' loop
+                    execute format('delete from %I', name);
+                end loop;
+                perform setval(seqrelid, seqstart, false) from pg_sequence;
+            end $$""";
+
     private static @Nullable DataSource ours;
 
     private Postgres() {}
@@ -23,11 +36,7 @@ public final class Postgres {
             config.setJdbcUrl(PostgresServer.shared().newMigratedDatabase());
             ours = new HikariDataSource(config);
         }
-        var sql = new JdbcTemplate(ours);
-        var tables = sql.queryForList("""
-                select table_name from information_schema.tables
-                where table_schema = 'public' and table_name <> 'flyway_schema_history'""", String.class);
-        sql.execute("truncate table " + String.join(", ", tables) + " restart identity");
+        new JdbcTemplate(ours).execute(EMPTY_TABLES);
         return ours;
     }
 }
