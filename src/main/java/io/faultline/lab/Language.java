@@ -175,14 +175,10 @@ public final class Language {
     }
 
     private Vocabulary vocabulary(Cel base, TreeSet<String> names, Map<String, CelType> more) {
-        CelBuilder builder = base.toCelBuilder();
         Map<String, CelType> all = new TreeMap<>(more);
         params.examples().forEach((name, value) -> all.put(name, celType(value.getClass())));
-        all.forEach((name, type) -> {
-            builder.addVar(name, type);
-            names.add(name);
-        });
-        return new Vocabulary(builder.build(), names, origin);
+        names.addAll(all.keySet());
+        return new Vocabulary(new ExpressionCompiler(base, all), names, origin);
     }
 
     private static Cel view() {

@@ -1,6 +1,5 @@
 package io.faultline.lab;
 
-import dev.cel.bundle.Cel;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelIssue;
 import dev.cel.common.CelSource;
@@ -60,11 +59,11 @@ public final class Vocabulary {
     private static final Pattern OF_SITUATION = Pattern.compile("\\bsituation\\.(\\w+)");
     private static final Pattern SEEN = Pattern.compile("\\bseen\\.(\\w+)");
 
-    private final Cel cel;
+    private final ExpressionCompiler cel;
     private final TreeSet<String> names;
     private final LabOrigin origin;
 
-    Vocabulary(Cel cel, TreeSet<String> names, LabOrigin origin) {
+    Vocabulary(ExpressionCompiler cel, TreeSet<String> names, LabOrigin origin) {
         this.cel = cel;
         this.names = names;
         this.origin = origin;
