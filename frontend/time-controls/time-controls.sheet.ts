@@ -24,6 +24,8 @@ svg.ic { flex: none; width: 16px; height: 16px; fill: none; stroke: currentColor
 .seg button[aria-pressed='true'] { background: var(--fl-raised); color: var(--fl-ink); font-weight: 500; box-shadow: 0 0 0 1px var(--fl-line); }
 .next { flex: 1 0 130px; min-width: 0; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; font-size: var(--fl-text-xs); line-height: 14px; color: var(--fl-ink-2); overflow: hidden; }
 .next .when { font-family: var(--fl-mono); letter-spacing: -.03em; word-spacing: -.3em; }
+/* With a fixed size, a tick of the clock lays out only this bar and not the whole page. */
+@container (min-width: 521px) { .bar { contain: size layout; height: 44px; } }
 @container (min-width: 860px) { .word { display: inline; } .btn { padding: 0 9px 0 7px; } }
 @container (max-width: 520px) { .next { display: none; } }
 @container (max-width: 580px) { .day + time small, .day ~ .state > span { display: none; } }
