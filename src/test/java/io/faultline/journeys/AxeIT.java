@@ -29,7 +29,7 @@ class AxeIT extends Journey {
 
     @Test
     void noRouteOfAStrangerHasASeriousFault() {
-        for (String route : List.of("/", "/join", "/sign-in", "/advisor", "/ledger", "/glossary", "/no-such-page")) {
+        for (String route : List.of("/", "/join", "/sign-in", "/advisor", "/ledger", "/glossary")) {
             open(route);
             page.locator("main, [role=main]").first().waitFor();
             check(route);
@@ -73,8 +73,7 @@ class AxeIT extends Journey {
 
     @Test
     void aCutClusterAndItsReviewHaveNone() {
-        JoinIT.join(page, "Axel Review");
-        JoinIT.button(page, "Open the sandbox").click();
+        JoinIT.joinAndOpen(page, "Axel Review", "free");
         page.locator("fabric-map").getByText("HV04").first().waitFor();
         LabByConsoleIT.type(page, "Set-ClusterQuorum -FileShareWitness '\\\\FS1\\Witness'");
         LabByConsoleIT.type(page, "Invoke-Fault -Partition 'HV01,HV02','HV03,HV04'");

@@ -44,8 +44,7 @@ class GlossaryIT extends Journey {
     }
 
     private static Locator openLab(Page visitor, String name) {
-        JoinIT.join(visitor, name);
-        visitor.navigate(server().url() + "/?lab=patch-a-host-without-downtime");
+        JoinIT.joinAndOpen(visitor, name, "lab=patch-a-host-without-downtime");
         return visitor.locator(".lab-text glossary-term:visible");
     }
 

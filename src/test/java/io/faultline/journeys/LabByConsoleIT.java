@@ -21,9 +21,7 @@ class LabByConsoleIT extends Journey {
 
     @Test
     void aVmIsMovedAHostIsLostAndItsVmsComeBackElsewhere() {
-        JoinIT.join(page, "Grace Console");
-        JoinIT.button(page, "Open the sandbox").click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        JoinIT.joinAndOpen(page, "Grace Console", "free");
         assertThat(page.locator("fabric-map")).containsText("HV04");
 
         type(page, "Get-ClusterNode");
@@ -73,9 +71,7 @@ class LabByConsoleIT extends Journey {
 
     @Test
     void aScriptKeepsItsLinesAndObjectsArriveAsAFile() throws IOException {
-        JoinIT.join(page, "Ada Script");
-        JoinIT.button(page, "Open the sandbox").click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        JoinIT.joinAndOpen(page, "Ada Script", "free");
         Locator input = page.getByLabel("Command line");
         Locator log = page.locator("command-line [role=log]");
 
@@ -109,8 +105,7 @@ class LabByConsoleIT extends Journey {
 
     @Test
     void theLabIsShownAgainAfterVaadinResynchronizesThePage() {
-        JoinIT.join(page, "Rita Resync");
-        JoinIT.button(page, "Open the sandbox").click();
+        JoinIT.joinAndOpen(page, "Rita Resync", "free");
         assertThat(page.locator("fabric-map")).containsText("HV04");
         page.route(
                 Pattern.compile("v-r=uidl"),

@@ -54,11 +54,7 @@ class LabByKeyboardIT extends Journey {
 
     @Test
     void theFocusOnAVmFollowsItToItsNewHost() {
-        JoinIT.join(page, "Fay Focus");
-        page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("Patch a host using live migration and drain"))
-                .first()
-                .click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        JoinIT.joinAndOpen(page, "Fay Focus", "lab=patch-a-host-without-downtime");
         String refuge = Told.refuge(page);
         predict();
         page.getByLabel("10 times real time").click();

@@ -22,8 +22,7 @@ class LabLayoutIT extends Journey {
 
     @Test
     void submenusFitTheScreenAndAFaultIsVisibleWithItsExplanation() {
-        JoinIT.join(page, "Sam Submenu");
-        open("/?lab=set-up-hyper-v-replica");
+        JoinIT.joinAndOpen(page, "Sam Submenu", "lab=set-up-hyper-v-replica");
         Locator host = page.locator("fabric-map [data-key='host:HV11']");
         Locator menus = page.locator(".menu:popover-open");
         Locator focused = page.locator(".menu :focus > .menu-words");
@@ -61,8 +60,7 @@ class LabLayoutIT extends Journey {
 
     @Test
     void commandsInATableAreNotCutOff() {
-        JoinIT.join(page, "Tara Table");
-        open("/?lab=on-call");
+        JoinIT.joinAndOpen(page, "Tara Table", "lab=on-call");
         Locator table = page.locator(".lab-text table");
 
         assertThat(table).containsText("Get-ClusterSharedVolumeState");

@@ -54,13 +54,7 @@ class LabWithoutFabricIT extends Journey {
 
     @Test
     void aWrongChoiceIsToldWhyAndMayBeMadeAgain() {
-        JoinIT.join(page, "Willy Wrong");
-        page.getByRole(
-                        AriaRole.LINK,
-                        new GetByRoleOptions().setName("Choose a high availability or recovery technology"))
-                .first()
-                .click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        JoinIT.joinAndOpen(page, "Willy Wrong", "lab=" + ID);
         String wrong = DRAWN.getFirst().last().technology().title();
         Locator card = page.getByRole(
                         AriaRole.GROUP, new GetByRoleOptions().setName("Which technology do you recommend?"))
@@ -83,34 +77,6 @@ class LabWithoutFabricIT extends Journey {
                             page.evaluate("document.documentElement.scrollWidth <= window.innerWidth"))
                     .isEqualTo(true);
         }
-    }
-
-    @Test
-    void anExamTellsWhatTheRulesSayAfterHandingIn() {
-        JoinIT.join(page, "Emil Exam");
-        picture("shelf");
-        open("/?lab=" + ID + "&mode=exam");
-        JoinIT.button(page, "Start exam").click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
-        Locator card = page.getByRole(
-                        AriaRole.GROUP, new GetByRoleOptions().setName("Which technology do you recommend?"))
-                .first();
-        String title = page.getByRole(AriaRole.REGION, new GetByRoleOptions().setName("Scenario"))
-                .getByRole(AriaRole.HEADING)
-                .first()
-                .textContent();
-        card.getByRole(AriaRole.RADIO).first().check();
-        card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Submit answer"))
-                .click();
-        assertThat(situation()).containsText("The advisor's recommendation appears after you submit the lab.");
-        assertThat(situation().getByRole(AriaRole.HEADING, new Locator.GetByRoleOptions().setName(RECOMMENDATION)))
-                .hasCount(0);
-        Hands.withMouse(page).handIn();
-        page.getByText(title).first().click();
-        assertThat(page.getByRole(AriaRole.HEADING, new GetByRoleOptions().setName(RECOMMENDATION))
-                        .first())
-                .isVisible();
-        picture("situation-told");
     }
 
     private Locator situation() {

@@ -13,9 +13,7 @@ class LostSessionIT extends Journey {
 
     @Test
     void aPageThatLosesItsSessionWhileLoadingKeepsItsAddress() {
-        JoinIT.join(page, "Ada Reload");
-        JoinIT.button(page, "Open the sandbox").click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        JoinIT.joinAndOpen(page, "Ada Reload", "free");
         String attempt = page.url();
         ProblemGuard.allowEndedSession();
         page.route(Pattern.compile("v-r=init&location=bench"), request -> {

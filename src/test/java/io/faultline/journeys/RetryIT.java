@@ -22,9 +22,7 @@ class RetryIT extends Journey {
 
     @Test
     void aFileIsOpenedRetriedComparedRepairedAndSaved(@TempDir Path folder) throws Exception {
-        JoinIT.join(page, "Rita Retry");
-        JoinIT.button(page, "Open the sandbox").click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        JoinIT.joinAndOpen(page, "Rita Retry", "free");
         String empty = page.url();
         Path file = Files.writeString(folder.resolve("outage.yaml"), OUTAGE, StandardCharsets.UTF_16);
         page.waitForFileChooser(

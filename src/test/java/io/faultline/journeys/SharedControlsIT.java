@@ -46,9 +46,7 @@ class SharedControlsIT extends Journey {
 
     @Test
     void aConfirmationStartsOnCancelAndReturnsTheFocus() {
-        JoinIT.join(page, "Connie Confirm");
-        button(page, "Open the sandbox").click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
+        JoinIT.joinAndOpen(page, "Connie Confirm", "free");
         String sandbox = page.url();
         Locator reset = page.getByRole(AriaRole.BUTTON)
                 .filter(new Locator.FilterOptions().setHasText("Reset"))

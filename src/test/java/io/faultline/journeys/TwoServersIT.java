@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
+import io.faultline.testing.HttpsProxy;
 import io.faultline.testing.PostgresServer;
 import java.io.IOException;
 import java.net.URI;
@@ -49,7 +51,8 @@ class TwoServersIT extends Journey {
         ClassLeading.writeLab(labs);
         database = PostgresServer.shared().newDatabase();
         for (String name : List.of("a", "b")) {
-            servers.add(FaultlineServer.on(folder.resolve(name), "--database", database, "--labs", labs.toString()));
+            servers.add(FaultlineServer.on(
+                    folder.resolve(name), "--database", database, "--labs", labs.toString(), "--proxy", "127.0.0.1"));
         }
         Page instructor = anotherVisitor();
         Desk.signIn(instructor, servers.getFirst());
@@ -70,6 +73,27 @@ class TwoServersIT extends Journey {
 
     @Test
     @Order(2)
+    void aLabRunsBehindAnHttpsProxyWithSecureCookies(@TempDir Path folder) throws Exception {
+        FaultlineServer server = servers.getFirst();
+        try (var proxy = new HttpsProxy(URI.create(server.url().replace("localhost", "127.0.0.1")), folder)) {
+            page.navigate(proxy.url() + "/join?code=" + server.classCode());
+            page.getByLabel("Your name").fill("Ada Proxy");
+            JoinIT.button(page, "Join").click();
+            JoinIT.button(page, "I have written it down").click();
+            JoinIT.button(page, "Open the sandbox").click();
+            page.waitForURL(Pattern.compile("^" + proxy.url() + "/bench/\\d+$"));
+            assertThat(page.locator("time-controls time"))
+                    .not()
+                    .hasText(Pattern.compile("^(00:00:0[0-3])?$"), new HasTextOptions().setTimeout(20_000));
+            Assertions.assertThat(page.context().cookies())
+                    .isNotEmpty()
+                    .allMatch(cookie -> cookie.secure && cookie.httpOnly);
+            page.close();
+        }
+    }
+
+    @Test
+    @Order(3)
     void openPagesContinueOnTheOtherServer() throws IOException {
         FaultlineServer a = servers.getFirst();
         try (var slowBalancer = new TcpForwarder(a);

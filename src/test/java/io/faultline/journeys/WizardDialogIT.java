@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class WizardDialogIT extends Journey {
     @Test
     void aWrongValueIsExplainedAtItsFieldAndACorrectOneRuns() {
-        JoinIT.join(page, "Paula Properties");
-        JoinIT.button(page, "Open the sandbox").click();
+        JoinIT.joinAndOpen(page, "Paula Properties", "free");
         JoinIT.button(page, "Cluster…").click();
         Menus.click(page, "Properties");
         Locator delay = page.getByLabel("SameSubnetDelay");

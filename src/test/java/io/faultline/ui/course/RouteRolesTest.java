@@ -125,7 +125,7 @@ class RouteRolesTest extends SpringBrowserlessTest {
                 .replaceAll(found -> parameters.getOrDefault(found.group(1), ""))
                 .replaceAll("/+$", "");
         UI ui = UI.getCurrent();
-        ui.navigate(route.getTemplate().equals("glossary") ? "ledger" : "glossary");
+        ui.navigate("no-such-page");
         ui.navigate(path, QueryParameters.fromString(QUERIES.getOrDefault(path, "")));
         HasElement shown = ui.getInternals().getActiveRouterTargetsChain().getFirst();
         assertThat(shown.getClass().getSimpleName())

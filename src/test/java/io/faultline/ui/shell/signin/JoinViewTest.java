@@ -21,9 +21,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// The learner's way in without a browser: each answer stands beside its field.
 @SpringBootTest(
         classes = Application.class,
-        properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:join-view;DB_CLOSE_DELAY=-1"})
+        properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
 @ViewPackages(classes = {JoinView.class, StartView.class})
 @Tag("long")
+@Tag("essential")
 class JoinViewTest extends SpringBrowserlessTest {
 
     @Autowired
@@ -33,7 +34,7 @@ class JoinViewTest extends SpringBrowserlessTest {
 
     @BeforeEach
     void readTheCode() {
-        code = sql.sql("select join_code from course_class")
+        code = sql.sql("select join_code from course_class order by id")
                 .query(String.class)
                 .list()
                 .getFirst();

@@ -1,0 +1,65 @@
+package io.faultline.ui.flows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+
+/// Recovery plans and saved scripts, from their wizards to their results.
+class AutomationFlowTest extends BrowserlessFlow {
+    AutomationFlowTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @Test
+    void aRecoveryPlanWaitsForItsManualAction() {
+        SimulatedBrowser learner = openSandbox("Petra Plan").press("Replica");
+        learner.await(() -> learner.press("New recovery plan…"))
+                .fill("Manual action (first step)", "Tell the customers")
+                .press("Create")
+                .await(() ->
+                        assertThat(learner.texts(".plan li")).first().asString().contains("Shut down"));
+
+        learner.press("Planned Failover").press("Fail over all VMs");
+        fastForward(learner)
+                .await(() -> assertThat(learner.texts(".plan"))
+                        .singleElement()
+                        .asString()
+                        .contains("is waiting for you: Tell the customers"));
+        learner.press("Complete Manual Action")
+                .await(() -> assertThat(learner.texts(".plan"))
+                        .singleElement()
+                        .asString()
+                        .contains("Planned failover completed", "SQL01 lost no data."));
+    }
+
+    @Test
+    void aSavedScriptRunsOnDemand() {
+        SimulatedBrowser learner = openSandbox("Sam Script")
+                .press("Cluster…")
+                .selectMenuItem("New Script")
+                .fill("Commands", "Stop-VM WEB01\nStart-Sleep 30\nStart-VM WEB01")
+                .press("Save");
+        learner.await(() ->
+                assertThat(learner.texts(".scripts")).singleElement().asString().contains("On demand"));
+
+        fastForward(learner.press("Run now: Script1"))
+                .await(() -> assertThat(learner.texts(".scripts"))
+                        .singleElement()
+                        .asString()
+                        .contains("Completed"));
+    }
+
+    private SimulatedBrowser openSandbox(String name) {
+        SimulatedBrowser learner = newLearner(name).press("Sandbox with two sites");
+        return learner.await(() -> assertThat(learner.texts("fabric-map"))
+                .singleElement()
+                .asString()
+                .contains("HV01"));
+    }
+
+    private static SimulatedBrowser fastForward(SimulatedBrowser learner) {
+        return learner.send("time-controls", "fl-pace", Map.of("pace", 60));
+    }
+}

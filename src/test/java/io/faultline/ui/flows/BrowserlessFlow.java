@@ -1,0 +1,78 @@
+package io.faultline.ui.flows;
+
+import com.vaadin.browserless.BrowserlessApplicationContext;
+import com.vaadin.browserless.SpringBrowserlessApplicationContext;
+import com.vaadin.browserless.mocks.MockedUI;
+import com.vaadin.flow.router.QueryParameters;
+import io.faultline.Application;
+import io.faultline.account.Door;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Runs the whole application without a browser or a server process. Its Spring context and database are shared with
+/// the other view tests, so each test must use names of its own.
+@SpringBootTest(
+        classes = Application.class,
+        properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
+@Tag("long")
+@Tag("essential")
+public abstract class BrowserlessFlow {
+    private final ApplicationContext beans;
+    private final BrowserlessApplicationContext application;
+    private final List<SimulatedBrowser> browsers = new ArrayList<>();
+
+    protected BrowserlessFlow(ApplicationContext beans) {
+        this.beans = beans;
+        this.application = SpringBrowserlessApplicationContext.create(
+                beans, builder -> builder.withViewPackages("io.faultline.ui").withUIFactory(BlankWindow::new));
+    }
+
+    @AfterEach
+    final void closeBrowsers() {
+        browsers.forEach(SimulatedBrowser::lockForClosing);
+        application.close();
+    }
+
+    /// Returns a browser without cookies.
+    protected final SimulatedBrowser newBrowser() {
+        browsers.add(new SimulatedBrowser(application, beans.getBean(Door.class).rememberedVisitors()));
+        return browsers.getLast();
+    }
+
+    /// Returns the browser of a new learner in the first class, on the start page.
+    protected final SimulatedBrowser newLearner(String name) {
+        return newBrowser()
+                .open("/join?code=" + classCode())
+                .fill("Your name", name)
+                .press("Join")
+                .press("I have written it down");
+    }
+
+    /// Returns the code of the class that a new server begins with.
+    protected final String classCode() {
+        return beans.getBean(JdbcClient.class)
+                .sql("select join_code from course_class order by id limit 1")
+                .query(String.class)
+                .single();
+    }
+
+    /// The library opens the start page in each new window, before the visitor can be signed in.
+    private static final class BlankWindow extends MockedUI {
+        private static final long serialVersionUID = 1L;
+
+        private boolean created;
+
+        @Override
+        public void navigate(String location, QueryParameters parameters) {
+            if (created) {
+                super.navigate(location, parameters);
+            }
+            created = true;
+        }
+    }
+}
