@@ -58,7 +58,7 @@
     <excludedGroups>nothing</excludedGroups>
     <essential.tags>essential | !(long | browser | packaged)</essential.tags>
     <!-- With C1 alone the code cache would be 48 MB, which the tests overflow. Huge pages exist on Linux only. -->
-    <test.jvm.options>-ea -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -Xms1500m -XX:NewSize=700m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</test.jvm.options>
+    <test.jvm.options>-ea -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -Xms1500m -XX:NewSize=700m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED -Dvaadin.devmode.componentTracker.enabled=false</test.jvm.options>
     <!-- The launcher passes the last release, so that only files changed since then are formatted. -->
     <faultline.formatted>NONE</faultline.formatted>
     <!-- The build directory; `dev` and `test NAME` have their own. -->

@@ -30,6 +30,9 @@ record JavaLint(Project tools, Project project, PrintStream out) {
     /// findings.
     private static final Pattern WARNING = Pattern.compile(": warning: \\[\\p{Lu}");
 
+    /// Error Prone needs minutes for this many files, which repays the work of the optimizing compiler.
+    private static final int FILES_FOR_OPTIMIZING_COMPILER = 1_000;
+
     /// Returns whether the files passed, and prints the findings if not.
     ///
     /// @param classes the class path of the compiled project
@@ -105,6 +108,9 @@ record JavaLint(Project tools, Project project, PrintStream out) {
             // The options that open the compiler to Error Prone are the same as for Maven.
             for (String option : Files.readAllLines(tools.file(".mvn/jvm.config"))) {
                 command.add("-J" + option.replace(' ', '='));
+            }
+            if (allChecks && files.size() >= FILES_FOR_OPTIMIZING_COMPILER) {
+                command.add("-J-XX:TieredStopAtLevel=4");
             }
             command.add("@" + Programs.writeArguments(scratch.resolve("arguments"), arguments));
             return Programs.capture(project.process(command));

@@ -152,7 +152,8 @@ final class TestRun {
         Optional<Path> postgres = TestPrograms.findOrInstallPostgres();
         if (postgres.isPresent()) {
             properties.add("-Dfaultline.postgresql=" + postgres.get());
-            runTests("PostgreSQL", List.of("surefire:test@postgresql"));
+            // The training uses one core, and each further JVM would start its own PostgreSQL.
+            runTests("PostgreSQL", List.of("surefire:test@postgresql"), Math.max(1, forks() - 1));
         } else {
             results.skip("The second run of the database tests", "PostgreSQL is not installed.");
         }
@@ -173,13 +174,19 @@ final class TestRun {
         return background.getLast();
     }
 
-    private void runTests(String kind, List<String> goals) {
+    private int forks() {
         long memory =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-        int forks = Math.clamp(memory / BYTES_PER_FORK, 1, Runtime.getRuntime().availableProcessors());
-        if (plan.names().size() == 1) {
-            forks = 1;
-        }
+        return plan.names().size() == 1
+                ? 1
+                : Math.clamp(memory / BYTES_PER_FORK, 1, Runtime.getRuntime().availableProcessors());
+    }
+
+    private void runTests(String kind, List<String> goals) {
+        runTests(kind, goals, forks());
+    }
+
+    private void runTests(String kind, List<String> goals, int forks) {
         progress.phase("Running the " + kind + " tests" + (forks > 1 ? ", " + forks + " at a time" : ""));
         var arguments = new ArrayList<>(goals);
         arguments.addAll(properties);
