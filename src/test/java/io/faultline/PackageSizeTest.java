@@ -26,7 +26,7 @@ class PackageSizeTest {
             Map.entry("console", 41),
             Map.entry("console.interpreter", 45),
             Map.entry("inventory.reader", 50),
-            Map.entry("lab", 45),
+            Map.entry("lab", 44),
             Map.entry("lti", 45),
             Map.entry("rehearsal", 49),
             Map.entry("ui.workshop", 46),

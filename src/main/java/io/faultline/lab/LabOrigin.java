@@ -6,6 +6,7 @@ public enum LabOrigin {
     SHIPPED,
     /// A folder that the server's administrator named.
     FOLDER,
-    /// Written or uploaded in the browser. Its expressions must also be within the [ExpressionLimits].
+    /// Written or uploaded in the browser. Its expressions must also be within the
+    /// [io.faultline.lab.expression.ExpressionLimits].
     UPLOADED
 }

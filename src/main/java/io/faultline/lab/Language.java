@@ -11,6 +11,7 @@ import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.StructTypeReference;
 import dev.cel.extensions.CelExtensions;
 import dev.cel.parser.CelStandardMacro;
+import io.faultline.lab.expression.ExpressionCompiler;
 import io.faultline.lab.view.EventFields;
 import io.faultline.lab.view.LabView;
 import io.faultline.lab.view.PoolView;

@@ -10,6 +10,8 @@ import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.Program;
+import io.faultline.lab.expression.ExpressionCompiler;
+import io.faultline.lab.expression.ExpressionLimits;
 import io.faultline.lab.view.HostHealthView;
 import io.faultline.lab.view.LabView;
 import io.faultline.lab.view.PoolView;

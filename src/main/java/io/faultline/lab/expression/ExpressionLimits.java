@@ -1,4 +1,4 @@
-package io.faultline.lab;
+package io.faultline.lab.expression;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelConstant;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// because a condition can hide it until a learner does something else.
 ///
 /// CEL limits iterations but not the size of values: each `.map(x, x + x)` in a chain doubles one.
-final class ExpressionLimits {
+public final class ExpressionLimits {
     private static final int MAX_LENGTH = 2_000;
 
     private final CelAbstractSyntaxTree tree;
@@ -25,7 +25,7 @@ final class ExpressionLimits {
     }
 
     /// Returns the error message for an expression that exceeds a limit.
-    static Optional<String> findViolation(String text, CelAbstractSyntaxTree tree) {
+    public static Optional<String> findViolation(String text, CelAbstractSyntaxTree tree) {
         if (text.length() > MAX_LENGTH) {
             return Optional.of("The expression has more than " + MAX_LENGTH + " characters.");
         }

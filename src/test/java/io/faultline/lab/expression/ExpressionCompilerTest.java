@@ -1,4 +1,4 @@
-package io.faultline.lab;
+package io.faultline.lab.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

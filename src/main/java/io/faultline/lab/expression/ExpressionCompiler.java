@@ -1,4 +1,4 @@
-package io.faultline.lab;
+package io.faultline.lab.expression;
 
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelBuilder;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 ///
 /// CEL declares all its standard functions again for each expression, which is most of the time of reading a lab.
 /// Revisions, copies and edits of a lab repeat nearly all its expressions, so recent results are cached.
-final class ExpressionCompiler {
+public final class ExpressionCompiler {
     private static final int MAX_CACHED = 4_000;
     private static final int MAX_CACHED_LENGTH = 500;
 
@@ -32,7 +32,7 @@ final class ExpressionCompiler {
     private final Cel cel;
 
     /// @param base a constant, because it is compared by identity
-    ExpressionCompiler(Cel base, Map<String, CelType> variables) {
+    public ExpressionCompiler(Cel base, Map<String, CelType> variables) {
         this.base = base;
         this.variables = new TreeMap<>(variables);
         CelBuilder builder = base.toCelBuilder();
@@ -40,7 +40,7 @@ final class ExpressionCompiler {
         this.cel = builder.build();
     }
 
-    CelValidationResult compile(String text) {
+    public CelValidationResult compile(String text) {
         if (text.length() > MAX_CACHED_LENGTH) {
             return cel.compile(text);
         }
@@ -50,7 +50,7 @@ final class ExpressionCompiler {
         return result;
     }
 
-    Program createProgram(CelAbstractSyntaxTree tree) throws CelEvaluationException {
+    public Program createProgram(CelAbstractSyntaxTree tree) throws CelEvaluationException {
         return cel.createProgram(tree);
     }
 
