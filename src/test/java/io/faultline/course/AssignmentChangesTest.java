@@ -59,6 +59,19 @@ class AssignmentChangesTest {
     }
 
     @Test
+    void aSecondExtensionReplacesTheFirstOfThatLearnerOnly() {
+        List<PersonId> learners = enroll(2);
+        Allowance kept = extra(learners.getLast(), 60);
+        Allowance longer = extra(learners.getFirst(), 120);
+        assertThat(extensions.grant(id, List.of(extra(learners.getFirst(), 60), kept)))
+                .isEmpty();
+
+        assertThat(extensions.grant(id, List.of(longer))).isEmpty();
+
+        assertThat(assignments.allowances(id)).containsExactlyInAnyOrder(longer, kept);
+    }
+
+    @Test
     void oneInvalidExtensionRefusesAll() {
         List<PersonId> learners = enroll(2);
         Allowance valid = extra(learners.getFirst(), 60);
