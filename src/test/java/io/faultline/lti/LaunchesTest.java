@@ -15,7 +15,7 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
-import io.faultline.testing.TestLtiPlatform;
+import io.faultline.testing.TestRsaKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -78,7 +78,7 @@ class LaunchesTest {
         symmetric.sign(new MACSigner(new byte[32]));
 
         for (String token : List.of(
-                sign(claims, TestLtiPlatform.newKey()),
+                sign(claims, TestRsaKeys.OTHER.withId("platform-key")),
                 new PlainJWT(claims).serialize(),
                 symmetric.serialize(),
                 "a.b.c")) {

@@ -9,6 +9,7 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.testing.TestLtiPlatform;
 import io.faultline.testing.TestLtiServices;
+import io.faultline.testing.TestRsaKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,8 @@ final class LtiFixture implements AutoCloseable {
     static final String LAUNCH_URL = TOOL + "/lti/launch";
 
     /// Generating a key for each test would take most of their time.
-    private static final String TOOL_KEY = TestLtiPlatform.newKey().toJSONString();
+    private static final String TOOL_KEY =
+            TestRsaKeys.OTHER.withId("platform-key").toJSONString();
 
     final CourseRoom room = new CourseRoom().started();
     final CourseClass courseClass = room.theClass();

@@ -6,7 +6,6 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
@@ -16,6 +15,7 @@ import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.faultline.testing.TestRsaKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -37,7 +37,7 @@ final class TestProvider implements AutoCloseable {
 
     static final String CLIENT_ID = "faultline";
     static final String SECRET = "the-client-secret";
-    static final RSAKey KEY = newKey("first");
+    static final RSAKey KEY = TestRsaKeys.ISSUER.withId("first");
 
     final AtomicInteger discoveries = new AtomicInteger();
     final Map<String, Object> metadata = new ConcurrentHashMap<>();
@@ -115,14 +115,6 @@ final class TestProvider implements AutoCloseable {
             throw new IllegalStateException(failure);
         }
         return token.serialize();
-    }
-
-    static RSAKey newKey(String id) {
-        try {
-            return new RSAKeyGenerator(2048).keyID(id).generate();
-        } catch (JOSEException failure) {
-            throw new IllegalStateException(failure);
-        }
     }
 
     static Map<String, String> query(String address) {

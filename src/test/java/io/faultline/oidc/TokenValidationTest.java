@@ -9,6 +9,7 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
+import io.faultline.testing.TestRsaKeys;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -42,7 +43,7 @@ class TokenValidationTest extends OidcFlow {
 
     static Stream<Named<Function<JWTClaimsSet.Builder, String>>> invalidTokens() {
         long now = Instant.now().getEpochSecond();
-        var otherKey = TestProvider.newKey(TestProvider.KEY.getKeyID());
+        var otherKey = TestRsaKeys.OTHER.withId(TestProvider.KEY.getKeyID());
         return Stream.of(
                 token("expired", claims -> asInstructor(claims.claim("exp", now - 120))),
                 token("without expiry", claims -> asInstructor(claims.claim("exp", null))),
@@ -111,7 +112,7 @@ class TokenValidationTest extends OidcFlow {
     @Test
     void aNewSigningKeyIsFetched() {
         assertThat(signIn(OidcPaths.START, "rotation", TestProvider::sign)).isEqualTo(CHOOSE);
-        var next = TestProvider.newKey("second");
+        var next = TestRsaKeys.OTHER.withId("second");
         provider.publishedKeys = List.of(TestProvider.KEY, next);
         assertThat(signIn(OidcPaths.START, "rotation", claims -> TestProvider.sign(claims, next)))
                 .isEqualTo(CHOOSE);

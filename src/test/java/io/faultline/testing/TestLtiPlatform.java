@@ -8,7 +8,6 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpExchange;
@@ -66,7 +65,7 @@ public final class TestLtiPlatform implements AutoCloseable {
     public static final String PLAIN_LAUNCH = "Open Faultline";
     public static final String SELECT_CONTENT = "Select content";
 
-    private static final RSAKey KEY = newKey();
+    private static final RSAKey KEY = TestRsaKeys.ISSUER.withId("platform-key");
 
     /// An activity that deep linking has added. The line item's URL is empty if it has none.
     public record Activity(String title, Map<String, Object> custom, String lineItemUrl) {}
@@ -214,14 +213,6 @@ public final class TestLtiPlatform implements AutoCloseable {
             throw new IllegalStateException(failure);
         }
         return token.serialize();
-    }
-
-    public static RSAKey newKey() {
-        try {
-            return new RSAKeyGenerator(2_048).keyID("platform-key").generate();
-        } catch (JOSEException failure) {
-            throw new IllegalStateException(failure);
-        }
     }
 
     /// Verifies a deep linking reply, adds its activities, and returns its content items.

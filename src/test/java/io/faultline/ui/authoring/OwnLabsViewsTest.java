@@ -50,7 +50,6 @@ import org.springframework.security.core.context.SecurityContextHolder;
         properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
 @ViewPackages(classes = {OwnLabsView.class, MainLayout.class, Desk.class})
 @Tag("long")
-@Tag("essential")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OwnLabsViewsTest extends SpringBrowserlessTest {
 

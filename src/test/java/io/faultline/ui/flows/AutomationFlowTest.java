@@ -15,7 +15,8 @@ class AutomationFlowTest extends BrowserlessFlow {
     @Test
     void aRecoveryPlanWaitsForItsManualAction() {
         SimulatedBrowser learner = openSandbox("Petra Plan").press("Replica");
-        learner.await(() -> learner.press("New recovery plan…"))
+        learner.await(() -> assertThat(learner.texts("button")).contains("New recovery plan…"))
+                .press("New recovery plan…")
                 .fill("Manual action (first step)", "Tell the customers")
                 .press("Create")
                 .await(() ->

@@ -6,28 +6,40 @@ import com.vaadin.browserless.mocks.MockedUI;
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.Application;
 import io.faultline.account.Door;
+import io.faultline.account.FirstInstructor;
+import io.faultline.account.person.Person;
+import io.faultline.account.person.Role;
+import io.faultline.course.administration.Courses;
+import io.faultline.course.classes.ClassResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContext;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
+import org.springframework.security.core.context.SecurityContextImpl;
 
 /// Runs the whole application without a browser or a server process. Its Spring context and database are shared with
-/// the other view tests, so each test must use names of its own.
+/// the other view tests, so each test gets a class of its own.
 @SpringBootTest(
         classes = Application.class,
         properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
 @Tag("long")
 @Tag("essential")
 public abstract class BrowserlessFlow {
+    private static final AtomicInteger CLASSES = new AtomicInteger();
+
     private final ApplicationContext beans;
+    private final String classCode;
     private final BrowserlessApplicationContext application;
     private final List<SimulatedBrowser> browsers = new ArrayList<>();
 
     protected BrowserlessFlow(ApplicationContext beans) {
         this.beans = beans;
+        this.classCode = createClass(beans);
         this.application = SpringBrowserlessApplicationContext.create(
                 beans, builder -> builder.withViewPackages("io.faultline.ui").withUIFactory(BlankWindow::new));
     }
@@ -44,7 +56,7 @@ public abstract class BrowserlessFlow {
         return browsers.getLast();
     }
 
-    /// Returns the browser of a new learner in the first class, on the start page.
+    /// Returns the browser of a new learner in the class of this test, on the start page.
     protected final SimulatedBrowser newLearner(String name) {
         return newBrowser()
                 .open("/join?code=" + classCode())
@@ -53,12 +65,22 @@ public abstract class BrowserlessFlow {
                 .press("I have written it down");
     }
 
-    /// Returns the code of the class that a new server begins with.
+    /// Returns the code of a class that was created for this test.
     protected final String classCode() {
-        return beans.getBean(JdbcClient.class)
-                .sql("select join_code from course_class order by id limit 1")
-                .query(String.class)
-                .single();
+        return classCode;
+    }
+
+    private static String createClass(ApplicationContext beans) {
+        var instructor = new Person(beans.getBean(FirstInstructor.class).id(), "instructor", Role.INSTRUCTOR);
+        SecurityContextHolderStrategy contexts = beans.getBean(SecurityContextHolderStrategy.class);
+        contexts.setContext(new SecurityContextImpl(new TestingAuthenticationToken(instructor, "", "ROLE_INSTRUCTOR")));
+        try {
+            var courses = beans.getBean(Courses.class);
+            var result = courses.createClass(courses.courses().getFirst().id(), "Flow " + CLASSES.incrementAndGet());
+            return ((ClassResult.Created) result).created().code().printed();
+        } finally {
+            contexts.clearContext();
+        }
     }
 
     /// The library opens the start page in each new window, before the visitor can be signed in.

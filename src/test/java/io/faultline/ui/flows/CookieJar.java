@@ -36,7 +36,7 @@ final class CookieJar {
                 return session instanceof MockHttpSession mock && !mock.isValid() ? null : session;
             }
 
-            /// The mock session has a fixed ID.
+            // The mock session has a fixed ID.
             @Override
             public String changeSessionId() {
                 return getSession().getId();

@@ -56,7 +56,8 @@ class JoinFlowTest extends BrowserlessFlow {
 
     @Test
     void aGuestStartsALabWithOneClickAndKeepsItOnJoining() {
-        SimulatedBrowser guest = newBrowser().open("/").press("Patch a host using live migration and drain");
+        // Guests cannot open a lab that any class is graded on, and other tests assign the first labs.
+        SimulatedBrowser guest = newBrowser().open("/").press("Protect VMs against a network adapter failure");
         String attempt = guest.path();
         assertThat(attempt).matches("/bench/\\d+");
         assertThat(guest.open("/").texts(".guest-banner"))

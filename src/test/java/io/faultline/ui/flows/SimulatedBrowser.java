@@ -58,7 +58,7 @@ public final class SimulatedBrowser {
 
     /// Loads a page, such as `/join?way=back`.
     public SimulatedBrowser open(String path) {
-        request(_ -> window.getUI().getChildren().toList()).forEach(layout -> act(_ -> layout.removeFromParent()));
+        request(page -> page.root().removeAllChildren()); // ends the subscriptions of the previous page
         window = newWindow();
         return act(_ -> {
             signInFromCookies();
