@@ -29,10 +29,8 @@ class AutomationFlowTest extends BrowserlessFlow {
                         .asString()
                         .contains("is waiting for you: Tell the customers"));
         learner.press("Complete Manual Action")
-                .await(() -> assertThat(learner.texts(".plan"))
-                        .singleElement()
-                        .asString()
-                        .contains("Planned failover completed", "SQL01 lost no data."));
+                .await(() -> assertThat(learner.texts(".plan-state")).containsExactly("Planned failover completed"));
+        assertThat(learner.texts(".plan")).singleElement().asString().contains("SQL01 lost no data.");
     }
 
     @Test
@@ -46,10 +44,7 @@ class AutomationFlowTest extends BrowserlessFlow {
                 assertThat(learner.texts(".scripts")).singleElement().asString().contains("On demand"));
 
         fastForward(learner.press("Run now: Script1"))
-                .await(() -> assertThat(learner.texts(".scripts"))
-                        .singleElement()
-                        .asString()
-                        .contains("Completed"));
+                .await(() -> assertThat(learner.texts(".scripts span")).contains("Completed"));
     }
 
     private SimulatedBrowser openSandbox(String name) {
