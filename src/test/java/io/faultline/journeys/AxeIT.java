@@ -126,6 +126,23 @@ class AxeIT extends Journey {
         assertThat(found).isEmpty();
     }
 
+    @Test
+    void theResultOfAnExamAndTheNotFoundPageHaveNone() {
+        JoinIT.join(page, "Axel Exam");
+        open("/?lab=pull-the-plug&mode=exam");
+        JoinIT.button(page, "Start exam").click();
+        page.locator("fabric-map").getByText("HV01").first().waitFor();
+        Hands.withMouse(page).handIn();
+        page.locator(".result-head").getByText("Not passed").waitFor();
+        check("the result of an exam");
+
+        ProblemGuard.allowConsoleError("status of 404");
+        open("/no-such-page");
+        page.locator(".trouble").waitFor();
+        check("the not-found page");
+        assertThat(found).isEmpty();
+    }
+
     private void check(String where) {
         found.addAll(Axe.serious(page, where));
     }
