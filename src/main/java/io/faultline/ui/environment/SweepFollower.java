@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Follows the sweeps of several subjects for one component. Use it in the page's session.
-final class SweepFollower {
+public final class SweepFollower {
 
     private static final long REFRESH_MILLIS = 200;
 
@@ -24,14 +24,14 @@ final class SweepFollower {
     private boolean following;
 
     /// @param refresh is called in the page's session when more may be known
-    SweepFollower(List<AnalysisSubject> subjects, FailureSweeps sweeps, Runnable refresh) {
+    public SweepFollower(List<AnalysisSubject> subjects, FailureSweeps sweeps, Runnable refresh) {
         this.subjects = subjects;
         this.sweeps = sweeps;
         this.refresh = refresh;
     }
 
     /// @param all whether to simulate every failure, or only those that are requested
-    void start(UI ui, boolean all) {
+    public void start(UI ui, boolean all) {
         stop();
         following = true;
         subscriptions = subjects.stream()
@@ -57,25 +57,25 @@ final class SweepFollower {
         }
     }
 
-    void stop() {
+    public void stop() {
         following = false;
         subscriptions.forEach(Subscription::cancel);
     }
 
-    boolean isFollowing() {
+    public boolean isFollowing() {
         return following;
     }
 
-    boolean canRetry() {
+    public boolean canRetry() {
         return subscriptions.stream().anyMatch(Subscription::canRetry);
     }
 
-    void request(int subject, SingleFailure failure) {
+    public void request(int subject, SingleFailure failure) {
         subscriptions.get(subject).request(failure);
     }
 
     /// Returns the progress of each subject, in order.
-    List<SweepProgress> progress() {
+    public List<SweepProgress> progress() {
         return subscriptions.stream().map(Subscription::progress).toList();
     }
 }
