@@ -131,7 +131,7 @@ public final class BillOfMaterialsText {
                 : " Fallback prices, which ignore the specification: " + String.join(", ", titles) + ".";
     }
 
-    static String number(BigDecimal amount) {
+    public static String number(BigDecimal amount) {
         return new DecimalFormat("#,##0.00##", DecimalFormatSymbols.getInstance(Locale.ROOT)).format(amount);
     }
 }

@@ -11,6 +11,7 @@ import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
 import io.faultline.environment.analysis.FailureResult;
+import io.faultline.report.summary.DesignDrawbacks;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
@@ -104,10 +105,7 @@ record DesignRisks(AssessedDesign assessed) {
     }
 
     private boolean hasOneArray() {
-        StorageLayout.Kind kind = assessed.design().storage().kind();
-        return (kind == StorageLayout.Kind.SAN || kind == StorageLayout.Kind.FILE_SHARE)
-                && !(assessed.design().topology().stretched()
-                        && assessed.design().values().isYes(ScenarioField.COPIED_DISKS));
+        return new DesignDrawbacks(assessed).hasOneArray();
     }
 
     private Optional<String> manualFailover(Need need) {

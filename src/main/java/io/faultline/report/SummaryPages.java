@@ -1,7 +1,6 @@
 package io.faultline.report;
 
 import io.faultline.advisor.Holdings;
-import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
@@ -12,8 +11,11 @@ import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.PurchaseNotes;
 import io.faultline.assessment.sizing.AssumedHeadroom;
 import io.faultline.environment.Environment;
+import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
+import io.faultline.report.summary.DesignCondition;
+import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +92,10 @@ record SummaryPages(
                         bill.items().isEmpty() ? "" : "purchases", conditions().isEmpty() ? "" : "conditions")
                 .filter(term -> !term.isEmpty())
                 .toList();
-        return switch (design.state()) {
+        List<FailureResult> sweep =
+                findings.map(EnvironmentFindings::designFailures).orElse(List.of());
+        long failed = needs(verdict -> WorstCaseResult.of(verdict, sweep).state() == VerdictState.NOT_MET);
+        return switch (failed > 0 ? VerdictState.NOT_MET : design.state()) {
             case MET, MET_IF ->
                 "This design meets " + every
                         + (terms.isEmpty() ? "." : ", with the " + Phrases.list(terms) + " below.");
@@ -98,12 +103,7 @@ record SummaryPages(
                 "Whether this design meets " + every + " depends on "
                         + Plural.of(design.questions().size(), "open question") + ".";
             case NOT_MET ->
-                "This design does not meet "
-                        + (all == 1
-                                ? every
-                                : needs(verdict -> verdict.state() == VerdictState.NOT_MET) + " of " + all
-                                        + " requirements")
-                        + ".";
+                "This design does not meet " + (all == 1 ? every : failed + " of " + all + " requirements") + ".";
         };
     }
 
@@ -141,23 +141,13 @@ record SummaryPages(
         return Stream.of(
                         design.changes().stream()
                                 .sorted(Change.IN_SETUP_ORDER)
-                                .flatMap(change -> condition(change).stream()),
+                                .flatMap(change -> DesignCondition.of(change).stream())
+                                .map(DesignCondition::detail),
                         migration.map(this::conversion).stream(),
                         bill.notes().stream().filter(note -> !PurchaseNotes.isAboutQuote(note)),
                         design.limits().stream().map(Check::text))
                 .flatMap(Function.identity())
                 .toList();
-    }
-
-    /// Returns what a change requires beyond its lines on the bill. These do not state how near the second site must
-    /// be, what hosts to order in a later refresh, or the resiliency that drives were sized for.
-    private static Optional<String> condition(Change change) {
-        if (!change.isOnBill()
-                || change.values().has(ScenarioField.ROUND_TRIP)
-                || (change.piece() == Piece.PROCESSORS && change.values().has(ScenarioField.NEW_HOSTS))) {
-            return Optional.of(change.text() + ".");
-        }
-        return change.values().get(ScenarioField.RESILIENCY).map(type -> "Create the volumes as " + type + ".");
     }
 
     private String conversion(MigrationPlan plan) {

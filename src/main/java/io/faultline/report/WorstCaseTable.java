@@ -4,15 +4,12 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Times;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.SimulatedResult;
 import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.assessment.check.VerdictState;
-import io.faultline.environment.analysis.SingleFailure;
-import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -57,7 +54,8 @@ record WorstCaseTable(AssessedDesign design, Optional<EnvironmentFindings> findi
                 .filter(verdict -> verdict.expected().isPresent())
                 .toList();
         List<RequirementVerdict> calculated = estimated.stream()
-                .filter(verdict -> !verdict.isSimulated() && swept(verdict).isEmpty())
+                .filter(verdict ->
+                        !verdict.isSimulated() && worstCase(verdict).swept().isEmpty())
                 .toList();
         if (calculated.size() == estimated.size()) {
             return estimated.isEmpty() ? "" : "The figures are calculated, not simulated.";
@@ -99,7 +97,7 @@ record WorstCaseTable(AssessedDesign design, Optional<EnvironmentFindings> findi
     }
 
     private TableRow results(RequirementVerdict verdict) {
-        List<VmOutcome> swept = swept(verdict);
+        WorstCaseResult worst = worstCase(verdict);
         List<String> cells = new ArrayList<>(List.of(VerdictText.target(verdict)));
         current()
                 .ifPresent(today -> cells.add(today.requirements().stream()
@@ -110,58 +108,19 @@ record WorstCaseTable(AssessedDesign design, Optional<EnvironmentFindings> findi
                         .orElse("Not assessed")));
         boolean open =
                 verdict.state() == VerdictState.UNKNOWN && verdict.expected().isPresent();
-        cells.add(worstCase(verdict, swept) + (open ? " (provisional)" : ""));
-        cells.add(verdict.state().title());
-        boolean missed = verdict.state() != VerdictState.NOT_MET
-                && swept.stream().anyMatch(vm -> vm.target() == VmOutcome.Target.MISSED);
+        cells.add(worst.text() + (open ? " (provisional)" : ""));
+        cells.add(worst.state().title());
         return new TableRow(
                 cells,
-                Optional.of(verdict.state()),
-                missed
+                Optional.of(worst.state()),
+                worst.isMissedInSweep()
                         ? "Some VMs missed this target in a simulated failure; see Failure results in the appendix."
                         : "");
     }
 
-    /// The sweep fails every host, so it can find a worse result than the runs behind the verdict.
-    private List<VmOutcome> swept(RequirementVerdict verdict) {
-        return findings.stream()
-                .flatMap(found -> found.designFailures().stream())
-                .filter(result -> result.failure().kind() != SingleFailure.Kind.STORAGE
-                        && FailureSections.need(result) == verdict.need())
-                .flatMap(result -> result.interrupted().stream())
-                .filter(vm -> vm.simulated() && vm.tier().equals(verdict.workload()))
-                .toList();
-    }
-
-    static String worstCase(RequirementVerdict verdict, List<VmOutcome> swept) {
-        RecoveryEstimate expected = verdict.expected().orElse(null);
-        Optional<SimulatedResult> runs = verdict.simulated().filter(_ -> verdict.isSimulated());
-        if (expected == null
-                || expected.phases().isEmpty()
-                || runs.filter(result -> result.worstRto().isEmpty()).isPresent()) {
-            return runs.filter(result -> result.missed() > 0).isPresent()
-                    ? VerdictText.simulated(verdict)
-                    : VerdictText.expected(verdict);
-        }
-        List<VmOutcome> recovered =
-                swept.stream().filter(VmOutcome::isRecovered).toList();
-        return "RPO "
-                + longest(
-                        expected.rpo(),
-                        runs.flatMap(SimulatedResult::worstRpo),
-                        recovered.stream().map(VmOutcome::dataLoss))
-                + ", RTO "
-                + longest(
-                        expected.rto(),
-                        runs.flatMap(SimulatedResult::worstRto),
-                        recovered.stream().flatMap(vm -> vm.recovery().stream()));
-    }
-
-    private static String longest(Duration calculated, Optional<Duration> simulated, Stream<Duration> swept) {
-        return Stream.concat(simulated.stream(), swept)
-                .filter(time -> time.compareTo(calculated) > 0)
-                .max(Comparator.naturalOrder())
-                .map(VerdictText::measured)
-                .orElseGet(() -> Times.words(calculated));
+    /// Returns the result that the screens show too.
+    private WorstCaseResult worstCase(RequirementVerdict verdict) {
+        return WorstCaseResult.of(
+                verdict, findings.map(EnvironmentFindings::designFailures).orElse(List.of()));
     }
 }

@@ -15,6 +15,7 @@ import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.inventory.Inventory;
+import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.report.text.VerdictText;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -84,14 +85,13 @@ class SummaryPagesTest {
                 .getLast();
         Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
 
-        assertThat(WorstCaseTable.worstCase(site.with(new SimulatedResult(20, 0, minute, minute, "")), List.of()))
+        assertThat(worstCase(site.with(new SimulatedResult(20, 0, minute, minute, "")), List.of()))
                 .isEqualTo(VerdictText.expected(site));
-        assertThat(WorstCaseTable.worstCase(
+        assertThat(worstCase(
                         site.with(new SimulatedResult(20, 0, Optional.of(Duration.ofMinutes(50)), minute, "")),
                         List.of()))
                 .endsWith(", RTO 50 min");
-        assertThat(WorstCaseTable.worstCase(
-                        site.with(new SimulatedResult(20, 1, Optional.empty(), minute, "")), List.of()))
+        assertThat(worstCase(site.with(new SimulatedResult(20, 1, Optional.empty(), minute, "")), List.of()))
                 .isEqualTo("VMs did not recover");
     }
 
@@ -165,5 +165,9 @@ class SummaryPagesTest {
                         "Growth included: 20%. Headroom: 10% required by policy.");
         assertThat(ReportMarkdown.write(report)).doesNotContain("same hardware", "licenses for the ESXi hosts");
         assertThat(REPORT.summary().getFirst().toString()).contains("Growth included: none. No headroom was added.");
+    }
+
+    private static String worstCase(RequirementVerdict verdict, List<VmOutcome> swept) {
+        return new WorstCaseResult(verdict, swept).text();
     }
 }

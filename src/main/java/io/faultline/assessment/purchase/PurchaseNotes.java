@@ -34,7 +34,7 @@ public final class PurchaseNotes {
     private static final double NEARLY_FULL = 0.9;
 
     private final InfrastructureDesign design;
-    private final List<String> notes = new ArrayList<>();
+    private final List<PurchaseNote> notes = new ArrayList<>();
 
     private PurchaseNotes(InfrastructureDesign design) {
         this.design = design;
@@ -42,6 +42,17 @@ public final class PurchaseNotes {
 
     /// Returns the notes as sentences. The one on a quote is last, and only there if hosts or an array are bought.
     public static List<String> of(InfrastructureDesign design, List<Change> changes) {
+        return withSummaries(design, changes).stream().map(PurchaseNote::text).toList();
+    }
+
+    /// Returns the same notes, preceded by one on the media for each initial replication that exceeds its window.
+    public static List<String> of(InfrastructureDesign design, List<Change> changes, List<DesignFact> facts) {
+        return withSummaries(design, changes, facts).stream()
+                .map(PurchaseNote::text)
+                .toList();
+    }
+
+    private static List<PurchaseNote> withSummaries(InfrastructureDesign design, List<Change> changes) {
         var result = new PurchaseNotes(design);
         List<HostStorage> storage = design.hostStorage();
         List<SiteHosts> sites = Stream.of(true, false)
@@ -54,26 +65,30 @@ public final class PurchaseNotes {
         result.addSwitchPorts(sites.getLast(), changes);
         if (new StorageDemand(design).hasNewArray()
                 || sites.stream().anyMatch(site -> !site.bought().isEmpty())) {
-            result.notes.add(QUOTE + " " + (design.storage().kind() == StorageLayout.Kind.SAN ? "SAN adapters, " : "")
-                    + "storage controllers, " + (design.topology().clustered() ? "" : "switch ports, ")
-                    + "cables, optics, racks, UPS, "
-                    + (design.values().isProposed(ScenarioField.SECOND_SITE) ? "a firewall, " : "")
-                    + "backup, client access licenses, support, installation and tax.");
+            result.add(
+                    "A quote adds further items.",
+                    QUOTE + " " + (design.storage().kind() == StorageLayout.Kind.SAN ? "SAN adapters, " : "")
+                            + "storage controllers, " + (design.topology().clustered() ? "" : "switch ports, ")
+                            + "cables, optics, racks, UPS, "
+                            + (design.values().isProposed(ScenarioField.SECOND_SITE) ? "a firewall, " : "")
+                            + "backup, client access licenses, support, installation and tax.");
         }
         return List.copyOf(result.notes);
     }
 
-    /// Returns the same notes, preceded by one on the media for each initial replication that exceeds its window.
-    public static List<String> of(InfrastructureDesign design, List<Change> changes, List<DesignFact> facts) {
-        Stream<String> media = facts.stream()
+    /// Returns all notes, each with its short form.
+    public static List<PurchaseNote> withSummaries(
+            InfrastructureDesign design, List<Change> changes, List<DesignFact> facts) {
+        Stream<PurchaseNote> media = facts.stream()
                 .filter(InitialReplication.class::isInstance)
                 .map(InitialReplication.class::cast)
                 .filter(copy -> !copy.azure() && copy.copySeconds() > copy.windowSeconds())
                 .map(copy -> "Provide encrypted external media to seed " + Units.size(copy.dataBytes())
                         + " of replicas: at least " + VendorUnits.terabytes(copy.dataBytes())
                         + " TB as drives are sold (decimal). They are not on the bill.")
-                .distinct();
-        return Stream.concat(media, of(design, changes).stream()).toList();
+                .distinct()
+                .map(text -> new PurchaseNote("Provide encrypted media for seeding.", text));
+        return Stream.concat(media, withSummaries(design, changes).stream()).toList();
     }
 
     /// Returns whether a note says what a quote adds. The others are conditions of the design.
@@ -92,16 +107,20 @@ public final class PurchaseNotes {
                 .filter(volume -> volume.requiredBytes() > volume.sizeBytes())
                 .toList();
         if (volumes.getFirst().existing() && !outgrown.isEmpty()) {
-            notes.add("After growth, the VMs exceed " + Plural.of(outgrown.size(), "existing volume") + " by "
-                    + Units.size(outgrown.stream()
-                            .mapToLong(volume -> volume.requiredBytes() - volume.sizeBytes())
-                            .sum())
-                    + ". Extend volumes or move VMs before then.");
+            add(
+                    "Extend the volumes as the VMs grow.",
+                    "After growth, the VMs exceed " + Plural.of(outgrown.size(), "existing volume") + " by "
+                            + Units.size(outgrown.stream()
+                                    .mapToLong(volume -> volume.requiredBytes() - volume.sizeBytes())
+                                    .sum())
+                            + ". Extend volumes or move VMs before then.");
         } else if (!volumes.getFirst().existing()
                 && design.storage().kind() != StorageLayout.Kind.POOL
                 && !demand.hasNewArray()) {
-            notes.add("Check that the existing shared storage provides " + Units.size(total)
-                    + " for the volumes, including their free space.");
+            add(
+                    "Check the free space on the shared storage.",
+                    "Check that the existing shared storage provides " + Units.size(total)
+                            + " for the volumes, including their free space.");
         }
     }
 
@@ -121,7 +140,9 @@ public final class PurchaseNotes {
                         Collectors.toList()))
                 .forEach((size, hosts) -> amounts.add(size + " on " + storage.names(hosts)));
         if (!amounts.isEmpty()) {
-            notes.add("Check that local storage has room for " + String.join("; ", amounts) + ", plus free space.");
+            add(
+                    "Check the free space on local storage.",
+                    "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space.");
         }
     }
 
@@ -137,8 +158,10 @@ public final class PurchaseNotes {
             long packs = site.owned().stream()
                     .mapToLong(host -> sets * CoreLicenses.packs(site, host))
                     .sum();
-            notes.add("Check that each existing host is licensed for " + vms + " VMs: at least " + packs
-                    + " Standard 2-core packs in total, if all run Windows Server.");
+            add(
+                    "Check the Windows Server Standard licenses.",
+                    "Check that each existing host is licensed for " + vms + " VMs: at least " + packs
+                            + " Standard 2-core packs in total, if all run Windows Server.");
         }
     }
 
@@ -150,8 +173,9 @@ public final class PurchaseNotes {
                             && !design.values().isProposed(link.field())
                             && link.requiredAfterGrowth(context) > link.required()
                             && (double) link.requiredAfterGrowth(context) > NEARLY_FULL * (double) link.bitsPerSecond())
-                    .ifPresent(link ->
-                            notes.add("The existing " + link.name() + " carries today's writes. After growth, it needs "
+                    .ifPresent(link -> add(
+                            "Plan more bandwidth for growth.",
+                            "The existing " + link.name() + " carries today's writes. After growth, it needs "
                                     + LinkSizing.format(link.requiredAfterGrowth(context)) + ". It has "
                                     + LinkSizing.format(link.bitsPerSecond())
                                     + (link.requiredAfterGrowth(context) > link.bitsPerSecond()
@@ -164,8 +188,14 @@ public final class PurchaseNotes {
         if (!second.bought().isEmpty()
                 && PurchaseList.of(design, changes).stream()
                         .noneMatch(line -> line.kind() == PurchaseKind.SWITCH && !line.primarySite())) {
-            notes.add("Check that the second site has " + HostPurchases.ADAPTERS + " free switch ports of "
-                    + LinkSizing.format(design.get(ScenarioField.STORAGE_NETWORK)) + " for each new host.");
+            add(
+                    "Check for free switch ports at the second site.",
+                    "Check that the second site has " + HostPurchases.ADAPTERS + " free switch ports of "
+                            + LinkSizing.format(design.get(ScenarioField.STORAGE_NETWORK)) + " for each new host.");
         }
+    }
+
+    private void add(String summary, String text) {
+        notes.add(new PurchaseNote(summary, text));
     }
 }

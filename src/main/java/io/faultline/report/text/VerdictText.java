@@ -169,10 +169,15 @@ public final class VerdictText {
         };
     }
 
-    /// Rounds a measured time up: to milliseconds below one second, and to seconds above.
+    /// Formats a measured time, rounded up.
     public static String measured(Duration time) {
+        return Times.words(roundUp(time));
+    }
+
+    /// Rounds a measured time up: to milliseconds below one second, and to seconds above.
+    public static Duration roundUp(Duration time) {
         long unit = time.compareTo(Duration.ofSeconds(1)) < 0 ? 1_000_000 : 1_000_000_000;
-        return Times.words(Duration.ofNanos(Math.ceilDiv(time.toNanos(), unit) * unit));
+        return Duration.ofNanos(Math.ceilDiv(time.toNanos(), unit) * unit);
     }
 
     private static String figures(Optional<Duration> rpo, Optional<Duration> rto) {

@@ -1,0 +1,72 @@
+package io.faultline.report.summary;
+
+import io.faultline.advisor.Technology;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.environment.analysis.FailureResult;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+
+/// The designs of an assessment as the screens show them.
+///
+/// @param designs the recommendation first; empty while there are no requirements
+public record AssessmentSummary(List<DesignSummary> designs) {
+
+    public static AssessmentSummary of(List<AssessedDesign> designs) {
+        return of(designs, _ -> List.of());
+    }
+
+    /// Summarizes the designs for an inventory.
+    ///
+    /// @param sweeps returns the simulated single failures of the design at an index
+    public static AssessmentSummary of(List<AssessedDesign> designs, IntFunction<List<FailureResult>> sweeps) {
+        List<DesignSummary> summaries = new ArrayList<>();
+        Set<String> names = new HashSet<>();
+        for (int index = 0; index < designs.size(); index++) {
+            AssessedDesign design = designs.get(index);
+            String label = label(design);
+            String name = names.add(label) ? label : label + ", option " + (index + 1);
+            summaries.add(DesignSummary.of(design, name, sweeps.apply(index)));
+        }
+        return new AssessmentSummary(List.copyOf(summaries));
+    }
+
+    /// Returns whether the first design can meet a requirement, and no other design fails fewer of them.
+    public boolean hasRecommendation() {
+        return hasRequirements() && new RecommendationText(designs).isRecommended();
+    }
+
+    /// Returns the answer and its reason.
+    public String headline() {
+        return hasRequirements() ? new RecommendationText(designs).headline() : reason();
+    }
+
+    /// Returns the reason alone, to be shown below the name of the first design.
+    public String reason() {
+        return hasRequirements()
+                ? new RecommendationText(designs).reason()
+                : "Select a requirement to get a recommendation.";
+    }
+
+    public List<OtherOption> otherArchitectures() {
+        return designs.stream()
+                .flatMap(design -> design.assessed().choice().stream())
+                .flatMap(choice -> choice.others().stream())
+                .map(other -> new OtherOption(
+                        other.name().type(), other.name().text(), other.reason().text()))
+                .toList();
+    }
+
+    public boolean hasRequirements() {
+        return !designs.isEmpty() && !designs.getFirst().byWorkload().isEmpty();
+    }
+
+    /// Moving storage works on any hosts, so it would mislead to name that design after them.
+    private static String label(AssessedDesign design) {
+        boolean onlyMovesStorage = design.label().equals(design.architecture().text())
+                && design.design().technologies().equals(Set.of(Technology.STORAGE_LIVE_MIGRATION));
+        return onlyMovesStorage ? Technology.STORAGE_LIVE_MIGRATION.displayName() : design.label();
+    }
+}

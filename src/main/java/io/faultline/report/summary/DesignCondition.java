@@ -1,0 +1,110 @@
+package io.faultline.report.summary;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.TargetHardware;
+import io.faultline.advisor.Times;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.check.Change;
+/// Something that must be confirmed or done, apart from the purchases, for the results of a design to hold.
+///
+/// @param text a short sentence
+/// @param detail the full wording, as in the decision record
+/// @param fields the scenario values that would settle it; empty for work
+import io.faultline.assessment.check.ChangeKind;
+import io.faultline.assessment.check.Phrases;
+import io.faultline.assessment.check.WitnessChanges;
+import io.faultline.assessment.purchase.PurchaseNotes;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+public record DesignCondition(String text, String detail, List<ScenarioField<?>> fields) {
+
+    /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
+    static List<DesignCondition> allOf(AssessedDesign design) {
+        return Stream.of(
+                        design.limits().stream()
+                                .map(limit -> new DesignCondition(
+                                        "Confirm that " + limit.condition() + ".", limit.text(), limit.fields())),
+                        design.changes().stream()
+                                .sorted(Comparator.comparing((Change change) -> !isUncertain(change))
+                                        .thenComparing(Change.IN_SETUP_ORDER))
+                                .flatMap(change -> of(change).stream()),
+                        PurchaseNotes.withSummaries(design.design(), design.changes(), design.facts()).stream()
+                                .filter(note -> !PurchaseNotes.isAboutQuote(note.text()))
+                                .map(note -> new DesignCondition(note.summary(), note.text(), List.of())))
+                .flatMap(Function.identity())
+                .collect(Collectors.toMap(
+                        DesignCondition::text, Function.identity(), DesignCondition::merge, LinkedHashMap::new))
+                .values()
+                .stream()
+                .toList();
+    }
+
+    /// Returns what a change requires beyond its lines on the bill. These do not state how near the second site must
+    /// be, what hosts to order in a later refresh, or the resiliency that drives were sized for.
+    public static Optional<DesignCondition> of(Change change) {
+        if (!change.isOnBill()
+                || change.values().has(ScenarioField.ROUND_TRIP)
+                || (change.piece() == Piece.PROCESSORS && change.values().has(ScenarioField.NEW_HOSTS))) {
+            return Optional.of(new DesignCondition(summarize(change) + ".", change.text() + ".", List.of()));
+        }
+        return change.values()
+                .get(ScenarioField.RESILIENCY)
+                .map(type -> "Create the volumes as " + type + ".")
+                .map(text -> new DesignCondition(text, text, List.of()));
+    }
+
+    /// Returns whether the user asked for a change: a listed purchase, or a part of ordering and setting up hosts.
+    static boolean isRequested(Change change, Scenario scenario) {
+        TargetHardware target = scenario.target();
+        boolean addsHosts = target.is(TargetHardware.Strategy.EXTEND)
+                && EnumSet.of(ChangeKind.HOSTS, ChangeKind.HOST_PARTS, ChangeKind.STORAGE, ChangeKind.LICENSE)
+                        .contains(change.kind());
+        boolean listed = change.isPurchase()
+                && scenario.have().get(ScenarioField.BUY).orElse(List.of()).contains(change.piece());
+        return !isUncertain(change) && (target.is(TargetHardware.Strategy.REPLACE) || addsHosts || listed);
+    }
+
+    /// Returns whether a change may turn out to be impossible, whatever is bought.
+    private static boolean isUncertain(Change change) {
+        return change.kind() == ChangeKind.RECOVERY_TEST || change.values().has(ScenarioField.ROUND_TRIP);
+    }
+
+    private static String summarize(Change change) {
+        Holdings values = change.values();
+        Optional<String> summary = switch (change.kind()) {
+            case WITNESS ->
+                values.get(ScenarioField.WITNESS_KIND).map(kind -> "Configure a " + WitnessChanges.name(kind));
+            case PROCESSOR_COMPATIBILITY -> Optional.of("Enable processor compatibility mode");
+            case STANDBY_HOST -> Optional.of("Keep one large host free for failover");
+            case REPLICA_REPAIR -> Optional.of("Repair the existing replicas");
+            case NODE_VOTES -> Optional.of("Correct the node votes");
+            case CLUSTERED_ROLES -> Optional.of("Make the unclustered VMs clustered roles");
+            case START_PRIORITY -> Optional.of("Let the protected VMs start automatically");
+            case POSSIBLE_OWNERS -> Optional.of("Add possible owners to the restricted VMs");
+            case STORAGE_REPLICA -> Optional.of("Set up Storage Replica");
+            case SEEDING -> Optional.of("Seed the replicas from external media");
+            case RECOVERY_TEST ->
+                values.get(ScenarioField.DECISION)
+                        .map(time -> "Start the failover within " + Times.words(time))
+                        .or(() -> values.get(ScenarioField.RESTORE_TIME)
+                                .map(time -> "Test a restore within " + Phrases.hours(time)));
+            case BACKUP -> values.get(ScenarioField.RESTORE_HOSTS).map(_ -> "Arrange off-site hosts for a restore");
+            default -> Optional.empty();
+        };
+        return summary.orElse(change.text());
+    }
+
+    private DesignCondition merge(DesignCondition sameText) {
+        return equals(sameText) ? this : new DesignCondition(text, detail + " " + sameText.detail, fields);
+    }
+}

@@ -1,0 +1,108 @@
+package io.faultline.report.summary;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
+/// Names the main weakness of a design and the failures that it does not protect against. It decides no verdict.
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.check.RecoveryEstimate;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.StorageLayout;
+import io.faultline.design.VmGroup;
+import io.faultline.units.Plural;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+public record DesignDrawbacks(AssessedDesign assessed) {
+
+    /// Returns whether all hosts depend on one SAN or file server.
+    public boolean hasOneArray() {
+        InfrastructureDesign design = assessed.design();
+        StorageLayout.Kind kind = design.storage().kind();
+        return (kind == StorageLayout.Kind.SAN || kind == StorageLayout.Kind.FILE_SHARE)
+                && !(design.topology().stretched() && design.values().isYes(ScenarioField.COPIED_DISKS));
+    }
+
+    String mainDrawback() {
+        if (assessed.design().technologies().isEmpty()) {
+            return "";
+        }
+        return switch (assessed.architecture().type()) {
+            case STRETCH_CLUSTER ->
+                manualFailover().orElse("Complex; depends on a low-latency link between the sites.");
+            case CAMPUS_CLUSTER -> "One disaster can reach both rooms.";
+            case SITE_RECOVERY -> "Failover is manual, and Azure charges monthly.";
+            case STORAGE_REPLICA -> "Failover is manual and moves whole volumes.";
+            case APPLICATION_REPLICATION -> "Each application needs its own second instance.";
+            case CLUSTER_WITH_REPLICA, REPLICA_PAIR -> manualFailover().orElse("Failover to a replica is manual.");
+            case STANDALONE -> "VMs do not restart automatically after a host failure.";
+            case SHARED_STORAGE_CLUSTER, S2D_CLUSTER -> localClusterDrawback();
+        };
+    }
+
+    private String localClusterDrawback() {
+        if (assessed.design().technologies().contains(Technology.BACKUP)) {
+            return "A site failure needs a restore from backup.";
+        }
+        if (hasOneArray()) {
+            return "All VMs depend on one " + arrayName() + ".";
+        }
+        return assessed.design().storage().kind() == StorageLayout.Kind.POOL
+                ? "Storage must resynchronize after each host restart."
+                : "All VMs depend on one site.";
+    }
+
+    private Optional<String> manualFailover() {
+        return assessed.requirements().stream()
+                .filter(verdict -> verdict.need() != Need.PLANNED_SITE_MOVE)
+                .sorted(Comparator.comparing(RequirementVerdict::need))
+                .flatMap(verdict -> verdict.expected().stream()
+                        .flatMap(expected -> expected.phases().stream())
+                        .filter(part -> part.phase() == RecoveryEstimate.Phase.FAILOVER_DECISION)
+                        .map(part -> (verdict.need() == Need.SITE_DISASTER ? "Site" : "Host")
+                                + " failover is manual; the RTO includes " + Times.words(part.length())
+                                + " to decide."))
+                .findFirst();
+    }
+
+    /// Returns the failures for which no recovery is planned. Replication copies damage too, so only backup covers it.
+    List<String> notCovered() {
+        InfrastructureDesign design = assessed.design();
+        List<String> failures = new ArrayList<>();
+        if (!design.topology().clustered()) {
+            unprotected(Need.UNPLANNED_HOST_FAILURE, "host failure").ifPresent(failures::add);
+        }
+        if (hasOneArray()) {
+            failures.add(arrayName() + " failure");
+        }
+        if (!design.topology().stretched() || hasOneArray()) {
+            unprotected(Need.SITE_DISASTER, "site failure").ifPresent(failures::add);
+        }
+        if (!design.groups().stream().allMatch(group -> group.technologies().containsValue(Technology.BACKUP))) {
+            failures.add("data corruption");
+        }
+        return failures;
+    }
+
+    private Optional<String> unprotected(Need need, String failure) {
+        List<VmGroup> all = assessed.design().groups();
+        List<VmGroup> exposed = all.stream()
+                .filter(group -> !group.technologies().containsKey(need))
+                .toList();
+        if (exposed.isEmpty()) {
+            return Optional.empty();
+        }
+        String groups = exposed.size() == 1 && !exposed.getFirst().name().isEmpty()
+                ? exposed.getFirst().name()
+                : Plural.of(exposed.size(), "group");
+        return Optional.of(exposed.size() == all.size() ? failure : failure + " (" + groups + ")");
+    }
+
+    private String arrayName() {
+        return assessed.design().storage().kind() == StorageLayout.Kind.SAN ? "SAN" : "file server";
+    }
+}

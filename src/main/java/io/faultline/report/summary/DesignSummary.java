@@ -1,0 +1,141 @@
+package io.faultline.report.summary;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.UnitPrices;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.check.Check;
+/// One design as the screens show it.
+///
+/// @param name short, and different from the names of the other designs
+/// @param byWorkload one result for each need of each workload
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.environment.analysis.FailureResult;
+import io.faultline.report.BillOfMaterials;
+import io.faultline.units.Plural;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+public record DesignSummary(AssessedDesign assessed, String name, List<RequirementSummary> byWorkload) {
+
+    /// Summarizes a design.
+    ///
+    /// @param sweep its simulated single failures; empty without an inventory
+    public static DesignSummary of(AssessedDesign design, String name, List<FailureResult> sweep) {
+        return new DesignSummary(
+                design,
+                name,
+                design.requirements().stream()
+                        .sorted(Comparator.comparing(RequirementVerdict::need))
+                        .map(verdict -> RequirementSummary.of(design, WorstCaseResult.of(verdict, sweep)))
+                        .toList());
+    }
+
+    /// Returns whether the design uses any technology. Otherwise it only explains why there is no design.
+    public boolean isBuilt() {
+        return !assessed.design().technologies().isEmpty();
+    }
+
+    /// Returns one result for each need.
+    public List<RequirementSummary> requirements() {
+        return Stream.of(Need.values())
+                .flatMap(need -> requirement(need).stream())
+                .toList();
+    }
+
+    public Optional<RequirementSummary> requirement(Need need) {
+        List<RequirementSummary> workloads =
+                byWorkload.stream().filter(result -> result.need() == need).toList();
+        return workloads.isEmpty()
+                ? Optional.empty()
+                : Optional.of(RequirementSummary.merge(
+                        workloads, assessed.design().groups().size()));
+    }
+
+    public List<RequirementSummary> failed() {
+        return requirements().stream()
+                .filter(result -> result.state() == VerdictState.NOT_MET)
+                .toList();
+    }
+
+    /// Returns the worst state of its requirements.
+    public VerdictState state() {
+        return byWorkload.stream()
+                .map(RequirementSummary::state)
+                .max(Comparator.naturalOrder())
+                .orElse(VerdictState.MET);
+    }
+
+    /// Returns the state in words, such as `1 of 3 requirements not met`.
+    public String status() {
+        List<RequirementSummary> results = requirements();
+        VerdictState worst = state();
+        long affected =
+                results.stream().filter(result -> result.state() == worst).count();
+        String all = Plural.of(results.size(), "requirement");
+        String some = affected == results.size() ? all : affected + " of " + all;
+        return switch (worst) {
+            case MET -> results.isEmpty() ? "No requirements" : all + " met";
+            case MET_IF -> all + " met with " + (conditions().isEmpty() ? "purchases" : "conditions");
+            case UNKNOWN -> some + " unknown";
+            case NOT_MET -> some + " not met";
+        };
+    }
+
+    public List<DesignCondition> conditions() {
+        return DesignCondition.allOf(assessed);
+    }
+
+    public List<Check> questions() {
+        return assessed.questions();
+    }
+
+    public List<Check> unchecked() {
+        return assessed.checks(CheckOutcome.NOT_CHECKED);
+    }
+
+    public TopicSummary cpu() {
+        return TopicSummary.ofCpu(assessed);
+    }
+
+    public TopicSummary quorum() {
+        return TopicSummary.ofQuorum(assessed);
+    }
+
+    /// Returns the purchases in one line, such as `7 hosts, 31 drives, licenses`.
+    public String purchases() {
+        return PurchaseSummary.of(assessed);
+    }
+
+    /// Returns the total of the bill; empty if none of its lines has a price.
+    public Optional<PriceTotal> total(UnitPrices prices) {
+        return PriceTotal.of(BillOfMaterials.of(assessed, prices));
+    }
+
+    /// Returns the main drawback as a sentence; empty unless the design [is built][#isBuilt()].
+    public String drawback() {
+        return new DesignDrawbacks(assessed).mainDrawback();
+    }
+
+    /// Returns the failures for which the design plans no recovery, such as `site failure`.
+    public List<String> notCovered() {
+        return new DesignDrawbacks(assessed).notCovered();
+    }
+
+    /// Returns `Includes 20% growth.`; empty without growth.
+    public String growth() {
+        Holdings stated = assessed.design().values().stated();
+        String period = stated.get(ScenarioField.GROWTH_YEARS)
+                .map(years -> " a year for " + Plural.of(years, "year"))
+                .orElse("");
+        return stated.get(ScenarioField.GROWTH_PERCENT)
+                .filter(percent -> percent > 0)
+                .map(percent -> "Includes " + percent + "% growth" + period + ".")
+                .orElse("");
+    }
+}

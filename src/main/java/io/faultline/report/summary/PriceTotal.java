@@ -1,0 +1,32 @@
+package io.faultline.report.summary;
+
+import io.faultline.report.BillOfMaterials;
+import io.faultline.report.BillOfMaterialsText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The total of a bill at the user's prices.
+///
+/// @param amount the one-time total, or the recurring charges if only those have prices
+/// @param note what the amount leaves out; may be empty
+public record PriceTotal(String amount, String note) {
+
+    /// Returns the total; empty if no line has a price.
+    static Optional<PriceTotal> of(BillOfMaterials bill) {
+        Optional<String> oneTime = format(bill.oneTime());
+        Optional<String> recurring = format(bill.recurring());
+        List<String> notes = new ArrayList<>();
+        recurring.ifPresent(charges -> notes.add(oneTime.isPresent() ? "plus " + charges + " recurring" : "recurring"));
+        if (!bill.lacking().isEmpty()) {
+            notes.add("partial");
+        }
+        return oneTime.or(() -> recurring).map(sum -> new PriceTotal(sum, String.join("; ", notes)));
+    }
+
+    private static Optional<String> format(BillOfMaterials part) {
+        return part.total()
+                .map(sum ->
+                        (BillOfMaterialsText.number(sum).replaceFirst("\\.00$", "") + " " + part.currency()).strip());
+    }
+}

@@ -1,0 +1,154 @@
+package io.faultline.report.summary;
+
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.architecture.ArchitectureChoice;
+import io.faultline.assessment.check.Check;
+/// Words the recommendation. The reason is that of the deciding architecture rule, unless a requirement fails.
+///
+/// @param designs the recommendation first; it has at least one requirement
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.report.text.ScenarioTerms;
+import io.faultline.units.Plural;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+record RecommendationText(List<DesignSummary> designs) {
+
+    /// Short forms of the shipped reasons, by how these begin. Any other reason is shown as its rule words it.
+    private static final Map<String, String> SHORT_REASONS = Map.of(
+            "It is the simplest architecture", "the simplest design that %s",
+            "No simpler architecture", "the simplest design that %s",
+            "It meets the requirements with what you own", "it %s with what you own",
+            "It keeps the existing architecture", "it %s and keeps your architecture",
+            "The policy prefers this architecture", "your policy prefers it, and it %s",
+            "Of the equally suitable architectures", "it %s with fewer purchases than similar designs");
+
+    boolean isRecommended() {
+        DesignSummary first = designs.getFirst();
+        return first.isBuilt()
+                && failures(first) < first.byWorkload().size()
+                && betterDesign().isEmpty();
+    }
+
+    String headline() {
+        DesignSummary first = designs.getFirst();
+        if (!first.isBuilt() && !isNamed()) {
+            return reason();
+        }
+        boolean advised = !isNamed() && (first.state() == VerdictState.MET || first.state() == VerdictState.MET_IF);
+        return (advised ? "Use " + withArticle(first.name()) : first.name()) + ": " + clause() + ".";
+    }
+
+    String reason() {
+        String clause = clause();
+        return Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
+    }
+
+    private String clause() {
+        DesignSummary first = designs.getFirst();
+        if (first.state() == VerdictState.NOT_MET) {
+            return failure(first);
+        }
+        int open = first.questions().size();
+        if (!first.isBuilt()) {
+            return "answer " + Plural.of(open, "open question") + " to get a recommendation";
+        }
+        return advantage(first) + (open == 0 ? "" : "; " + Plural.of(open, "question is", "questions are") + " open");
+    }
+
+    private String advantage(DesignSummary first) {
+        int count = first.requirements().size();
+        String meets = (first.state() == VerdictState.MET
+                        ? "meets "
+                        : first.state() == VerdictState.MET_IF ? "can meet " : "may meet ")
+                + (count == 1
+                        ? "the requirement"
+                        : count == 2 ? "both requirements" : "all " + count + " requirements");
+        Optional<Check> decisive = first.assessed().choice().map(ArchitectureChoice::reason);
+        if (isNamed() || decisive.isEmpty() || decisive.orElseThrow().result() != CheckOutcome.PASSED) {
+            return (isNamed() ? "your choice " : "it ") + meets + reservation(first);
+        }
+        String text = decisive.orElseThrow().text();
+        return SHORT_REASONS.entrySet().stream()
+                .filter(entry -> text.startsWith(entry.getKey()))
+                .map(entry -> entry.getValue().replace("%s", meets))
+                .findFirst()
+                .orElseGet(() -> asClause(text));
+    }
+
+    private String reservation(DesignSummary design) {
+        boolean ignored = !isNamed()
+                && design.assessed().design().scenario().target().architecture().isPresent();
+        return design.assessed().choice().stream()
+                .flatMap(choice -> choice.trace().stream())
+                .filter(check -> check.result() == CheckOutcome.FAILED)
+                .findFirst()
+                .map(check -> ", but " + asClause(check.text()))
+                .orElse(ignored ? "; the architecture that you chose does not apply" : "");
+    }
+
+    private String failure(DesignSummary first) {
+        List<RequirementSummary> failed = first.failed();
+        String unmet = failed.size() == 1
+                ? "the " + asClause(ScenarioTerms.title(failed.getFirst().need())) + " requirement"
+                : failed.size() + " of the " + first.requirements().size() + " requirements";
+        Optional<DesignSummary> better = betterDesign();
+        if (better.isPresent() || isNamed()) {
+            return "it misses " + unmet
+                    + better.map(other -> "; consider " + other.name()).orElse("");
+        }
+        if (!first.isBuilt()) {
+            return "no design meets "
+                    + (failed.size() > 1
+                                    && failed.size() == first.requirements().size()
+                            ? "the requirements"
+                            : unmet);
+        }
+        return "the closest design, but it misses " + unmet;
+    }
+
+    /// Finds a design that fails less, which happens after a simulation or with a named architecture.
+    private Optional<DesignSummary> betterDesign() {
+        long ofFirst = failures(designs.getFirst());
+        return designs.stream()
+                .filter(other -> other.isBuilt() && failures(other) < ofFirst)
+                .min(Comparator.comparingLong(RecommendationText::failures));
+    }
+
+    private static long failures(DesignSummary design) {
+        return design.byWorkload().stream()
+                .filter(result -> result.state() == VerdictState.NOT_MET)
+                .count();
+    }
+
+    private boolean isNamed() {
+        AssessedDesign first = designs.getFirst().assessed();
+        return first.design()
+                .scenario()
+                .target()
+                .architecture()
+                .filter(type ->
+                        type == first.architecture().type() || first.label().startsWith(type.title()))
+                .isPresent();
+    }
+
+    private static String withArticle(String name) {
+        if (name.startsWith("S2D")) {
+            return "an " + name;
+        }
+        boolean uncounted =
+                Stream.of("Hosts", "Standalone hosts", "Application", "Storage").anyMatch(name::startsWith);
+        return (uncounted ? "" : "a ") + asClause(name);
+    }
+
+    /// Removes the period and the initial capital, except from an abbreviation or a product name.
+    private static String asClause(String sentence) {
+        String clause = sentence.replaceFirst("\\.$", "");
+        boolean ordinaryWord = clause.matches("(?s)(?!Azure|Storage [A-Z]|Replica |Hyper-V|Windows)[A-Z][a-z ].*");
+        return ordinaryWord ? Character.toLowerCase(clause.charAt(0)) + clause.substring(1) : clause;
+    }
+}

@@ -1,0 +1,129 @@
+package io.faultline.report.summary;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.check.Check;
+/// The result of a design for one need.
+///
+/// @param title names the workload if the result is not the same for all
+/// @param state `MET_IF` only if it depends on something that the user did not ask for
+/// @param figure the result in a few words, such as `RPO 9 min, RTO 45 min`
+/// @param problem why it is not met, or the open question; otherwise empty
+/// @param verdicts one for each workload, starting with the one whose figures are shown
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.assessment.sizing.PoolBreakdown;
+import io.faultline.report.text.ScenarioTerms;
+import io.faultline.report.text.VerdictText;
+import io.faultline.units.Units;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+public record RequirementSummary(
+        Need need,
+        String title,
+        VerdictState state,
+        String technology,
+        String figure,
+        Optional<RecoveryFigure> rpo,
+        Optional<RecoveryFigure> rto,
+        String problem,
+        List<RequirementVerdict> verdicts) {
+
+    private static final Comparator<RequirementSummary> WORST_FIRST = Comparator.comparing(RequirementSummary::state)
+            .thenComparingDouble(RequirementSummary::shareOfTarget)
+            .thenComparing(summary -> summary.rto.map(RecoveryFigure::value).orElse(Duration.ZERO))
+            .reversed();
+
+    static RequirementSummary of(AssessedDesign design, WorstCaseResult worst) {
+        RequirementVerdict verdict = worst.verdict();
+        boolean requested = verdict.limits().isEmpty()
+                && verdict.conditions().stream()
+                        .allMatch(change -> DesignCondition.isRequested(
+                                change, design.design().scenario()));
+        VerdictState state = worst.state() == VerdictState.MET_IF && requested ? VerdictState.MET : worst.state();
+        String problem = switch (state) {
+            case MET, MET_IF -> "";
+            case UNKNOWN -> verdict.questions().getFirst().text();
+            case NOT_MET ->
+                verdict.reasons().stream()
+                        .map(Check::text)
+                        .findFirst()
+                        .orElse("Some VMs missed the target in a simulated failure.");
+        };
+        return new RequirementSummary(
+                verdict.need(),
+                VerdictText.requirement(verdict),
+                state,
+                verdict.technology().map(Technology::displayName).orElse("No technology"),
+                describe(design, worst),
+                worst.rpo(),
+                worst.rto(),
+                problem,
+                List.of(verdict));
+    }
+
+    /// Merges the results of the workloads for one need. The one that is worst against its own target stands for all.
+    static RequirementSummary merge(List<RequirementSummary> workloads, int workloadsInDesign) {
+        List<RequirementSummary> sorted = workloads.stream().sorted(WORST_FIRST).toList();
+        RequirementSummary worst = sorted.getFirst();
+        boolean sameForAll =
+                sorted.size() == workloadsInDesign && sorted.stream().allMatch(worst::covers);
+        return new RequirementSummary(
+                worst.need,
+                sameForAll ? ScenarioTerms.title(worst.need) : worst.title,
+                worst.state,
+                worst.technology,
+                worst.figure,
+                worst.rpo,
+                worst.rto,
+                worst.problem,
+                sorted.stream().flatMap(summary -> summary.verdicts.stream()).toList());
+    }
+
+    /// Returns whether another workload has the same outcome, with figures that are no worse.
+    private boolean covers(RequirementSummary other) {
+        return technology.equals(other.technology)
+                && problem.isEmpty() == other.problem.isEmpty()
+                && millis(rpo) >= millis(other.rpo)
+                && millis(rto) >= millis(other.rto);
+    }
+
+    private static long millis(Optional<RecoveryFigure> time) {
+        return time.map(known -> known.value().toMillis()).orElse(0L);
+    }
+
+    private double shareOfTarget() {
+        return Stream.concat(rpo.stream(), rto.stream())
+                .mapToDouble(RecoveryFigure::shareOfTarget)
+                .max()
+                .orElse(0);
+    }
+
+    private static String describe(AssessedDesign design, WorstCaseResult worst) {
+        Need need = worst.verdict().need();
+        if (worst.rto().isPresent()) {
+            boolean lossless = need != Need.SITE_DISASTER && millis(worst.rpo()) == 0;
+            return lossless ? "RTO " + worst.rto().orElseThrow().text() : worst.text();
+        }
+        if (worst.state() == VerdictState.NOT_MET || worst.state() == VerdictState.UNKNOWN) {
+            return worst.state().title();
+        }
+        if (need == Need.NO_EXTERNAL_SAN) {
+            return PoolBreakdown.of(design.design())
+                    .filter(PoolBreakdown::used)
+                    .map(drives -> Units.size(drives.pool().usableBytes()) + " usable")
+                    .orElse("Local drives");
+        }
+        return worst.verdict()
+                        .expected()
+                        .filter(expected -> expected.phases().isEmpty())
+                        .isPresent()
+                ? "No downtime"
+                : worst.text();
+    }
+}

@@ -1,0 +1,130 @@
+package io.faultline.report.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.Assessor;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.environment.analysis.FailureResult;
+import io.faultline.environment.analysis.SingleFailure;
+import io.faultline.environment.analysis.VmOutcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class AssessmentSummaryTest {
+    private static final String HOST_FAILURE = "needs: {unplannedHostFailure: {rto: 10m}}\n";
+    private static final String CLUSTER =
+            "have: {hosts: 3, sharedStorage: yes, witness: yes, spareMemoryForOneHost: yes}\n";
+    private static final String SHORT_OF_MEMORY =
+            "have: {hosts: 3, sharedStorage: yes, witness: yes, hostMemory: 256GB, vmMemory: 600GB, vcpus: 60, vmStorage: 4TB}\n";
+
+    @Test
+    void aSimpleQuestionGetsItsAnswerReasonAndLimits() {
+        AssessmentSummary summary = summarize(HOST_FAILURE + CLUSTER);
+        DesignSummary design = summary.designs().getFirst();
+
+        assertThat(summary.headline())
+                .isEqualTo("Use a cluster on shared storage: the simplest design that meets the requirement.");
+        assertThat(design.requirements()).extracting(RequirementSummary::figure).containsExactly("RTO 4 min 55 s");
+        assertThat(design.quorum().text()).isEqualTo("2 of 3 votes required");
+        assertThat(design.cpu().text()).isEqualTo("CPUs not known");
+        assertThat(design.purchases()).isEqualTo("No purchases");
+        assertThat(design.notCovered()).containsExactly("SAN failure", "site failure", "data corruption");
+    }
+
+    @Test
+    void theHeadlineClaimsNoMoreThanIsKnown() {
+        AssessmentSummary impossible = summarize("needs: {unplannedHostFailure: {rto: 1s}}");
+
+        assertThat(impossible.headline()).isEqualTo("No design meets the host failure requirement.");
+        assertThat(impossible.hasRecommendation()).isFalse();
+        assertThat(summarize(HOST_FAILURE + "have: {hosts: 3, sharedStorage: yes}")
+                        .headline())
+                .endsWith("may meet the requirement; 1 question is open.");
+        assertThat(AssessmentSummary.of(List.of()).headline()).startsWith("Select a requirement");
+        assertThat(summarize("needs: {storageMoveWithoutDowntime: yes}\nhave: {secondVolume: yes}")
+                        .headline())
+                .startsWith("Use Storage Live Migration:");
+    }
+
+    @Test
+    void onlyAPurchaseThatWasNotAskedForQualifiesTheResult() {
+        DesignSummary upgraded =
+                summarize(HOST_FAILURE + SHORT_OF_MEMORY).designs().getFirst();
+        AssessmentSummary replaced = summarize(HOST_FAILURE + SHORT_OF_MEMORY + "target: {strategy: replace}");
+
+        assertThat(upgraded.state()).isEqualTo(VerdictState.MET_IF);
+        assertThat(replaced.designs().getFirst().status()).isEqualTo("1 requirement met");
+        assertThat(replaced.designs().getFirst().conditions())
+                .noneMatch(condition -> condition.text().contains("Order"));
+        assertThat(replaced.designs()).extracting(DesignSummary::name).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aTotalNeedsPricesAndSaysIfSomeAreMissing() {
+        DesignSummary design = summarize(HOST_FAILURE + SHORT_OF_MEMORY + "target: {strategy: replace, hosts: 4}")
+                .designs()
+                .getFirst();
+
+        assertThat(design.purchases()).startsWith("4 hosts");
+        assertThat(design.total(scenario(HOST_FAILURE).prices())).isEmpty();
+        assertThat(design.total(scenario(HOST_FAILURE + "prices: {currency: EUR, host: 10000}")
+                        .prices()))
+                .contains(new PriceTotal("40,000 EUR", "partial"));
+    }
+
+    @Test
+    void theWorseOfCalculationAndSweepIsTheFigure() {
+        List<AssessedDesign> designs = assess(HOST_FAILURE + CLUSTER);
+        AssessmentSummary missed = afterSweep(designs, 11, VmOutcome.Target.MISSED);
+
+        assertThat(firstResult(afterSweep(designs, 1, VmOutcome.Target.MET)).figure())
+                .isEqualTo("RTO 4 min 55 s");
+        assertThat(firstResult(afterSweep(designs, 7, VmOutcome.Target.MET)).figure())
+                .isEqualTo("RTO 7 min");
+        assertThat(firstResult(missed).state()).isEqualTo(VerdictState.NOT_MET);
+        assertThat(missed.headline())
+                .contains("misses the host failure requirement")
+                .doesNotStartWith("Use");
+    }
+
+    @Test
+    void aFailedWorkloadIsNotHiddenByOneThatIsMet() {
+        RequirementSummary result = firstResult(summarize(HOST_FAILURE + CLUSTER
+                + "workloads: [{name: Office}, {name: Trading, needs: {unplannedHostFailure: {rto: 1s}}}]"));
+
+        assertThat(result.title()).isEqualTo("Host failure: Trading");
+        assertThat(result.state()).isEqualTo(VerdictState.NOT_MET);
+        assertThat(result.problem()).contains("the RTO is 1 s");
+    }
+
+    private static RequirementSummary firstResult(AssessmentSummary summary) {
+        return summary.designs().getFirst().requirements().getFirst();
+    }
+
+    private static AssessmentSummary afterSweep(List<AssessedDesign> designs, int minutes, VmOutcome.Target target) {
+        var outcome =
+                new VmOutcome("SQL01", "", Optional.of(Duration.ofMinutes(minutes)), Duration.ZERO, "HV02", target, "");
+        var result =
+                new FailureResult(new SingleFailure(SingleFailure.Kind.HOST, "HV01"), List.of(outcome), List.of(), "");
+        return AssessmentSummary.of(designs, _ -> List.of(result));
+    }
+
+    private static AssessmentSummary summarize(String yaml) {
+        return AssessmentSummary.of(assess(yaml));
+    }
+
+    private static List<AssessedDesign> assess(String yaml) {
+        return new Assessor(Advisor.shipped()).assess(scenario(yaml)).allDesigns();
+    }
+
+    private static Scenario scenario(String yaml) {
+        return Scenario.of("test.yaml", "format: faultline/scenario/1\n" + yaml + "\n");
+    }
+}
