@@ -25,6 +25,8 @@
             "inventory",
             "advisor",
             "advisor::*",
+            "fabric",
+            "spaces",
             "source",
             "kernel"
         })
