@@ -88,6 +88,17 @@ public class Facilitation {
         return store.inTransaction(() -> create(owner, title));
     }
 
+    /// Creates a workshop from what was entered in the Advisor.
+    @ForSignedIn
+    public WorkshopId create(String title, Scenario scenario, WorkshopSelection selection) {
+        return store.inTransaction(() -> {
+            WorkshopId id = create(title);
+            save(id, WorkshopAnswers.of(scenario));
+            select(id, _ -> selection);
+            return id;
+        });
+    }
+
     private WorkshopId create(Person owner, String title) {
         store.workshops().lockOwner(owner.id());
         int owned = store.workshops().list(Optional.of(owner.id()), "").size();
@@ -207,6 +218,7 @@ public class Facilitation {
             Scenario given = store.answers().find(id).orElseThrow().answers().given();
             save(id, WorkshopAnswers.of(Tiers.unassignAll(given).withOutOfScope(List.of())));
             store.workshops().setFailure(id, Optional.empty());
+            store.workshops().setSelection(id, WorkshopSelection.DEFAULT);
         });
     }
 
@@ -306,6 +318,17 @@ public class Facilitation {
         change(id, _ -> {
             store.participants().clearPositions(id);
             store.workshops().setRevealed(id, false);
+        });
+    }
+
+    /// Changes the selected design or failure, which participants follow. It starts no new revision.
+    @ForSignedIn
+    public void select(WorkshopId id, UnaryOperator<WorkshopSelection> edit) {
+        change(id, workshop -> {
+            WorkshopSelection selection = edit.apply(workshop.selection());
+            requireStorable("The design", selection.design(), LONGEST_DESIGN);
+            requireStorable("The failure", selection.failure(), WorkshopSelection.LONGEST_FAILURE);
+            store.workshops().setSelection(id, selection);
         });
     }
 

@@ -21,6 +21,7 @@ public record Workshop(
         boolean revealed,
         List<Participant> participants,
         Optional<InjectedFailure> failure,
+        WorkshopSelection selection,
         List<Action> actions,
         List<FrozenDecision> decisions) {
 

@@ -50,6 +50,11 @@ public record WorkshopInputs(
                 today);
     }
 
+    /// Returns the inputs of a scenario that is not stored and has no inventory.
+    public static WorkshopInputs of(int revision, Scenario given, LocalDate today) {
+        return of(revision, WorkshopAnswers.of(given), Optional.empty(), today);
+    }
+
     WorkshopInputs withPrices(UnitPrices prices) {
         return new WorkshopInputs(
                 revision,
@@ -62,7 +67,7 @@ public record WorkshopInputs(
                 today);
     }
 
-    static String describe(ProblemException invalid) {
+    public static String describe(ProblemException invalid) {
         Problem first = invalid.problems().getFirst();
         return (first.message() + " " + first.maybe()).strip();
     }

@@ -24,7 +24,8 @@ final class WorkshopRepository {
 
     private static final String HEADER = """
             select id, owner_id, title, revision, price_revision, invitation, revealed, failure_kind, failure_component,
-                failure_injected_at from workshop""";
+                failure_injected_at, selected_design, selected_failure
+            from workshop""";
 
     private final JdbcClient sql;
 
@@ -36,6 +37,7 @@ final class WorkshopRepository {
             int priceRevision,
             Optional<String> invitation,
             boolean revealed,
+            WorkshopSelection selection,
             Optional<InjectedFailure> failure) {}
 
     WorkshopRepository(JdbcClient sql) {
@@ -88,6 +90,7 @@ final class WorkshopRepository {
                 row.getInt("price_revision"),
                 Optional.ofNullable(row.getString("invitation")),
                 row.getBoolean("revealed"),
+                new WorkshopSelection(row.getString("selected_design"), row.getString("selected_failure")),
                 kind == null
                         ? Optional.empty()
                         : Optional.of(new InjectedFailure(
@@ -147,6 +150,10 @@ final class WorkshopRepository {
 
     void setInvitation(WorkshopId id, Optional<String> invitation) {
         invitation.ifPresentOrElse(secret -> set(id, "invitation = ?", secret), () -> set(id, "invitation = null"));
+    }
+
+    void setSelection(WorkshopId id, WorkshopSelection selection) {
+        set(id, "selected_design = ?, selected_failure = ?", selection.design(), selection.failure());
     }
 
     void setRevealed(WorkshopId id, boolean revealed) {

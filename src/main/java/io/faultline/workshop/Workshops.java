@@ -44,6 +44,7 @@ public class Workshops {
                         header.revealed(),
                         participants(header, browser),
                         header.failure(),
+                        header.selection(),
                         store.workshops().actions(id),
                         store.workshops().decisions(id)));
     }

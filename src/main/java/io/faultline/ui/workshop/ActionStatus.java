@@ -4,15 +4,15 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.workshop.WorkshopRefusedException;
 
 /// Says beside a button whether its change was made, or why not.
-final class ActionStatus extends Span {
+public final class ActionStatus extends Span {
 
-    ActionStatus() {
+    public ActionStatus() {
         addClassName("action-status");
         getElement().setAttribute("role", "status");
     }
 
     /// Runs a change and returns whether it was accepted.
-    boolean attempt(String done, Runnable change) {
+    public boolean attempt(String done, Runnable change) {
         try {
             change.run();
             show(done);
@@ -23,12 +23,12 @@ final class ActionStatus extends Span {
         }
     }
 
-    void show(String text) {
+    public void show(String text) {
         setText(text);
         removeClassName("down");
     }
 
-    void fail(String reason) {
+    public void fail(String reason) {
         setText(reason);
         addClassName("down");
     }

@@ -19,41 +19,48 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Small elements that all workshop pages use.
-final class Controls {
+public final class Controls {
 
     private Controls() {}
 
     /// @param classes besides `btn`, separated by spaces; may be empty
-    static NativeButton button(String text, String classes, Runnable action) {
+    public static NativeButton button(String text, String classes, Runnable action) {
         var button = new NativeButton(text, _ -> action.run());
         button.addClassNames(("btn " + classes).strip().split(" ", -1));
         return button;
     }
 
+    /// Returns a button that looks like a link.
+    public static NativeButton link(String text, Runnable action) {
+        var button = new NativeButton(text, _ -> action.run());
+        button.addClassName("flow-link");
+        return button;
+    }
+
     /// Returns a button that asks first. The same verb confirms.
-    static NativeButton confirming(String verb, String title, Supplier<String> effect, Runnable action) {
+    public static NativeButton confirming(String verb, String title, Supplier<String> effect, Runnable action) {
         return button(verb, "small", () -> new Question(title, effect.get(), "Cancel", verb, action).open());
     }
 
-    static Section section(String title, Component... content) {
+    public static Section section(String title, Component... content) {
         Section section = Pieces.section("workshop-block", new H2(title));
         section.add(content);
         return section;
     }
 
-    static Paragraph hint(String text) {
+    public static Paragraph hint(String text) {
         var paragraph = new Paragraph(text);
         paragraph.addClassName("dim");
         return paragraph;
     }
 
-    static UnorderedList list(List<String> items) {
+    public static UnorderedList list(List<String> items) {
         var list = new UnorderedList();
         items.forEach(item -> list.add(new ListItem(item)));
         return list;
     }
 
-    static NativeTable table(String... columns) {
+    public static NativeTable table(String... columns) {
         var table = new NativeTable();
         table.addClassNames("sheet", "workshop-table");
         var head = new NativeTableRow();
@@ -63,7 +70,7 @@ final class Controls {
     }
 
     /// @param cells components, or anything else as its text
-    static void addRow(NativeTable table, Object... cells) {
+    public static void addRow(NativeTable table, Object... cells) {
         var row = new NativeTableRow();
         for (Object cell : cells) {
             row.add(
@@ -75,7 +82,7 @@ final class Controls {
     }
 
     /// Lets a wide table scroll on a narrow screen, also by keyboard.
-    static Div scrolling(String label, NativeTable table) {
+    public static Div scrolling(String label, NativeTable table) {
         Div region = Pieces.div("workshop-scroll", table);
         region.getElement()
                 .setAttribute("role", "region")
@@ -85,7 +92,7 @@ final class Controls {
     }
 
     /// Returns a VM's name, followed by its name in the inventory if the import changed that.
-    static String vmLabel(String name, String listed) {
+    public static String vmLabel(String name, String listed) {
         return name.startsWith(listed) ? name : name + " (" + listed + ")";
     }
 }

@@ -5,7 +5,7 @@ import io.faultline.workshop.WorkshopInputs;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 
 /// A part of a workshop page that follows changes. It redraws only what has changed, so typed text and focus stay.
-interface LivePart {
+public interface LivePart {
 
     /// Is called after every change to the workshop.
     default void show(Workshop workshop) {}

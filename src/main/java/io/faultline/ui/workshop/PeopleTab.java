@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The invitation, who has joined, and the facilitator's control over access and the workshop itself.
-final class PeopleTab extends Div implements LivePart {
+public final class PeopleTab extends Div implements LivePart {
 
     private final WorkshopContext context;
     private final Div invitation = new Div();
@@ -32,7 +32,7 @@ final class PeopleTab extends Div implements LivePart {
     private @Nullable List<Participant> shown;
     private int records;
 
-    PeopleTab(WorkshopContext context) {
+    public PeopleTab(WorkshopContext context) {
         this.context = context;
         if (context.facilitating()) {
             add(Controls.section("Invitation", invitation));

@@ -9,11 +9,11 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /// Takes the facilitator to a new sandbox, or says why it was not opened.
-final class SandboxOpener {
+public final class SandboxOpener {
 
     private SandboxOpener() {}
 
-    static void open(ActionStatus status, Supplier<CompletableFuture<AttemptId>> sandbox) {
+    public static void open(ActionStatus status, Supplier<CompletableFuture<AttemptId>> sandbox) {
         UI ui = UI.getCurrent();
         status.show("Opening the sandbox…");
         status.getElement().executeJs("this.scrollIntoView({block: 'nearest'})");

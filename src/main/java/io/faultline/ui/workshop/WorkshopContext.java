@@ -7,18 +7,18 @@ import io.faultline.workshop.WorkshopId;
 import java.util.function.UnaryOperator;
 
 /// One viewer's access to one workshop.
-record WorkshopContext(WorkshopId id, BrowserToken browser, boolean facilitating, WorkshopServices services) {
+public record WorkshopContext(WorkshopId id, BrowserToken browser, boolean facilitating, WorkshopServices services) {
 
-    Facilitation facilitation() {
+    public Facilitation facilitation() {
         return services.facilitation();
     }
 
     /// Drops the simulated failures of the inventory, which is about to be deleted.
-    void forgetSimulations() {
+    public void forgetSimulations() {
         services.workshops().inputs(id, browser).inventory().ifPresent(services.sweeps()::forget);
     }
 
-    void editScenario(UnaryOperator<Scenario> edit) {
+    public void editScenario(UnaryOperator<Scenario> edit) {
         facilitation().editScenario(id, edit);
     }
 }

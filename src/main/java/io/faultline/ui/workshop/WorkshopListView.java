@@ -1,23 +1,19 @@
 package io.faultline.ui.workshop;
 
-import com.vaadin.flow.component.Key;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.textfield.TextField;
-import com.vaadin.flow.data.value.ValueChangeMode;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.MainLayout;
-import io.faultline.ui.shell.SecurityConfiguration;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.ui.shell.signin.GuestEntry;
+import io.faultline.ui.workshop.flow.CreateWorkshopDialog;
 import io.faultline.workshop.Facilitation;
 import io.faultline.workshop.Workshop.Summary;
 import io.faultline.workshop.Workshops;
@@ -41,34 +37,16 @@ class WorkshopListView extends Div {
                 Controls.hint("Import an inventory, simulate failures on it, and choose a design together. "
                         + "Participants join by a link and need no account."));
         if (visitor.isIn()) {
-            add(createForm(facilitation));
+            add(CreateWorkshopDialog.form("", name -> ROUTE + "/" + facilitation.create(name)));
             guests.expiryNotice().ifPresent(notice -> add(Controls.hint(notice)));
         } else {
-            var signIn = new Anchor("/" + SecurityConfiguration.SIGN_IN, "Sign in to facilitate");
-            signIn.addClassName("btn");
-            Div ways = Pieces.div("workshop-row", signIn);
-            if (guests.isOffered()) {
-                ways.addComponentAsFirst(
-                        Controls.button("Continue as a guest", "primary", () -> guests.start("/" + ROUTE)));
-            }
-            add(ways);
+            add(CreateWorkshopDialog.signIn(guests, "/" + ROUTE));
         }
         List<Summary> all = workshops.list(ParticipantCookie.read());
         add(
                 all.isEmpty()
                         ? Pieces.div("nothing", new Span("You have no workshops yet."))
                         : table(all, clock.instant()));
-    }
-
-    private static Div createForm(Facilitation facilitation) {
-        var name = new TextField("Workshop name");
-        name.setMaxLength(Facilitation.LONGEST_TITLE);
-        name.setValueChangeMode(ValueChangeMode.EAGER);
-        var status = new ActionStatus();
-        Runnable create = () ->
-                status.attempt("", () -> UI.getCurrent().navigate(ROUTE + "/" + facilitation.create(name.getValue())));
-        name.addKeyPressListener(Key.ENTER, _ -> create.run());
-        return Pieces.div("workshop-row", name, Controls.button("Create workshop", "primary", create), status);
     }
 
     private static Div table(List<Summary> all, Instant now) {

@@ -1,6 +1,11 @@
 package io.faultline.ui.workshop;
 
 import com.vaadin.flow.spring.annotation.SpringComponent;
+import io.faultline.ui.advisor.simulation.RunPlayer;
+import io.faultline.ui.shell.Visitor;
+import io.faultline.ui.shell.signin.GuestEntry;
+import io.faultline.workbench.Errands;
+import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
 import io.faultline.workshop.Facilitation;
 import io.faultline.workshop.Participation;
@@ -15,7 +20,7 @@ import java.time.InstantSource;
 
 /// The application services that workshop pages use.
 @SpringComponent
-record WorkshopServices(
+public record WorkshopServices(
         Workshops workshops,
         Facilitation facilitation,
         Participation participation,
@@ -25,13 +30,21 @@ record WorkshopServices(
         Advisors advisors,
         AnalysisQueue analyses,
         FailureSweeps sweeps,
+        Errands errands,
+        Workbench workbench,
+        Visitor visitor,
+        GuestEntry guests,
         InstantSource clock) {
 
-    WorkshopServices {
+    public WorkshopServices {
         changes.onInventoryDeleted(sweeps::forget);
     }
 
-    DesignCalculator calculator() {
+    public DesignCalculator calculator() {
         return new DesignCalculator(advisors.current(), analyses);
+    }
+
+    public RunPlayer player() {
+        return new RunPlayer(workbench, visitor);
     }
 }

@@ -111,6 +111,13 @@ public final class DesignChoices {
         return single(index -> key.matches(designs.get(index)), index -> key.equals(DesignKey.of(designs.get(index))));
     }
 
+    /// Finds a selected design after an edit, which may have changed its hosts but not its technologies.
+    public Optional<Integer> findResized(DesignKey key) {
+        var anySize = new DesignKey(key.technologies(), "", "", false);
+        return findByKey(key)
+                .or(() -> single(index -> index < proposals && anySize.matches(designs.get(index)), _ -> false));
+    }
+
     /// Finds the design of a record link. Earlier keys have only technologies, so the title gives storage and hosts.
     ///
     /// @param aim from the link; empty in the oldest links, which show the design without purchases

@@ -9,7 +9,6 @@ import io.faultline.advisor.Scenario;
 import io.faultline.assessment.PlanningProgress;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.answer.AnswerBody;
-import io.faultline.ui.advisor.answer.AnswerPage;
 import io.faultline.ui.advisor.link.Asking;
 import io.faultline.ui.advisor.link.Decision;
 import io.faultline.ui.advisor.link.DesignSelection;
@@ -76,10 +75,6 @@ public final class AnswerFixture {
     /// Returns the scenarios that pages asked to open or to edit.
     public List<Scenario> asked() {
         return asked;
-    }
-
-    public AnswerPage showAnswer(Asking.Answered answered) {
-        return show(new AnswerPage(answered, services(), _ -> {}));
     }
 
     RecordPage showRecord(Asking.Answered answered, Optional<Decision> decision, LocalDate today) {

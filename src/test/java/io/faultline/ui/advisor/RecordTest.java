@@ -154,11 +154,15 @@ class RecordTest extends BrowserlessTest {
         assertThat(DesignSelection.of(selection.analysis(), otherAim)).isEqualTo(other);
         assertThat(DesignSelection.of(selection.analysis(), released).design().aims())
                 .contains(DesignAim.BEST_RECOVERY);
-        assertThat(Screens.text(new AnswerFixture().showAnswer(link))).doesNotContain("earlier design");
+        assertThat(DesignSelection.find(
+                        new AnswerFixture().open(link.scenario()).analysis(), link))
+                .isPresent();
 
         var removed = new Asking.Answered(
                 link.scenario(), link.shared(), link.design(), Optional.of(DesignKey.parse("REMOVED")));
-        assertThat(Screens.text(new AnswerFixture().showAnswer(removed))).contains("names an earlier design");
+        assertThat(DesignSelection.find(
+                        new AnswerFixture().open(link.scenario()).analysis(), removed))
+                .isEmpty();
     }
 
     @Test

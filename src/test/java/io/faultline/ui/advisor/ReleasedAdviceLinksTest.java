@@ -57,7 +57,8 @@ class ReleasedAdviceLinksTest extends BrowserlessTest {
         var selection = DesignSelection.of(fixture.open(asked.scenario()).analysis(), asked);
         assertThat(String.join("+", DesignKey.of(selection.design()).technologies()))
                 .isEqualTo(technologies);
-        assertThat(Screens.all(fixture.showAnswer(asked), Since.class)).isEmpty();
+        assertThat(new Since(asked.shared().orElseThrow(), selection.advice()).isVisible())
+                .isFalse();
     }
 
     @Test

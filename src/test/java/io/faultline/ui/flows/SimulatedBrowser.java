@@ -150,6 +150,11 @@ public final class SimulatedBrowser {
                 .toList());
     }
 
+    /// Calls a function on the current view within a request.
+    public <V, T> T onView(Class<V> type, Function<V, T> function) {
+        return request(_ -> function.apply(type.cast(window.getUI().getCurrentView())));
+    }
+
     /// Waits until an assertion holds, for what the server shows after its response.
     public SimulatedBrowser await(Runnable assertion) {
         Awaitility.await()

@@ -25,6 +25,8 @@ public sealed interface Asking {
     String SEAL = "r";
     String AIM = "d";
     String KEY = "k";
+    String STEP = "step";
+    String FAILURE = "f";
 
     record Start() implements Asking {}
 
@@ -84,11 +86,12 @@ public sealed interface Asking {
     }
 
     static String query(DesignSelection selection, Seal seal) {
-        return query(new Answered(
-                selection.withGivenDate(selection.scenario()),
-                Optional.of(seal),
-                selection.aim(),
-                Optional.of(DesignKey.of(selection.design()))));
+        return query(selection.withGivenDate(selection.scenario()), selection, seal);
+    }
+
+    static String query(Scenario given, DesignSelection selection, Seal seal) {
+        return query(
+                new Answered(given, Optional.of(seal), selection.aim(), Optional.of(DesignKey.of(selection.design()))));
     }
 
     static String query(Answered asked) {
@@ -98,7 +101,7 @@ public sealed interface Asking {
                 + parameter(KEY, asked.key().map(DesignKey::text));
     }
 
-    private static String parameter(String name, Optional<String> value) {
+    static String parameter(String name, Optional<String> value) {
         return value.map(text -> "&" + name + "=" + URLEncoder.encode(text, StandardCharsets.UTF_8))
                 .orElse("");
     }
@@ -117,7 +120,7 @@ public sealed interface Asking {
         return query.getSingleParameter(SCENARIO).map(ScenarioLink::read);
     }
 
-    private static Scenario blank() {
+    static Scenario blank() {
         return Scenario.of("the form", "format: faultline/scenario/1\nneeds: {}\n")
                 .withHoldings(Holdings.NEW);
     }

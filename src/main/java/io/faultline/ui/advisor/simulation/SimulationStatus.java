@@ -77,7 +77,7 @@ public final class SimulationStatus extends Div {
                         ? "Simulation stopped. The remaining verdicts are calculated, not simulated."
                         : describe(subscription));
         action.setText(isFollowing() ? "Stop" : "Simulate");
-        action.setVisible(!job.analysis().isFinished());
+        setVisible(!job.analysis().isFinished());
         progressed.run();
     }
 

@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.answer;
+package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.html.NativeButton;
 

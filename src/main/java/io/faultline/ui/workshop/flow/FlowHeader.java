@@ -1,0 +1,53 @@
+package io.faultline.ui.workshop.flow;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Nav;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.dom.Element;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.workshop.Workshop;
+import java.util.stream.Stream;
+
+/// The name, the stepper and the actions in the top bar. Menu shows the application's navigation below them.
+final class FlowHeader extends Div {
+
+    FlowHeader(AbstractFlowState state) {
+        addClassName("flow-header");
+        Span name = Pieces.span("flow-name", "");
+        var stepper = new Nav();
+        stepper.setAriaLabel("Steps");
+        Stream.of(FlowStep.values()).forEach(step -> stepper.add(link(state, step)));
+        Div actions = Pieces.div("flow-row");
+        actions.add(Controls.button(state.canEdit() ? "Invite" : "People", "", state::invite), menu());
+        add(name, stepper, actions);
+        state.observe(
+                this,
+                () -> name.setText(state.workshop()
+                        .map(Workshop::title)
+                        .orElse(state.inputs().given().name())));
+    }
+
+    private static Anchor link(AbstractFlowState state, FlowStep step) {
+        Span number = Pieces.span("flow-number", String.valueOf(step.number()));
+        number.getElement().setAttribute("aria-hidden", "true");
+        var link = new Anchor("", number, new Span(step.title()));
+        state.observe(link, () -> {
+            int current = FlowStep.of(state.section()).map(FlowStep::number).orElse(0);
+            link.setHref("/" + state.address(step));
+            link.getElement().setAttribute("aria-current", step.number() == current ? "step" : "false");
+        });
+        return link;
+    }
+
+    private static NativeButton menu() {
+        var menu = new NativeButton("Menu");
+        menu.addClassNames("btn", "flow-menu");
+        Element element = menu.getElement().setAttribute("aria-expanded", "false");
+        menu.addClickListener(_ -> element.setAttribute(
+                "aria-expanded", String.valueOf("false".equals(element.getAttribute("aria-expanded")))));
+        return menu;
+    }
+}

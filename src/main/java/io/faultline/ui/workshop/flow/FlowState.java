@@ -1,0 +1,91 @@
+package io.faultline.ui.workshop.flow;
+
+import com.vaadin.flow.component.Component;
+import io.faultline.advisor.Scenario;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.ui.advisor.link.DesignSelection;
+import io.faultline.ui.workshop.LivePart;
+import io.faultline.ui.workshop.WorkshopContext;
+import io.faultline.ui.workshop.WorkshopServices;
+import io.faultline.workshop.Workshop;
+import io.faultline.workshop.WorkshopInputs;
+import io.faultline.workshop.analysis.WorkshopDesigns;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// What the four steps show and change. The Advisor keeps it in the link, and a workshop in the database.
+public interface FlowState {
+
+    /// Returns the latest inputs. Their revision does not change with the prices.
+    WorkshopInputs inputs();
+
+    /// Returns the last finished calculation, which may be outdated.
+    Optional<WorkshopDesigns> designs();
+
+    /// Returns whether the designs are missing or belong to earlier inputs.
+    boolean isOutdated();
+
+    /// Returns a number that grows when designs, simulation results or thresholds arrive.
+    int resultVersion();
+
+    boolean canEdit();
+
+    /// Applies a change to the latest scenario, and returns the reason if it is refused.
+    Optional<String> edit(UnaryOperator<Scenario> change);
+
+    /// Makes another change to a stored workshop, and returns the reason if it is refused.
+    Optional<String> change(Consumer<WorkshopContext> work);
+
+    /// Returns the index of the selected design in [WorkshopDesigns#all()].
+    int selectedIndex();
+
+    default Optional<AssessedDesign> selectedDesign() {
+        return selection().map(DesignSelection::design);
+    }
+
+    default Optional<DesignSelection> selection() {
+        return designs()
+                .flatMap(WorkshopDesigns::job)
+                .map(job -> new DesignSelection(
+                        job.analysis(), selectedIndex(), inputs().given().assessmentDate()));
+    }
+
+    /// Selects a design. A participant's selection is their own, and lasts until the facilitator's changes.
+    void select(int index);
+
+    /// Returns the key of the selected failure, which can be any text; empty if none was selected.
+    String failure();
+
+    void selectFailure(String key);
+
+    default Optional<Workshop> workshop() {
+        return Optional.empty();
+    }
+
+    default Optional<WorkshopContext> context() {
+        return Optional.empty();
+    }
+
+    WorkshopServices services();
+
+    /// Returns the query of an Advisor link, with the prices and the selected design.
+    String linkQuery();
+
+    void goTo(FlowStep step);
+
+    /// Returns the word by which the address names the step, such as `options` or `runbook`.
+    String section();
+
+    /// Offers to continue the Advisor's scenario in a new workshop, which opens at the given section.
+    void convertToWorkshop(String section);
+
+    /// Opens the invitation. In the Advisor, it first offers to create a workshop.
+    void invite();
+
+    /// Calls a listener when its owner is attached, and after every change until it is detached.
+    void observe(Component owner, Runnable listener);
+
+    /// Keeps a part up to date while it is attached, and returns it.
+    <T extends Component & LivePart> T follow(T part);
+}

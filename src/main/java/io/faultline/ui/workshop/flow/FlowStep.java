@@ -1,0 +1,52 @@
+package io.faultline.ui.workshop.flow;
+
+import io.faultline.workshop.WorkshopId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The steps of the Advisor and of a workshop, in order.
+public enum FlowStep {
+    TODAY("Today", "inventory|scope|import"),
+    REQUIREMENTS("Requirements", "target"),
+    OPTIONS("Options", "designs"),
+    DECISION("Decision", "runbook|people");
+
+    private final String title;
+    private final String aliases;
+
+    FlowStep(String title, String aliases) {
+        this.title = title;
+        this.aliases = aliases;
+    }
+
+    /// Finds the step that a link names. Links of earlier releases name one of eight tabs.
+    public static Optional<FlowStep> of(String segment) {
+        return Stream.of(values())
+                .filter(step -> segment.matches(step.segment() + "|" + step.aliases))
+                .findFirst();
+    }
+
+    public String title() {
+        return title;
+    }
+
+    public String segment() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public String path(WorkshopId id) {
+        return "workshops/" + id + "/" + segment();
+    }
+
+    int number() {
+        return List.of(values()).indexOf(this) + 1;
+    }
+
+    Optional<FlowStep> plus(int steps) {
+        return Stream.of(values())
+                .filter(step -> step.number() == number() + steps)
+                .findFirst();
+    }
+}

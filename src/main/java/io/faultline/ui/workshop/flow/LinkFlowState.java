@@ -1,0 +1,184 @@
+package io.faultline.ui.workshop.flow;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.router.QueryParameters;
+import io.faultline.advisor.Scenario;
+import io.faultline.source.ProblemException;
+import io.faultline.ui.advisor.link.Asking;
+import io.faultline.ui.advisor.link.DesignSelection;
+import io.faultline.ui.advisor.link.EarlierDesignNotice;
+import io.faultline.ui.advisor.link.ScenarioLink;
+import io.faultline.ui.advisor.link.Seal;
+import io.faultline.ui.advisor.link.Since;
+import io.faultline.ui.shell.LocalTimes;
+import io.faultline.ui.workshop.WorkshopContext;
+import io.faultline.ui.workshop.WorkshopServices;
+import io.faultline.workshop.WorkshopInputs;
+import io.faultline.workshop.WorkshopRefusedException;
+import io.faultline.workshop.WorkshopSelection;
+import io.faultline.workshop.analysis.DesignKey;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// The state of the Advisor, which is kept in the browser's address and nowhere else.
+public final class LinkFlowState extends AbstractFlowState {
+
+    private static final int MAX_REMEMBERED_ADDRESSES = 500;
+
+    /// Keeps the step of the history entry, because a navigation may be under way.
+    private static final String REPLACE_ADDRESS = """
+            if (location.pathname.endsWith('/advisor')) {
+              const step = new URLSearchParams(location.search).get('step') ?? $1;
+              history.replaceState(history.state, '', 'advisor?' + $0 + '&step=' + encodeURIComponent(step));
+            }""";
+
+    private final Asking.Answered opened;
+    private final SequencedSet<Integer> ownAddresses = new LinkedHashSet<>();
+    private final Div notices = new Div();
+    private WorkshopInputs inputs;
+    private WorkshopSelection selected;
+    private boolean edited;
+
+    public LinkFlowState(WorkshopServices services, Asking.Answered opened, String failure) {
+        super(services);
+        this.opened = opened;
+        inputs = WorkshopInputs.of(
+                1,
+                opened.scenario(),
+                LocalTimes.ofBrowser().local(services.clock().instant()).toLocalDate());
+        selected = new WorkshopSelection(opened.key().map(DesignKey::text).orElse(""), failure);
+    }
+
+    /// Returns whether this state wrote an address. Going back to such a step keeps the edits made since.
+    public boolean wrote(QueryParameters query) {
+        return query.getSingleParameter(Asking.STEP).isPresent()
+                && ownAddresses.contains(
+                        query.excluding(Asking.STEP).getParameters().hashCode());
+    }
+
+    /// Returns what has changed since the link was shared.
+    public Component notices() {
+        return notices;
+    }
+
+    @Override
+    public WorkshopInputs inputs() {
+        return inputs;
+    }
+
+    @Override
+    public boolean canEdit() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> edit(UnaryOperator<Scenario> change) {
+        Scenario before = inputs.given();
+        Scenario after;
+        try {
+            after = change.apply(before);
+            // Refuses a scenario whose link could not be opened again.
+            ScenarioLink.read(ScenarioLink.of(after));
+        } catch (ProblemException invalid) {
+            return Optional.of(WorkshopInputs.describe(invalid));
+        } catch (WorkshopRefusedException refused) {
+            return Optional.ofNullable(refused.getMessage());
+        }
+        if (!after.equals(before)) {
+            boolean onlyPrices = after.withPrices(before.prices()).equals(before);
+            inputs = WorkshopInputs.of(inputs.revision() + (onlyPrices ? 0 : 1), after, inputs.today());
+            save();
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> change(Consumer<WorkshopContext> work) {
+        return Optional.of("Create a workshop first.");
+    }
+
+    @Override
+    WorkshopSelection selected() {
+        return selected;
+    }
+
+    @Override
+    void changeSelection(UnaryOperator<WorkshopSelection> change) {
+        selected = change.apply(selected);
+        save();
+    }
+
+    private void save() {
+        edited = true;
+        notices.removeAll();
+        replaceAddress();
+        update();
+    }
+
+    @Override
+    void designsCalculated() {
+        selection().filter(_ -> inputs.revision() == 1).ifPresent(first -> {
+            Optional<Integer> found = DesignSelection.find(first.analysis(), opened);
+            selected = selected.withDesign(keyOf(found.orElse(0)));
+            if (found.isEmpty()) {
+                notices.add(new EarlierDesignNotice());
+            }
+            opened.shared().ifPresent(seal -> notices.add(new Since(seal, first.advice())));
+        });
+        replaceAddress();
+    }
+
+    @Override
+    void enter(String entered) {
+        super.enter(entered);
+        replaceAddress();
+    }
+
+    private void replaceAddress() {
+        if (edited) {
+            UI.getCurrent().getPage().executeJs(REPLACE_ADDRESS, query(), section());
+        }
+    }
+
+    @Override
+    public String linkQuery() {
+        if (!isOutdated() && selection().isPresent()) {
+            DesignSelection current = selection().orElseThrow();
+            return Asking.query(inputs.given(), current, Seal.of(current.advice()));
+        }
+        Optional<DesignKey> key =
+                Optional.of(selected.design()).filter(text -> !text.isEmpty()).map(DesignKey::parse);
+        return Asking.query(
+                edited ? new Asking.Answered(inputs.given(), Optional.empty(), Optional.empty(), key) : opened);
+    }
+
+    private String query() {
+        String query = linkQuery()
+                + Asking.parameter(Asking.FAILURE, Optional.of(failure()).filter(key -> !key.isEmpty()));
+        ownAddresses.addLast(QueryParameters.fromString(query).getParameters().hashCode());
+        if (ownAddresses.size() > MAX_REMEMBERED_ADDRESSES) {
+            ownAddresses.removeFirst();
+        }
+        return query;
+    }
+
+    @Override
+    String address(FlowStep step) {
+        return "advisor?" + query() + "&" + Asking.STEP + "=" + step.segment();
+    }
+
+    @Override
+    public void convertToWorkshop(String section) {
+        new CreateWorkshopDialog(this, section).open();
+    }
+
+    @Override
+    public void invite() {
+        convertToWorkshop("people");
+    }
+}

@@ -1,0 +1,144 @@
+package io.faultline.ui.workshop.flow;
+
+import com.vaadin.flow.component.UI;
+import io.faultline.advisor.Scenario;
+import io.faultline.source.ProblemException;
+import io.faultline.ui.workshop.PeopleTab;
+import io.faultline.ui.workshop.WorkshopContext;
+import io.faultline.ui.workshop.WorkshopServices;
+import io.faultline.workshop.BrowserToken;
+import io.faultline.workshop.Workshop;
+import io.faultline.workshop.WorkshopInputs;
+import io.faultline.workshop.WorkshopRefusedException;
+import io.faultline.workshop.WorkshopSelection;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// The state of a workshop as one viewer sees it. It follows the changes of all editors, on any server.
+public final class StoredFlowState extends AbstractFlowState {
+
+    private final WorkshopContext context;
+    private final Runnable accessLost;
+    private final Runnable unsubscribe;
+    private Workshop workshop;
+    private WorkshopInputs inputs;
+    private WorkshopSelection selected;
+    private boolean closed;
+
+    /// Starts to follow a workshop.
+    ///
+    /// @param accessLost is called when the workshop is deleted or the viewer's access is revoked
+    public StoredFlowState(WorkshopServices services, Workshop workshop, BrowserToken browser, Runnable accessLost) {
+        super(services);
+        this.workshop = workshop;
+        this.accessLost = accessLost;
+        context = new WorkshopContext(workshop.id(), browser, workshop.facilitating(), services);
+        selected = workshop.selection();
+        inputs = services.workshops().inputs(workshop.id(), browser);
+        unsubscribe =
+                services.changes().subscribe(workshop.id(), UI.getCurrent().accessLater(this::reload, () -> {}));
+    }
+
+    /// Reads the workshop again and updates the page.
+    public void reload() {
+        if (closed) {
+            return;
+        }
+        Optional<Workshop> found = services().workshops().find(context.id(), context.browser());
+        if (found.isEmpty()) {
+            accessLost.run();
+            return;
+        }
+        if (!found.get().selection().equals(workshop.selection())) {
+            selected = found.get().selection();
+        }
+        workshop = found.get();
+        inputs = services().workshops().inputs(context.id(), context.browser());
+        update();
+    }
+
+    @Override
+    void close() {
+        closed = true;
+        unsubscribe.run();
+        super.close();
+    }
+
+    @Override
+    public WorkshopInputs inputs() {
+        return inputs;
+    }
+
+    @Override
+    public boolean canEdit() {
+        return context.facilitating();
+    }
+
+    @Override
+    public Optional<String> edit(UnaryOperator<Scenario> change) {
+        return canEdit()
+                ? change(stored -> stored.editScenario(change))
+                : Optional.of("Only the facilitator can change this.");
+    }
+
+    @Override
+    public Optional<String> change(Consumer<WorkshopContext> work) {
+        try {
+            work.accept(context);
+        } catch (WorkshopRefusedException refused) {
+            return Optional.ofNullable(refused.getMessage());
+        } catch (ProblemException invalid) {
+            return Optional.of(WorkshopInputs.describe(invalid));
+        }
+        reload();
+        return Optional.empty();
+    }
+
+    @Override
+    WorkshopSelection selected() {
+        return selected;
+    }
+
+    @Override
+    void changeSelection(UnaryOperator<WorkshopSelection> change) {
+        if (canEdit()) {
+            context.facilitation().select(context.id(), change);
+            reload();
+        } else {
+            selected = change.apply(selected);
+            update();
+        }
+    }
+
+    @Override
+    public Optional<Workshop> workshop() {
+        return Optional.of(workshop);
+    }
+
+    @Override
+    public Optional<WorkshopContext> context() {
+        return Optional.of(context);
+    }
+
+    /// Returns nothing, because no address may contain a part of an inventory.
+    @Override
+    public String linkQuery() {
+        return "";
+    }
+
+    @Override
+    String address(FlowStep step) {
+        return step.path(context.id());
+    }
+
+    @Override
+    public void convertToWorkshop(String section) {
+        FlowStep.of(section).ifPresent(this::goTo);
+    }
+
+    @Override
+    public void invite() {
+        new FlowDialog("People", follow(new PeopleTab(context))).open();
+    }
+}
