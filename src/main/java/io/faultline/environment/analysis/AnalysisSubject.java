@@ -26,8 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What failures are injected into: the current state of an environment, or a design that is proposed for it.
@@ -77,17 +75,19 @@ public final class AnalysisSubject {
         return design.isCurrent() ? "Current state" : assessed.title();
     }
 
-    /// Returns a few words that tell it from other subjects, such as `S2D cluster, 4 hosts`.
+    /// Returns a short name, such as `S2D cluster`.
+    public String name() {
+        return design.isCurrent() ? "Today" : assessed.label();
+    }
+
+    /// Returns its size, such as `4 hosts`.
     public String caption() {
         if (design.isCurrent()) {
             return Plural.grouped(environment.hosts().size(), design.values().isStated(HOSTS) ? "host" : "assumed host")
                     + ", " + Plural.grouped(runningVms(), "VM");
         }
 
-        return Stream.concat(
-                        Stream.of(assessed.label()),
-                        Stream.of(Plural.grouped(design.hosts().size(), "host")))
-                .collect(Collectors.joining(" · "));
+        return Plural.grouped(design.hosts().size(), "host");
     }
 
     /// Returns the number of VMs that run before a failure, including those of the second site, without replicas.

@@ -61,8 +61,8 @@ final class FailureEvaluator {
         if (run.neededOperators()) {
             notes.add("Recovery needs an operator, who acts " + Units.duration(decision) + " after the failure.");
         }
-        if (failure.kind() == Kind.STORAGE && outcomes.stream().anyMatch(vm -> vm.target() != Target.NONE)) {
-            notes.add("A storage failure is compared with the targets for a host failure.");
+        if (failure.kind() == Kind.STORAGE && !outcomes.isEmpty()) {
+            notes.add("A storage failure is not covered by any requirement.");
         }
         if (subject.hasStandInStorage()) {
             notes.add("One array that never fails stands in for the redundant storage, which is not simulated.");
@@ -158,7 +158,7 @@ final class FailureEvaluator {
                 vm.recovery(),
                 dataLoss,
                 vm.host(),
-                target,
+                failure.kind() == Kind.STORAGE ? Target.NONE : target,
                 reason,
                 vm.offline(),
                 other.isEmpty());

@@ -94,12 +94,13 @@ record Tier(
                 : Map.of();
     }
 
-    /// Scenarios have no targets for storage, so those for a host apply to it.
+    /// Scenarios have no targets for storage, so it gets the demand for a host without its RPO and RTO.
     Demand demand(SingleFailure.Kind kind) {
         Need need = kind == SingleFailure.Kind.SITE ? Need.SITE_DISASTER : Need.UNPLANNED_HOST_FAILURE;
         return demands.stream()
                 .filter(demand -> demand.need() == need)
                 .findFirst()
+                .map(demand -> kind == SingleFailure.Kind.STORAGE ? Demand.of(need, demand.wanted()) : demand)
                 .orElseGet(() -> Demand.of(need, Told.UNKNOWN));
     }
 

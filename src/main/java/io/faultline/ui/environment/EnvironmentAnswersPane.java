@@ -42,7 +42,7 @@ public final class EnvironmentAnswersPane extends Div {
         Environment environment = subjects.getFirst().environment();
         environment.platformNotice().ifPresent(notice -> add(Pieces.in(new Paragraph(notice), "platform-notice")));
         add(
-                new FailureComparison(subjects, sweeps, openInSandbox),
+                new FailureComparison(subjects, sweeps, openInSandbox, Optional.empty()),
                 sizing(figures),
                 migration(MigrationMatrix.of(environment)));
     }

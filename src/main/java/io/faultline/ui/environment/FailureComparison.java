@@ -28,13 +28,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// Every failure against every subject, filled in as the simulation proceeds.
-final class FailureComparison extends Section {
-
-    /// With more hosts than this, only the worst is shown at first.
-    private static final int FEW_HOSTS = 4;
+public final class FailureComparison extends Section {
 
     private final List<AnalysisSubject> subjects;
     private final Optional<BiConsumer<AnalysisSubject, Optional<FailureResult>>> openInSandbox;
+    private final Optional<Consumer<SingleFailure>> play;
+    private final Div overview = new Div();
     private final SweepFollower follower;
     private final Span status = new Span();
     private final HtmlComponent bar = new HtmlComponent("progress");
@@ -47,10 +46,16 @@ final class FailureComparison extends Section {
     private List<EquivalentFailures> rows = List.of();
     private boolean allHosts;
 
-    FailureComparison(
+    /// Creates the table, which simulates while it is attached.
+    ///
+    /// @param openInSandbox receives a subject and the failure to replay, if any; empty for a participant
+    /// @param play plays a failure for everyone; empty for a participant
+    public FailureComparison(
             List<AnalysisSubject> subjects,
             FailureSweeps sweeps,
-            Optional<BiConsumer<AnalysisSubject, Optional<FailureResult>>> openInSandbox) {
+            Optional<BiConsumer<AnalysisSubject, Optional<FailureResult>>> openInSandbox,
+            Optional<Consumer<SingleFailure>> play) {
+        this.play = play;
         this.subjects = subjects;
         this.openInSandbox = openInSandbox;
         follower = new SweepFollower(subjects, sweeps, this::refresh);
@@ -58,13 +63,17 @@ final class FailureComparison extends Section {
         bar.getElement().setAttribute("aria-label", "Simulated failures");
         hostsToggle.setVisible(false);
         subjects.forEach(subject -> table.getHead().getRows().getFirst().add(heading(subject)));
-        add(
+        addClassName("failure-comparison");
+        add(overview);
+        overview.add(
                 Pieces.div(
                         "section-head",
                         new H2("Simulated failures"),
                         Pieces.div("simulation-status", status, bar, action)),
                 Pieces.in(
-                        new Paragraph("One component fails and is not repaired. Select a result to see its VMs."),
+                        new Paragraph(
+                                "One component fails and is not repaired. Each result is one run; the cards show the worst of"
+                                        + " all runs and the calculation. Select a result to see its VMs."),
                         "explanation"),
                 Tables.scrolling("Results by failure and design", table),
                 hostsToggle);
@@ -74,7 +83,7 @@ final class FailureComparison extends Section {
         problems.add(Pieces.span("subject-problem", ""));
         Div content = Pieces.div(
                 "subject-head",
-                Pieces.span("subject-title", subject.title()),
+                Pieces.span("subject-title", subject.name()),
                 Pieces.span("subject-caption", subject.caption()),
                 problems.getLast());
         if (subject.hasStandInStorage()) {
@@ -82,7 +91,7 @@ final class FailureComparison extends Section {
         }
         NativeButton open = Tables.button(
                 "Open in sandbox", () -> openInSandbox.ifPresent(sandbox -> sandbox.accept(subject, Optional.empty())));
-        open.setAriaLabel("Open in sandbox: " + subject.title() + ", " + subject.caption());
+        open.setAriaLabel("Open in sandbox: " + subject.name() + ", " + subject.caption());
         sandboxButtons.add(open);
         openInSandbox.ifPresent(_ -> content.add(open));
         return Tables.heading("col", content);
@@ -161,19 +170,19 @@ final class FailureComparison extends Section {
         long hosts =
                 rows.stream().filter(row -> row.first().kind() == Kind.HOST).count();
         rows.stream().filter(row -> row.first().kind() != Kind.HOST).forEach(this::addRow);
-        if (hosts > FEW_HOSTS) {
-            addRow("Host failure", "Worst of all hosts", this::showWorstHost);
+        if (hosts > 0) {
+            addRow(FailurePlayback.WORST_HOST, this::showWorstHost);
         }
-        if (hosts <= FEW_HOSTS || allHosts) {
+        if (allHosts) {
             rows.stream().filter(row -> row.first().kind() == Kind.HOST).forEach(this::addRow);
         }
-        hostsToggle.setVisible(hosts > FEW_HOSTS);
+        hostsToggle.setVisible(hosts > 1);
         hostsToggle.setText(allHosts ? "Show only the worst host" : "Show all " + hosts + " hosts");
     }
 
     private void addRow(EquivalentFailures row) {
         SingleFailure first = row.first();
-        addRow(first.kind().title() + " failure", first.component(), (cell, subject, progress) -> {
+        addRow(first, (cell, subject, progress) -> {
             Optional<SingleFailure> own = row.bySubject().get(subject);
             Optional<FailureResult> result = own.flatMap(progress::result);
             if (result.isPresent()) {
@@ -188,14 +197,7 @@ final class FailureComparison extends Section {
     }
 
     private void showWorstHost(ResultCell cell, int subject, SweepProgress progress) {
-        List<Optional<FailureResult>> results = progress.failures().stream()
-                .filter(failure -> failure.kind() == Kind.HOST)
-                .map(progress::result)
-                .toList();
-        results.stream()
-                .flatMap(Optional::stream)
-                .max(ResultTone.SEVERITY)
-                .filter(_ -> results.stream().allMatch(Optional::isPresent))
+        FailurePlayback.worstHost(progress)
                 .ifPresentOrElse(worst -> cell.show(worst, true), () -> cell.showText(pending(progress)));
     }
 
@@ -207,23 +209,38 @@ final class FailureComparison extends Section {
         void show(ResultCell cell, int subject, SweepProgress progress);
     }
 
-    private void addRow(String title, String component, CellContent content) {
+    private void addRow(SingleFailure failure, CellContent content) {
         NativeTableRow row = table.getBody().addRow();
-        row.add(Tables.heading("row", Pieces.span("subject-title", title), Pieces.span("subject-caption", component)));
+        Div heading = Pieces.div(
+                "subject-head",
+                Pieces.span("subject-title", failure.kind().title() + " failure"),
+                Pieces.span("subject-caption", failure.component()));
+        play.ifPresent(start -> {
+            NativeButton button = Tables.button("Play for everyone", () -> start.accept(failure));
+            button.setAriaLabel("Play for everyone: " + failure.title());
+            heading.add(button);
+        });
+        row.add(Tables.heading("row", heading));
         for (int index = 0; index < subjects.size(); index++) {
             int subject = index;
-            var cell = new ResultCell(subjects.get(subject), result -> showVms(subjects.get(subject), result));
+            var cell = new ResultCell(
+                    subjects.get(subject), (result, opener) -> showVms(subjects.get(subject), result, opener));
             row.add(cell);
             cellUpdates.add(progress -> content.show(cell, subject, progress.get(subject)));
         }
     }
 
-    /// The dialog is a child, so that it closes when the viewer loses the page.
-    private void showVms(AnalysisSubject subject, FailureResult result) {
-        var dialog = new FailureDialog(
-                subject, result, openInSandbox.map(sandbox -> () -> sandbox.accept(subject, Optional.of(result))));
-        dialog.addClosedListener(_ -> dialog.removeFromParent());
-        add(dialog);
-        dialog.open();
+    /// Shows the VMs of a result in place of the table.
+    private void showVms(AnalysisSubject subject, FailureResult result, NativeButton opener) {
+        overview.setVisible(false);
+        add(new VmOutcomePane(
+                subject,
+                result,
+                openInSandbox.map(sandbox -> () -> sandbox.accept(subject, Optional.of(result))),
+                () -> {
+                    remove(getComponentAt(1));
+                    overview.setVisible(true);
+                    opener.focus();
+                }));
     }
 }

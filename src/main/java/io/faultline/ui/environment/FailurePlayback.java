@@ -25,6 +25,9 @@ import java.util.stream.IntStream;
 /// only says how much of it has passed, so all viewers are in step and a late one sees the end.
 public final class FailurePlayback extends Section {
 
+    /// Stands for the host of each subject whose failure has the worst result. No host can have this name.
+    static final SingleFailure WORST_HOST = new SingleFailure(SingleFailure.Kind.HOST, "Worst of all hosts");
+
     /// If the simulation takes longer than this, the group has moved on and gets only the result.
     private static final Duration LONGEST_DELAY = Duration.ofMinutes(2);
 
@@ -37,7 +40,7 @@ public final class FailurePlayback extends Section {
     private final Div stage = Pieces.div("playback-stage");
     private boolean waited;
 
-    /// @param failure a failure of any of the subjects; the others use their equivalent
+    /// @param failure a failure of any of the subjects; the others use their equivalent, or their worst host
     public FailurePlayback(
             List<AnalysisSubject> subjects,
             SingleFailure failure,
@@ -61,7 +64,7 @@ public final class FailurePlayback extends Section {
     @Override
     protected void onAttach(AttachEvent event) {
         waited = false;
-        follower.start(event.getUI(), false);
+        follower.start(event.getUI(), failure.kind() == SingleFailure.Kind.HOST);
     }
 
     @Override
@@ -88,11 +91,14 @@ public final class FailurePlayback extends Section {
             own.get(subject).ifPresent(one -> follower.request(subject, one));
         }
         List<SweepProgress> progress = follower.progress();
+        boolean host = failure.kind() == SingleFailure.Kind.HOST;
         List<Optional<FailureResult>> results = IntStream.range(0, subjects.size())
-                .mapToObj(subject -> own.get(subject).flatMap(progress.get(subject)::result))
+                .mapToObj(subject -> host && own.get(subject).isEmpty()
+                        ? worstHost(progress.get(subject))
+                        : own.get(subject).flatMap(progress.get(subject)::result))
                 .toList();
         boolean complete = IntStream.range(0, subjects.size())
-                .allMatch(subject -> own.get(subject).isEmpty()
+                .allMatch(subject -> (!host && own.get(subject).isEmpty())
                         || results.get(subject).isPresent()
                         || progress.get(subject).problem().isPresent());
         if (complete) {
@@ -101,6 +107,18 @@ public final class FailurePlayback extends Section {
         } else {
             showWaiting();
         }
+    }
+
+    /// Returns the worst result of a host failure, once every host has been simulated.
+    static Optional<FailureResult> worstHost(SweepProgress progress) {
+        List<Optional<FailureResult>> results = progress.failures().stream()
+                .filter(failure -> failure.kind() == SingleFailure.Kind.HOST)
+                .map(progress::result)
+                .toList();
+        return results.stream()
+                .flatMap(Optional::stream)
+                .max(ResultTone.SEVERITY)
+                .filter(_ -> results.stream().allMatch(Optional::isPresent));
     }
 
     private void showWaiting() {

@@ -39,7 +39,8 @@ final class PlaybackPanel extends Div {
         announced.getElement().setAttribute("role", "status");
         String equivalent = result.failure().equals(injected)
                 ? ""
-                : "Its equivalent fails: " + result.failure().component() + ". ";
+                : (injected.kind() == SingleFailure.Kind.HOST ? "Its worst host fails: " : "Its equivalent fails: ")
+                        + result.failure().component() + ". ";
         add(
                 readings(result, timeline),
                 squares(subject.vmCount(), perSquare, result, timeline),
@@ -51,7 +52,7 @@ final class PlaybackPanel extends Div {
 
     private void addHeading(AnalysisSubject subject) {
         addClassName("playback-panel");
-        add(new Div(new H3(subject.title()), Pieces.span("subject-caption", subject.caption())));
+        add(new Div(new H3(subject.name()), Pieces.span("subject-caption", subject.caption())));
     }
 
     /// Returns the clock and the number of offline VMs, as a stack of frames of which one is visible at a time.

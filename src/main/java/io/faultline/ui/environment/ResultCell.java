@@ -9,18 +9,18 @@ import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.FailureSummary;
 import io.faultline.ui.advisor.element.Pieces;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /// What one failure does to one subject, as a button that opens the details.
 final class ResultCell extends NativeTableCell {
 
     private final AnalysisSubject subject;
-    private final Consumer<FailureResult> select;
+    private final BiConsumer<FailureResult, NativeButton> select;
 
     /// The failure or text on display. An unchanged cell is not rebuilt, so it keeps the keyboard focus.
     private Object shown = "";
 
-    ResultCell(AnalysisSubject subject, Consumer<FailureResult> select) {
+    ResultCell(AnalysisSubject subject, BiConsumer<FailureResult, NativeButton> select) {
         this.subject = subject;
         this.select = select;
     }
@@ -44,8 +44,7 @@ final class ResultCell extends NativeTableCell {
         var button = new NativeButton();
         button.addClassName("signed");
         button.add(tone.sign(), lines);
-        button.getElement().setAttribute("aria-haspopup", "dialog");
-        button.addClickListener(_ -> select.accept(result));
+        button.addClickListener(_ -> select.accept(result, button));
         replace(result.failure(), tone.className(), button);
     }
 
@@ -59,6 +58,6 @@ final class ResultCell extends NativeTableCell {
         shown = content;
         setClassName(className);
         removeAll();
-        add(Pieces.span("column-label", subject.title() + " (" + subject.caption() + ")"), display);
+        add(Pieces.span("column-label", subject.name() + " (" + subject.caption() + ")"), display);
     }
 }

@@ -11,12 +11,10 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
-import io.faultline.advisor.Advisor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.SingleFailure;
-import io.faultline.environment.analysis.SizingFigures;
 import io.faultline.testing.Screens;
 import io.faultline.workbench.Errands;
 import io.faultline.workshop.analysis.FailureSweeps;
@@ -80,14 +78,11 @@ class EnvironmentScreensTest extends BrowserlessTest {
     @Test
     void thePaneCanBeCancelledAndResumedAndListsTheVmsOfAResult() {
         List<Optional<FailureResult>> opened = new ArrayList<>();
-        var pane = show(new EnvironmentAnswersPane(
-                List.of(CURRENT),
-                SizingFigures.of(CURRENT, Advisor.shipped()),
-                sweeps,
-                Optional.of((_, result) -> opened.add(result))));
+        var pane = show(new FailureComparison(
+                List.of(CURRENT), sweeps, Optional.of((_, result) -> opened.add(result)), Optional.empty()));
         press(pane, "Cancel");
         simulate();
-        assertThat(Screens.text(pane)).contains("VMware inventory", "Cancelled after 0 failures.", "N+1 headroom");
+        assertThat(Screens.text(pane)).contains("Cancelled after 0 failures.");
 
         press(pane, "Resume");
         simulate();
@@ -99,7 +94,7 @@ class EnvironmentScreensTest extends BrowserlessTest {
 
         Screens.click(Screens.all(Screens.all(pane, ResultCell.class).getFirst(), NativeButton.class)
                 .getFirst());
-        FailureDialog dialog = Screens.all(pane, FailureDialog.class).getFirst();
+        VmOutcomePane dialog = Screens.all(pane, VmOutcomePane.class).getFirst();
         press(dialog, "Next");
         assertThat(Screens.text(dialog)).contains("26 to 50 of 60 VMs", "No node of its cluster is left.");
         Screens.all(dialog, TextField.class).getFirst().setValue("sql");
@@ -108,11 +103,12 @@ class EnvironmentScreensTest extends BrowserlessTest {
         press(dialog, "Does not return");
         assertThat(Screens.text(dialog)).contains("1 to 6 of 6 VMs");
 
+        press(dialog, "Replay in sandbox");
+        press(dialog, "Back to all failures");
         press(pane, "Open in sandbox");
-        Screens.click(dialog.getFooter().getElement().getChild(0).getComponent().orElseThrow());
         assertThat(opened)
                 .extracting(result -> result.map(one -> one.failure().title()))
-                .containsExactly(Optional.empty(), Optional.of("Site failure: Primary"));
+                .containsExactly(Optional.of("Site failure: Primary"), Optional.empty());
     }
 
     @Test
@@ -131,7 +127,9 @@ class EnvironmentScreensTest extends BrowserlessTest {
         FailurePlayback late = joinAfter.apply(600);
 
         assertThat(stage(second).getStyle().get("--elapsed")).isEqualTo("5000ms");
-        assertThat(Screens.text(second)).contains("12 VMs offline", "Has no host esx4.");
+        assertThat(Screens.text(second))
+                .contains("12 VMs offline", "Its worst host fails: esx", "2 VMs return")
+                .doesNotContain("Has no host");
         assertThat(stage(late).hasClassName("playing")).isFalse();
         assertThat(Screens.text(late))
                 .contains("All VMs online", "12 VMs return within")
@@ -166,5 +164,21 @@ class EnvironmentScreensTest extends BrowserlessTest {
                 work.removeFirst();
             }
         }
+    }
+
+    @Test
+    void aStorageFailureIsNotCoveredAndMissesNoTarget() {
+        var results = sweeps.results(
+                AnalysisSubject.current(environment(cluster(3, 6), "needs: { unplannedHostFailure: { rto: 5s } }")));
+        simulate();
+
+        assertThat(results.resultNow().getFirst().summary()).contains("miss their targets");
+        assertThat(results.resultNow())
+                .filteredOn(result -> result.failure().kind() == SingleFailure.Kind.STORAGE)
+                .singleElement()
+                .satisfies(result -> {
+                    assertThat(result.summary()).isEqualTo("6 VMs do not return.");
+                    assertThat(result.note()).contains("not covered");
+                });
     }
 }

@@ -1,7 +1,7 @@
 package io.faultline.ui.environment;
 
-import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.NativeTable;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The VMs that one failure interrupts, a page at a time, and the commands that replay it.
-final class FailureDialog extends Dialog {
+final class VmOutcomePane extends Div {
 
     static final int PAGE_SIZE = 25;
 
@@ -65,13 +65,16 @@ final class FailureDialog extends Dialog {
     private OutcomeFilter outcome = OutcomeFilter.ALL;
     private int page;
 
-    FailureDialog(AnalysisSubject subject, FailureResult result, Optional<Runnable> openInSandbox) {
+    VmOutcomePane(AnalysisSubject subject, FailureResult result, Optional<Runnable> openInSandbox, Runnable back) {
         this.result = result;
-        setHeaderTitle(result.failure().title());
-        setWidth("min(1100px, 100vw)");
+        NativeButton all = Tables.button("Back to all failures", back);
+        Div actions = Pieces.div("vm-filters", all);
+        openInSandbox.ifPresent(open -> actions.add(Tables.button("Replay in sandbox", open)));
+        all.focus();
         Div content = Pieces.div(
                 "failure-details",
-                Pieces.span("subject-caption", subject.title() + " (" + subject.caption() + ")"),
+                Pieces.div("section-head", new H2(result.failure().title()), actions),
+                Pieces.span("subject-caption", subject.name() + " (" + subject.caption() + ")"),
                 Pieces.div("signed subject-title", ResultTone.of(result).sign(), new Span(result.summary())));
         if (!result.note().isEmpty()) {
             content.add(Pieces.in(new Paragraph(result.note()), "explanation"));
@@ -82,11 +85,6 @@ final class FailureDialog extends Dialog {
         }
         content.add(new NativeDetails("Commands", new Pre(commands())));
         add(content);
-        openInSandbox.ifPresent(open -> getFooter().add(Tables.button("Replay in sandbox", () -> {
-            close();
-            open.run();
-        })));
-        getFooter().add(Tables.button("Close", this::close));
     }
 
     private Div filters() {
