@@ -1,5 +1,6 @@
 package io.faultline.ui.field;
 
+import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.typed.Typed;
 import java.util.List;
 import java.util.function.Function;
@@ -29,8 +30,13 @@ public final class SuggestionField<T> extends TypedField<T> {
         super(label);
         this.parser = parser;
         this.formatter = formatter;
-        addAttachListener(_ -> getElement().executeJs(ATTACH_SUGGESTIONS, String.join("\n", suggestions)));
-    }
+        suggest(this, suggestions);
+}
+
+/// Adds the browser's suggestion list to any text field.
+public static void suggest(TextField field, List<String> suggestions) {
+field.addAttachListener(_ -> field.getElement().executeJs(ATTACH_SUGGESTIONS, String.join("\n", suggestions)));
+}
 
     /// Runs the listener when the user finishes an edit: on Enter, on picking a suggestion, or on leaving the field.
     public void addCommitListener(Runnable listener) {

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Shows the result of opening a file, with its errors or warnings.
-final class FileMessages extends Div {
+public final class FileMessages extends Div {
 
     private static final int MOST_MESSAGES = 10;
 
-    FileMessages() {
+    public FileMessages() {
         addClassName("file-messages");
         getElement().setAttribute("role", "alert");
     }
 
     /// Confirms that a file was read, and returns whether any warning is shown.
-    boolean confirm(String name, SavedText file, List<String> contentWarnings) {
+    public boolean confirm(String name, SavedText file, List<String> contentWarnings) {
         List<String> warnings = new ArrayList<>(contentWarnings);
         file.guessed()
                 .ifPresent(page -> warnings.add(
@@ -28,7 +28,7 @@ final class FileMessages extends Div {
         return !warnings.isEmpty();
     }
 
-    void refuse(String name, List<String> errors) {
+    public void refuse(String name, List<String> errors) {
         show("error", name + " could not be opened.", errors);
     }
 

@@ -1,4 +1,4 @@
-/// The Requirements step of the Advisor and of a workshop.
+/// The Requirements step, its dialogs, and the fields that save a scenario's values on change.
 @NullMarked
 package io.faultline.ui.workshop.requirements;
 

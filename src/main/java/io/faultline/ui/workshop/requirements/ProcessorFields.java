@@ -1,0 +1,87 @@
+package io.faultline.ui.workshop.requirements;
+
+import com.vaadin.flow.component.textfield.TextField;
+import java.util.Arrays;
+import java.util.Optional;
+import io.faultline.workshop.edit.ScenarioProperty;
+import io.faultline.processor.CpuCompatibility;
+import io.faultline.fabric.CpuVendor;
+import io.faultline.advisor.ProcessorName;
+import io.faultline.typed.Typed;
+import io.faultline.advisor.QuantityParser;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.ArrayList;
+import io.faultline.advisor.Processor;
+/// Creates the fields for processor names. Each shows the generations that were recognized, or a warning.
+final class ProcessorFields {
+
+private static final String EXAMPLE = "Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz";
+    private static final List<String> GENERATIONS = Arrays.stream(CpuVendor.values())
+            .flatMap(vendor -> CpuCompatibility.generations(vendor).reversed().stream()
+                    .map(generation -> new Processor(vendor, generation).words()))
+            .toList();
+
+    private ProcessorFields() {}
+
+static TextField single(ScenarioBinder binder, String label, ScenarioProperty<Optional<ProcessorName>> property) {
+return described(binder.text(label, property, text -> parse(text, "Enter only one."), ProcessorFields::format, GENERATIONS));
+}
+
+static TextField list(ScenarioBinder binder, String label, ScenarioProperty<Optional<List<ProcessorName>>> property) {
+TextField field = binder.text(label, property, ProcessorFields::parseList, names -> names.stream().map(ProcessorFields::format).collect(Collectors.joining("; ")), GENERATIONS);
+field.setPlaceholder("e.g. Xeon Gold 6338; Skylake");
+return described(field);
+}
+
+private static TextField described(TextField field) {
+Runnable describe = () -> field.setHelperText(parseList(field.getValue()).value().orElse(List.of()).stream()
+.map(name -> name.warning().map(text -> "Warning: " + text).orElseGet(() -> recognized(name))).distinct().collect(Collectors.joining("; ")));
+field.addValueChangeListener(_ -> describe.run());
+describe.run();
+return field;
+}
+
+private static Typed<List<ProcessorName>> parseList(String text) {
+List<ProcessorName> names = new ArrayList<>();
+for (String part : text.split(";", -1)) {
+Typed<ProcessorName> name = parse(part, "Separate them with semicolons.");
+if (name instanceof Typed.Unclear<ProcessorName>(String reason)) { return new Typed.Unclear<>(reason); }
+name.value().ifPresent(names::add);
+}
+return names.isEmpty() ? new Typed.Blank<>() : new Typed.Read<>(List.copyOf(names));
+}
+
+private static String recognized(ProcessorName name) {
+        Processor processor = name.processor();
+        return "Recognized: " + processor.words() + (processor.generation().isEmpty() ? ", generation unknown" : "");
+    }
+
+    private static String format(ProcessorName name) {
+        return name.text().isEmpty() ? name.processor().words() : name.text();
+    }
+
+    private static Typed<ProcessorName> parse(String text, String ifSeveral) {
+        if (text.isBlank()) {
+            return new Typed.Blank<>();
+        }
+        String quoted = QuantityParser.quote(text.strip());
+        if (namesSeveralGenerations(text)) {
+            return new Typed.Unclear<>(quoted + " names several processors. " + ifSeveral);
+        }
+        return ProcessorName.parse(text)
+                .<Typed<ProcessorName>>map(Typed.Read::new)
+                .orElseGet(() -> new Typed.Unclear<>(
+                        quoted + " is not recognized as an Intel or AMD processor. Example: " + EXAMPLE));
+    }
+
+    private static boolean namesSeveralGenerations(String text) {
+        return Arrays.stream(text.split("[,;]| and ", 10))
+                        .flatMap(part -> ProcessorName.parse(part).stream())
+                        .map(ProcessorName::processor)
+                        .filter(processor -> !processor.generation().isEmpty())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+}
