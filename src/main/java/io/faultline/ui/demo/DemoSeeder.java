@@ -52,7 +52,7 @@ final class DemoSeeder implements ApplicationRunner {
 
         System.out.printf("%nOpen a link to sign in:%n");
         printLink("Gradebook:", instructor, Desk.path(sample.courseClass(), "grades"));
-        printLink("Workshop:", instructor, "/workshops/" + workshop + "/inventory");
+        printLink("Workshop:", instructor, "/workshops/" + workshop + "/today");
         printLink("Learner:", sample.firstLearner(), "/");
         System.out.printf("Or sign in as instructor with the password %s%n", password);
         System.out.printf(

@@ -8,6 +8,9 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.CopyButton;
+import java.net.URL;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// The link to this page, to be copied: its address, which carries scenario and revision.
 public final class ShareButton extends NativeButton {
@@ -16,11 +19,20 @@ public final class ShareButton extends NativeButton {
 
     /// @param what is shared, in a word
     public ShareButton(String what) {
+        this(what, URL::toString);
+        addClassName("small");
+    }
+
+    /// Shares an address that is relative to the page's.
+    public ShareButton(String what, Supplier<String> address) {
+        this(what, page -> page.toString().replaceFirst("[^/?]*(\\?.*)?$", "") + address.get());
+    }
+
+    private ShareButton(String what, Function<URL, String> link) {
         super("Share");
         this.what = what;
-        addClassNames("btn", "small");
-        addClickListener(_ ->
-                getUI().ifPresent(ui -> ui.getPage().fetchCurrentURL(address -> show(address.toString()))));
+        addClassName("btn");
+        addClickListener(_ -> getUI().ifPresent(ui -> ui.getPage().fetchCurrentURL(page -> show(link.apply(page)))));
     }
 
     private void show(String address) {
@@ -32,7 +44,7 @@ public final class ShareButton extends NativeButton {
         var done = Pieces.span("copied", "");
         done.getElement().setAttribute("role", "status");
         var dialog = new Dialog("Share this " + what);
-        dialog.addClassName("share");
+        dialog.addClassNames("share", "flow-dialog");
         dialog.setWidth("560px");
         dialog.setMaxWidth("calc(100vw - 32px)");
         dialog.add(

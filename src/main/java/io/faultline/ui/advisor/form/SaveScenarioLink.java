@@ -24,12 +24,16 @@ public final class SaveScenarioLink extends Anchor {
             return new DownloadResponse(
                     new ByteArrayInputStream(file), "scenario.yaml", "application/yaml;charset=utf-8", file.length);
         }));
-        addClassNames("btn", "small");
+        addClassName("btn");
     }
 
     /// Starts the download of another scenario without a click on the link.
     void download(Scenario other) {
         scenario = other;
         getElement().callJsFunction("click");
+    }
+
+    public void setScenario(Scenario other) {
+        scenario = other;
     }
 }

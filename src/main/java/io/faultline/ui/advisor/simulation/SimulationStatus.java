@@ -72,10 +72,7 @@ public final class SimulationStatus extends Div {
     }
 
     private void show() {
-        text.setText(
-                subscription == null
-                        ? "Simulation stopped. The remaining verdicts are calculated, not simulated."
-                        : describe(subscription));
+        text.setText(subscription == null ? "Simulation stopped." : describe(subscription));
         action.setText(isFollowing() ? "Stop" : "Simulate");
         setVisible(!job.analysis().isFinished());
         progressed.run();
@@ -87,9 +84,7 @@ public final class SimulationStatus extends Div {
         return switch (following.status()) {
             case FINISHED -> "Simulation finished.";
             case WAITING -> "Waiting for the simulator: position " + (following.position() + 1) + " in the queue.";
-            case RUNNING ->
-                "Simulating" + (designs > 1 ? " design " + (progress.proofs().size() + 1) + " of " + designs : "")
-                        + (progress.total() == 0 ? "…" : ": " + progress.done() + " of " + progress.total() + " runs.");
+            case RUNNING -> "Simulating " + Math.min(designs, progress.proofs().size() + 1) + " of " + designs + "…";
             case VISITOR_LIMIT ->
                 "Not simulated: you have " + AnalysisQueue.MOST_PER_VISITOR
                         + " other scenarios in the queue. Close one or wait for it, then select Simulate.";

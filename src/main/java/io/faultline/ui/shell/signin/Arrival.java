@@ -24,6 +24,8 @@ import org.springframework.security.web.savedrequest.HttpSessionRequestCache;
 @SpringComponent
 class Arrival implements SessionEntry {
 
+    private static final String RETURN_PATH = Arrival.class.getName() + ".returnPath";
+
     private final Door door;
     private final Visitor visitor;
     private final GuestAccess guests;
@@ -96,6 +98,11 @@ class Arrival implements SessionEntry {
         }
     }
 
+    /// Sets the path and query to open after the next sign-in in this session.
+    static void returnTo(String path) {
+        VaadinServletRequest.getCurrent().getSession(true).setAttribute(RETURN_PATH, path);
+    }
+
     boolean isRemembered() {
         return door.isRemembered(VaadinServletRequest.getCurrent());
     }
@@ -133,6 +140,9 @@ class Arrival implements SessionEntry {
     /// Spring Security remembers a page that was loaded, Vaadin one that was navigated to. Only its path is
     /// taken, so that nobody is led to another site.
     private static Optional<String> turnedAway(HttpServletRequest request, HttpServletResponse response) {
+        if (request.getSession(true).getAttribute(RETURN_PATH) instanceof String path) {
+            return Optional.of(path);
+        }
         var loaded = Optional.ofNullable(new HttpSessionRequestCache().getRequest(request, response))
                 .map(saved -> saved.getRedirectUrl());
         var navigated = Optional.ofNullable(
@@ -144,6 +154,7 @@ class Arrival implements SessionEntry {
     private static void forgetTurnedAway(HttpServletRequest request, HttpServletResponse response) {
         new HttpSessionRequestCache().removeRequest(request, response);
         var session = request.getSession(true);
+        session.removeAttribute(RETURN_PATH);
         session.removeAttribute(NavigationAccessControl.SESSION_STORED_REDIRECT);
         session.removeAttribute(NavigationAccessControl.SESSION_STORED_REDIRECT_ABSOLUTE);
     }

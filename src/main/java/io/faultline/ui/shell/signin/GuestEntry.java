@@ -9,6 +9,7 @@ import io.faultline.course.classes.GuestResult;
 import io.faultline.course.guests.GuestAccess;
 import io.faultline.course.guests.LocalProfiles;
 import io.faultline.ui.shell.LocalTimes;
+import io.faultline.ui.shell.SecurityConfiguration;
 import io.faultline.ui.shell.Visitor;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -61,6 +62,12 @@ public final class GuestEntry {
                 refuse("Too many guests have started from your network. Try again in " + Math.ceilDiv(seconds, 60)
                         + " min.");
         }
+    }
+
+    /// Opens the sign-in instead, which then leads to the given path. The path must be one that the server built.
+    public void signIn(String path) {
+        Arrival.returnTo(path);
+        UI.getCurrent().navigate(SecurityConfiguration.SIGN_IN);
     }
 
     /// Returns the sentences that tell a guest how long their work is kept; empty for anyone else.

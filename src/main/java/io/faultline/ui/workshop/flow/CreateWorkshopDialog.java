@@ -2,13 +2,11 @@ package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.shell.SecurityConfiguration;
 import io.faultline.ui.shell.signin.GuestEntry;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
@@ -59,9 +57,7 @@ public final class CreateWorkshopDialog extends FlowDialog {
 
     /// Returns the ways to become a facilitator, which lead to the given path.
     public static Div signIn(GuestEntry guests, String path) {
-        var signIn = new Anchor("/" + SecurityConfiguration.SIGN_IN, "Sign in to facilitate");
-        signIn.addClassName("btn");
-        Div ways = Pieces.div("workshop-row", signIn);
+        Div ways = Pieces.div("workshop-row", Controls.button("Sign in to facilitate", "", () -> guests.signIn(path)));
         if (guests.isOffered()) {
             ways.addComponentAsFirst(Controls.button("Continue as a guest", "primary", () -> guests.start(path)));
         }

@@ -3,11 +3,13 @@ package io.faultline.ui.workshop.flow;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.dialog.Dialog;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.link.ScenarioLink;
 import io.faultline.ui.shell.HasHead;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.decision.DecisionStep;
@@ -22,6 +24,7 @@ import java.util.Optional;
 public abstract class FlowFrame extends Div implements HasHead {
 
     private final Div head = Pieces.div("flow-slot");
+    private final Div menuItems = Pieces.div("flow-slot");
     private final Div body = Pieces.div("flow-slot");
     private final Div footerStart = Pieces.div("flow-slot");
     private final Div footerEnd = Pieces.div("flow-slot");
@@ -38,7 +41,7 @@ public abstract class FlowFrame extends Div implements HasHead {
 
     @Override
     public Component act() {
-        return new Projector();
+        return Pieces.div("flow-row", menuItems, new Projector());
     }
 
     /// Returns the state that is shown; empty on an error page.
@@ -59,6 +62,7 @@ public abstract class FlowFrame extends Div implements HasHead {
                 new Span("The selected design is no longer proposed."),
                 Controls.link("Use the recommended design", () -> state.select(0)));
         head.add(new FlowHeader(state));
+        addMenuItems(state);
         add(lost, body, Pieces.div("flow-footer", footerStart, progress, footerEnd));
         state.observe(progress, () -> {
             setClassName("outdated", state.isOutdated());
@@ -66,6 +70,23 @@ public abstract class FlowFrame extends Div implements HasHead {
             lost.setVisible(
                     state.selection().isPresent() && state.findSelected().isEmpty());
         });
+    }
+
+    private void addMenuItems(FlowState state) {
+        if (state.canEdit()) {
+            menuItems.add(Controls.button(
+                    state.workshop().isPresent() ? "Workshop settings" : "Open or save",
+                    "",
+                    () -> new ScenarioDialog(state).open()));
+        }
+        if (state.workshop().isEmpty() && state.services().visitor().teaches()) {
+            Anchor assign = Pieces.in(new Anchor("", "Assign to a class"), "btn");
+            state.observe(
+                    assign,
+                    () -> assign.setHref(
+                            "/give?s=" + ScenarioLink.of(state.inputs().given())));
+            menuItems.add(assign);
+        }
     }
 
     /// Shows the step that a section of an address names, or else the default step.
@@ -103,6 +124,7 @@ public abstract class FlowFrame extends Div implements HasHead {
         current = Optional.empty();
         removeClassName("flow");
         head.removeAll();
+        menuItems.removeAll();
         removeAll();
     }
 

@@ -1,11 +1,13 @@
 package io.faultline.ui.workshop.flow;
 
+import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
+import io.faultline.ui.advisor.answer.ShareButton;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.workshop.Workshop;
@@ -16,18 +18,32 @@ final class FlowHeader extends Div {
 
     FlowHeader(AbstractFlowState state) {
         addClassName("flow-header");
-        Span name = Pieces.span("flow-name", "");
+        Runnable settings = () -> new ScenarioDialog(state).open();
+        HtmlContainer name = state.canEdit() ? new NativeButton("", _ -> settings.run()) : new Span();
+        name.addClassName("flow-name");
         var stepper = new Nav();
         stepper.setAriaLabel("Steps");
         Stream.of(FlowStep.values()).forEach(step -> stepper.add(link(state, step)));
         Div actions = Pieces.div("flow-row");
+        if (state.workshop().isEmpty()) {
+            actions.add(
+                    Controls.button("Examples", "quiet", settings),
+                    new ShareButton(
+                            "scenario",
+                            () -> state.address(FlowStep.of(state.section()).orElseThrow())));
+        } else if (state.canEdit()) {
+            actions.add(savedStatus());
+        } else {
+            state.workshop()
+                    .flatMap(Workshop::self)
+                    .ifPresent(self -> actions.add(Pieces.span("flow-viewer", self.name())));
+        }
         actions.add(Controls.button(state.canEdit() ? "Invite" : "People", "", state::invite), menu());
         add(name, stepper, actions);
-        state.observe(
-                this,
-                () -> name.setText(state.workshop()
-                        .map(Workshop::title)
-                        .orElse(state.inputs().given().name())));
+        state.observe(this, () -> {
+            name.setText(state.name().isEmpty() ? "New scenario" : state.name());
+            name.setTitle(name.getText());
+        });
     }
 
     private static Anchor link(AbstractFlowState state, FlowStep step) {
@@ -49,5 +65,12 @@ final class FlowHeader extends Div {
         menu.addClickListener(_ -> element.setAttribute(
                 "aria-expanded", String.valueOf("false".equals(element.getAttribute("aria-expanded")))));
         return menu;
+    }
+
+    /// Every valid change is stored at once. The style sheet shows the second text while a field is invalid.
+    private static Div savedStatus() {
+        return new Div(
+                Pieces.div("flow-saved flow-line", Pieces.span("flow-icon flow-icon-met", ""), new Span("Saved")),
+                Pieces.span("flow-unsaved down", "Not saved"));
     }
 }

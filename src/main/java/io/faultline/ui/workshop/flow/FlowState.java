@@ -31,6 +31,11 @@ public interface FlowState {
 
     boolean canEdit();
 
+    /// Returns the name of the workshop or the scenario; a scenario may have none.
+    default String name() {
+        return workshop().map(Workshop::title).orElse(inputs().given().name());
+    }
+
     /// Applies a change to the latest scenario, and returns the reason if it is refused.
     Optional<String> edit(UnaryOperator<Scenario> change);
 

@@ -3,7 +3,6 @@ package io.faultline.ui.workshop.flow;
 import com.vaadin.flow.component.UI;
 import io.faultline.advisor.Scenario;
 import io.faultline.source.ProblemException;
-import io.faultline.ui.workshop.PeopleTab;
 import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.workshop.BrowserToken;
@@ -139,6 +138,6 @@ public final class StoredFlowState extends AbstractFlowState {
 
     @Override
     public void invite() {
-        new FlowDialog("People", follow(new PeopleTab(context))).open();
+        new FlowDialog("People", follow(new PeoplePane(context))).open();
     }
 }

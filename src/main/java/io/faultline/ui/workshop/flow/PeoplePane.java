@@ -1,19 +1,19 @@
-package io.faultline.ui.workshop;
+package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.course.QrCode;
 import io.faultline.ui.course.WayIn;
 import io.faultline.ui.shell.CopyButton;
-import io.faultline.units.Plural;
-import io.faultline.workshop.Facilitation;
+import io.faultline.ui.workshop.ActionStatus;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.LivePart;
+import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.Workshop.Participant;
 import java.net.URI;
@@ -21,34 +21,27 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The invitation, who has joined, and the facilitator's control over access and the workshop itself.
-public final class PeopleTab extends Div implements LivePart {
+/// The invitation, who has joined, and the facilitator's control over access.
+final class PeoplePane extends Div implements LivePart {
 
     private final WorkshopContext context;
     private final Div invitation = new Div();
     private final Div participants = new Div();
-    private final TextField title = new TextField("Workshop name");
+
     private Optional<String> secret = Optional.of("");
     private @Nullable List<Participant> shown;
-    private int records;
 
-    public PeopleTab(WorkshopContext context) {
+    PeoplePane(WorkshopContext context) {
         this.context = context;
         if (context.facilitating()) {
             add(Controls.section("Invitation", invitation));
         }
         add(Controls.section("Participants", participants));
-        if (context.facilitating()) {
-            add(settings());
-        }
     }
 
     @Override
     public void show(Workshop workshop) {
-        records = workshop.decisions().size();
-        if (title.isEmpty()) {
-            title.setValue(workshop.title());
-        }
+
         if (context.facilitating() && !workshop.invitation().equals(secret)) {
             secret = workshop.invitation();
             // Only the browser knows under which name this server is reached.
@@ -67,7 +60,7 @@ public final class PeopleTab extends Div implements LivePart {
             invitation.add(Controls.hint("Nobody can join."), Controls.button("Create link", "primary", renew));
             return;
         }
-        String link = server.base() + "/" + InvitationView.ROUTE + "/" + secret.get();
+        String link = server.base() + "/invitation/" + secret.get();
         var copied = new ActionStatus();
         var copy = new CopyButton(link, copied, "select the link instead");
         copy.addClassName("small");
@@ -118,34 +111,5 @@ public final class PeopleTab extends Div implements LivePart {
             Controls.addRow(table, one.name(), one.hasPosition() ? "Taken" : "None yet", access);
         }
         participants.add(Controls.scrolling("Participants", table));
-    }
-
-    private Section settings() {
-        var status = new ActionStatus();
-        title.setMaxLength(Facilitation.LONGEST_TITLE);
-        title.addClassName("wide");
-        return Controls.section(
-                "Workshop",
-                Pieces.div(
-                        "workshop-row",
-                        title,
-                        Controls.button(
-                                "Rename",
-                                "",
-                                () -> status.attempt(
-                                        "Saved.", () -> context.facilitation().rename(context.id(), title.getValue()))),
-                        status),
-                Pieces.div(
-                        "workshop-row",
-                        Controls.confirming(
-                                "Delete workshop",
-                                "Delete the workshop?",
-                                () -> "This deletes its inventory, positions, actions, sandboxes and "
-                                        + Plural.grouped(records, "decision record") + ". It cannot be undone.",
-                                () -> {
-                                    context.forgetSimulations();
-                                    context.facilitation().delete(context.id());
-                                    UI.getCurrent().navigate(WorkshopListView.ROUTE);
-                                })));
     }
 }

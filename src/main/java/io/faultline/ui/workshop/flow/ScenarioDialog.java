@@ -1,0 +1,97 @@
+package io.faultline.ui.workshop.flow;
+
+import com.vaadin.flow.component.Svg;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Article;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.advisor.Scenario;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.form.OpenScenarioFile;
+import io.faultline.ui.advisor.form.SaveScenarioLink;
+import io.faultline.ui.advisor.link.Asking;
+import io.faultline.ui.advisor.link.Founding;
+import io.faultline.ui.workshop.ActionStatus;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.WorkshopContext;
+import io.faultline.units.Plural;
+import io.faultline.workshop.Facilitation;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The name, the scenario file and, in the Advisor, the examples. A facilitator can also delete the workshop here.
+final class ScenarioDialog extends FlowDialog {
+
+    private final FlowState state;
+    private final ActionStatus status = new ActionStatus();
+
+    ScenarioDialog(FlowState state) {
+        super(state.workshop().isPresent() ? "Workshop settings" : "Scenario and examples");
+        this.state = state;
+        var file = new OpenScenarioFile(this::load);
+        file.button().setVisible(state.inputs().inventory().isEmpty());
+        var save = new SaveScenarioLink(state.inputs().given());
+        state.observe(save, () -> save.setScenario(state.inputs().given()));
+        Div actions = Pieces.div("workshop-row", nameField(), file.button(), save);
+        add(actions, file.messages(), status);
+        state.context().ifPresentOrElse(context -> actions.add(deleteButton(context)), () -> {
+            actions.add(Pieces.in(new Anchor("/advisor?" + Asking.EDIT, "New scenario"), "btn"));
+            Div cards = Pieces.div("flow-examples");
+            Stream.of(Founding.values()).forEach(example -> cards.add(card(example)));
+            wide().add(cards);
+        });
+    }
+
+    private TextField nameField() {
+        var name = new TextField(state.workshop().isPresent() ? "Workshop name" : "Scenario name");
+        name.setValue(state.name());
+        name.setMaxLength(Facilitation.LONGEST_TITLE);
+        name.setManualValidation(true);
+        name.addClassName("wide");
+        name.addValueChangeListener(typed -> {
+            Optional<String> refusal = state.workshop().isPresent()
+                    ? state.change(context -> context.facilitation().rename(context.id(), typed.getValue()))
+                    : state.edit(scenario -> scenario.withName(typed.getValue().strip()));
+            name.setErrorMessage(refusal.orElse(""));
+            name.setInvalid(refusal.isPresent());
+        });
+        return name;
+    }
+
+    /// Stays open while there are warnings to read.
+    private void load(Scenario scenario, boolean hasWarnings) {
+        Optional<String> refusal = state.edit(_ -> scenario);
+        status.fail(refusal.orElse(""));
+        if (refusal.isEmpty()) {
+            state.select(0);
+            setOpened(hasWarnings);
+        }
+    }
+
+    private NativeButton deleteButton(WorkshopContext context) {
+        return Controls.confirming(
+                "Delete workshop",
+                "Delete the workshop?",
+                () -> "This deletes its inventory, positions, actions, sandboxes and "
+                        + Plural.grouped(
+                                state.workshop().orElseThrow().decisions().size(), "decision record")
+                        + ". It cannot be undone.",
+                () -> {
+                    context.forgetSimulations();
+                    context.facilitation().delete(context.id());
+                    UI.getCurrent().navigate("workshops");
+                });
+    }
+
+    private static Article card(Founding example) {
+        var link = new Anchor("/advisor?" + Asking.CASE + "=" + example.key(), example.title());
+        var picture = new Svg(example.svg());
+        picture.addClassName("picture");
+        picture.getElement().setAttribute("aria-hidden", "true");
+        return Pieces.in(new Article(), "founding flow-card", picture, new H3(link), new Paragraph(example.story()));
+    }
+}
