@@ -31,7 +31,7 @@ class InnerPackagesTest {
         "fabric, . network migration host vm cluster storage task replica state command event",
         "simulation, support pool migration storage cluster vm role host task replica .",
         "workbench, model library replay store live .",
-        "environment, . analysis migration",
+        "environment, . analysis migration overview",
         "lab, expression view health . reader",
         "advisor, . format library lint",
         "assessment, check purchase figures remedy sizing architecture .",

@@ -153,6 +153,11 @@ public final class InventoryClusters {
         return find(name).title();
     }
 
+    /// Returns the bytes of a cluster's shared volumes, if the inventory states their sizes.
+    public Optional<Long> volumeBytes(String cluster) {
+        return new StorageResolver(inventory, find(cluster), new ImportRemarks()).capacity();
+    }
+
     /// Returns the entries of all clusters.
     public List<ListedVm> listedVms() {
         List<ListedVm> listed = new ArrayList<>();

@@ -37,6 +37,10 @@ final class CpuFigures {
         new CpuFigures(figures.context).calculate(figures);
     }
 
+    static CpuCapacity withAllHostsUp(CheckContext context) {
+        return new CpuFigures(context).capacity(RemainingHosts.allUp(context));
+    }
+
     static CpuCapacity withOneHostDown(CheckContext context) {
         return new CpuFigures(context).capacity(RemainingHosts.oneDown(context));
     }

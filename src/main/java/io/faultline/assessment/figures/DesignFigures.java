@@ -52,6 +52,14 @@ public final class DesignFigures {
         return calculate(context, _ -> true);
     }
 
+    public static MemoryCapacity memoryWithAllHostsUp(CheckContext context) {
+        return MemoryFigures.withAllHostsUp(context);
+    }
+
+    public static CpuCapacity cpuWithAllHostsUp(CheckContext context) {
+        return CpuFigures.withAllHostsUp(context);
+    }
+
     /// Returns the memory with the largest host down, whether or not a requirement asks for it.
     public static MemoryCapacity memoryWithOneHostDown(CheckContext context) {
         return MemoryFigures.withOneHostDown(context);

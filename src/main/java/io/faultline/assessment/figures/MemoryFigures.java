@@ -41,6 +41,10 @@ final class MemoryFigures {
         new MemoryFigures(figures.context).calculate(figures);
     }
 
+    static MemoryCapacity withAllHostsUp(CheckContext context) {
+        return new MemoryFigures(context).capacity(RemainingHosts.allUp(context), context.design.memory(_ -> true));
+    }
+
     static MemoryCapacity withOneHostDown(CheckContext context) {
         return new MemoryFigures(context).capacity(RemainingHosts.oneDown(context), context.design.memory(_ -> true));
     }

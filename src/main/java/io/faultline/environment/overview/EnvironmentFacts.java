@@ -1,0 +1,191 @@
+package io.faultline.environment.overview;
+
+import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
+import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.MemoryCapacity;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.figures.DesignFigures;
+import io.faultline.design.Architecture;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignVm;
+import io.faultline.design.ExistingPool;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.VmGroup;
+import io.faultline.environment.Environment;
+import io.faultline.environment.analysis.MigrationMatrix;
+import io.faultline.inventory.InventorySource;
+import io.faultline.inventory.InventoryVm;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// What an inventory or a typed scenario states about the present environment, as opposed to what a design assumes.
+public final class EnvironmentFacts {
+
+    final InfrastructureDesign design;
+    final Holdings have;
+    final Optional<Environment> imported;
+    final CheckContext context;
+    final MemoryCapacity memoryAllUp;
+    final MemoryCapacity memoryOneDown;
+    final Optional<Long> volumeBytes;
+
+    /// Empty if their number is unknown.
+    final List<DesignHost> hosts;
+
+    private EnvironmentFacts(
+            InfrastructureDesign design,
+            Optional<Environment> imported,
+            Optional<Long> volumeBytes,
+            ProductLimits limits) {
+        this.design = design;
+        this.imported = imported;
+        this.volumeBytes = volumeBytes;
+        have = design.values().stated();
+        context = new CheckContext(design, limits);
+        memoryAllUp = DesignFigures.memoryWithAllHostsUp(context);
+        memoryOneDown = DesignFigures.memoryWithOneHostDown(context);
+        int count = imported.map(environment -> environment.hosts().size())
+                .orElse(design.hosts().size());
+        boolean counted = have.has(HOSTS) && (!design.topology().stretched() || have.has(SECOND_SITE_HOSTS));
+        hosts = counted ? design.hosts().subList(0, count) : List.of();
+    }
+
+    /// Returns the facts of an imported cluster.
+    ///
+    /// @param volumeBytes the total size of its shared volumes
+    public static EnvironmentFacts of(Environment environment, Optional<Long> volumeBytes, ProductLimits limits) {
+        return new EnvironmentFacts(environment.current(), Optional.of(environment), volumeBytes, limits);
+    }
+
+    /// Returns the facts of a typed environment, without growth or planned hosts.
+    public static EnvironmentFacts of(Scenario scenario, ProductLimits limits) {
+        Scenario today =
+                scenario.withHoldings(scenario.have().without(GROWTH_PERCENT).without(NEW_HOSTS));
+        var architecture = new Architecture(Map.of(), ExistingPool.isStatedIn(today));
+        return new EnvironmentFacts(
+                InfrastructureDesign.build(today.have(), today, architecture, limits),
+                Optional.empty(),
+                Optional.empty(),
+                limits);
+    }
+
+    boolean isVmware() {
+        return imported.filter(environment -> environment.source().isVmware()).isPresent();
+    }
+
+    /// Returns the VMs of the inventory that match; none for a typed environment.
+    Stream<DesignVm> vms(Predicate<InventoryVm> selected) {
+        return imported.stream()
+                .flatMap(environment ->
+                        environment.vms().stream().filter(vm -> selected.test(environment.sourceOf(vm))));
+    }
+
+    Optional<Integer> vmCount() {
+        boolean counted = imported.isPresent() || design.groups().stream().allMatch(VmGroup::countStated);
+        return have.get(VM_COUNT).or(() -> counted ? Optional.of(design.vms().size()) : Optional.empty());
+    }
+
+    boolean isPlacementKnown() {
+        return imported.filter(
+                        environment -> environment.vms().stream().allMatch(vm -> environment.listedHostOf(vm) >= 0))
+                .isPresent();
+    }
+
+    boolean isMemoryKnown() {
+        return !hosts.isEmpty() && memoryAllUp.hostsSized() && memoryAllUp.vmsSized();
+    }
+
+    /// Returns the bytes that are certainly missing. VMs of unknown size can only add to them.
+    long shortage(MemoryCapacity memory) {
+        return memoryAllUp.hostsSized() ? Math.max(0, memory.requiredBytes() - memory.availableBytes()) : 0;
+    }
+
+    Told clustered() {
+        if (have.has(ONE_CLUSTER) || imported.isEmpty()) {
+            return have.stretched() == Told.YES ? Told.YES : have.told(ONE_CLUSTER);
+        }
+        Environment environment = imported.get();
+        if (environment.isClustered()) {
+            return environment.questions().contains(ONE_CLUSTER) ? Told.UNKNOWN : Told.YES;
+        }
+        // The host sheet of a vSphere export would name the cluster. A list of VMs may just lack the column.
+        boolean hostSheet = isVmware()
+                && environment.source() != InventorySource.VMWARE_TABLE
+                && !environment.questions().contains(HOST_MEMORY);
+        return hostSheet
+                        || vms(vm -> !Boolean.FALSE.equals(vm.settings().clustered()))
+                                .findAny()
+                                .isEmpty()
+                ? Told.NO
+                : Told.UNKNOWN;
+    }
+
+    /// Returns whether every host reaches the disks, on shared storage or in a pool.
+    Told sharedDisks() {
+        if (context.isPooled()) {
+            return Told.YES;
+        }
+        boolean possiblePool = imported.isEmpty() && clustered() != Told.NO && have.localDrives() != Told.NO;
+        return have.sharedStorage() == Told.NO && possiblePool ? Told.UNKNOWN : have.sharedStorage();
+    }
+
+    /// Returns whether another host can restart the VMs of a failed one, given memory and quorum.
+    Told failover() {
+        if (hosts.size() == 1 || clustered() == Told.NO || sharedDisks() == Told.NO) {
+            return Told.NO;
+        }
+        return clustered() == Told.YES ? sharedDisks() : Told.UNKNOWN;
+    }
+
+    Told witness() {
+        return have.has(WITNESS_KIND) && !have.has(WITNESS) ? Told.YES : have.witness();
+    }
+
+    /// Returns whether one node failure can end quorum, unless the cluster has a witness that nobody stated.
+    boolean isQuorumAtRisk() {
+        return hosts.size() > 1
+                && witness() != Told.YES
+                && design.quorum().filter(votes -> votes.nodes() <= 2).isPresent();
+    }
+
+    String storage() {
+        if (context.isPooled()) {
+            return isVmware() ? "vSAN" : "Storage Spaces Direct";
+        }
+        return switch (have.sharedStorage()) {
+            case YES -> "shared storage";
+            case NO -> "local disks";
+            case UNKNOWN -> "";
+        };
+    }
+
+    MigrationMatrix processors() {
+        return imported.map(MigrationMatrix::of)
+                .orElseGet(() -> new MigrationMatrix(have.processors().or(List.of()).stream()
+                        .distinct()
+                        .map(processor -> new MigrationMatrix.ProcessorGroup(Optional.of(processor), List.of()))
+                        .toList()));
+    }
+
+    /// Returns the VMs that fit on no host even while all are up.
+    List<DesignVm> unstarted() {
+        return design.vms().stream()
+                .filter(vm -> !vm.running() && isMemoryKnown())
+                .toList();
+    }
+}

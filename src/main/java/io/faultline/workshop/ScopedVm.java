@@ -1,0 +1,72 @@
+package io.faultline.workshop;
+
+import io.faultline.environment.Environment;
+/// A running or powered-off VM of the selected cluster, with its scope, group and guest support.
+///
+/// @param group empty if the workshop has no groups
+/// @param readiness empty unless the VM is in scope and must be converted from VMware
+import io.faultline.environment.ListedVm;
+import io.faultline.environment.migration.MigrationPlan;
+import io.faultline.environment.migration.VmReadiness;
+import io.faultline.environment.migration.VmScope;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+public record ScopedVm(ListedVm listed, boolean inScope, String group, Optional<VmReadiness> readiness) {
+
+    /// Returns the VMs ordered by name; none without an environment.
+    public static List<ScopedVm> allOf(WorkshopInputs inputs) {
+        Map<String, ListedVm> listed = new HashMap<>();
+        inputs.vms().forEach(vm -> listed.put(vm.name(), vm));
+        Map<String, VmReadiness> readiness = new HashMap<>();
+        inputs.environment()
+                .flatMap(MigrationPlan::of)
+                .ifPresent(plan -> plan.vms().forEach(vm -> readiness.put(vm.name(), vm)));
+        Function<ListedVm, String> groups =
+                inputs.given().workloads().isEmpty() ? _ -> "" : ListedVm.tiersIn(inputs.given());
+        return inputs.environment().stream()
+                .flatMap(environment -> VmScope.of(environment).members().stream())
+                .map(member -> {
+                    ListedVm vm = Objects.requireNonNull(listed.get(member.name()));
+                    return new ScopedVm(
+                            vm, member.inScope(), groups.apply(vm), Optional.ofNullable(readiness.get(vm.name())));
+                })
+                .toList();
+    }
+
+    public String name() {
+        return listed.name();
+    }
+
+    /// Returns the name, followed by that in the inventory if the import changed it.
+    public String label() {
+        return name().startsWith(listed.source().name())
+                ? name()
+                : name() + " (" + listed.source().name() + ")";
+    }
+
+    public String scope() {
+        return inScope ? "In scope" : Environment.OmittedVm.OUT_OF_SCOPE;
+    }
+
+    /// Returns whether a filter selects the VM. A status must match as a whole, or `Supported` would also select
+    /// what is not supported.
+    public boolean matches(String filter) {
+        return matchesAsRule(filter)
+                || Stream.of(
+                                scope(),
+                                listed.source().status().title(),
+                                readiness.map(guest -> guest.support().title()).orElse(""))
+                        .anyMatch(filter::equalsIgnoreCase);
+    }
+
+    /// Returns whether a [TierRule] with this filter selects the VM. Rules do not read a status.
+    public boolean matchesAsRule(String filter) {
+        return new TierRule(listed.cluster(), filter, "").matches(listed, group);
+    }
+}
