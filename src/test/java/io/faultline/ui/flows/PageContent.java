@@ -52,7 +52,10 @@ record PageContent(Element root) {
     String labelOf(Component field) {
         Element element = field.getElement();
         String id = element.getAttribute("id");
-        return Stream.of(element.getProperty("label"), element.getAttribute("aria-label"))
+        return Stream.of(
+                        element.getProperty("label"),
+                        element.getProperty("accessibleName"),
+                        element.getAttribute("aria-label"))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .or(() -> select("label").stream()

@@ -1,159 +1,219 @@
 package io.faultline.ui.workshop.requirements;
 
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import com.vaadin.flow.component.textfield.TextField;
-import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.Span;
-import io.faultline.advisor.LinkSizing;
-import io.faultline.ui.field.SuggestionField;
-import java.util.Optional;
-import java.util.LinkedHashSet;
-import io.faultline.workshop.edit.ScenarioProperty;
-import io.faultline.advisor.Told;
-import io.faultline.ui.advisor.element.Pieces;
-import java.util.stream.Stream;
-import java.util.Set;
-import io.faultline.typed.Typed;
-import io.faultline.ui.advisor.text.Wording;
-import com.vaadin.flow.component.checkbox.Checkbox;
-import io.faultline.ui.advisor.text.Spoken;
-import io.faultline.ui.advisor.text.QuantityFormat;
-import io.faultline.advisor.QuantityParser;
-import java.util.function.Supplier;
-import io.faultline.ui.workshop.flow.FlowState;
-import com.vaadin.flow.component.select.Select;
-import java.util.List;
-import io.faultline.source.Quantity;
-import io.faultline.ui.workshop.flow.SegmentedControl;
-import java.util.function.Function;
-import io.faultline.advisor.FieldType;
 import com.vaadin.flow.component.AbstractField;
 import com.vaadin.flow.component.HasValidation;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.checkbox.Checkbox;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.notification.Notification;
+import com.vaadin.flow.component.select.Select;
+import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.advisor.FieldType;
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.QuantityParser;
+import io.faultline.advisor.Told;
+import io.faultline.source.Quantity;
+import io.faultline.typed.Typed;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.text.QuantityFormat;
+import io.faultline.ui.advisor.text.Spoken;
+import io.faultline.ui.advisor.text.Wording;
+import io.faultline.ui.field.SuggestionField;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.SegmentedControl;
+import io.faultline.workshop.edit.ScenarioProperty;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Creates inputs that save one value of the scenario on change. While they are attached, they show what other
 /// editors save. They are read-only for participants.
 public final class ScenarioBinder {
 
-private final FlowState state;
-private final Set<AutosaveField<?>> attached = new LinkedHashSet<>();
+    private final FlowState state;
+    private final Set<AutosaveField<?>> attached = new LinkedHashSet<>();
 
-public ScenarioBinder(FlowState state) { this.state = state; }
+    public ScenarioBinder(FlowState state) {
+        this.state = state;
+    }
 
-/// Creates a text field, in which blank text means no value.
-///
-/// @param formatter must return a text that the parser reads as the same value
-public <T> TextField text(String label, ScenarioProperty<Optional<T>> property, Function<String, Typed<T>> parser, Function<T, String> formatter, List<String> suggestions) {
-return bindText(new AutosaveField<>(this, property, parser, formatter, ""), label, property.id(), suggestions);
-}
+    /// Creates a text field, in which blank text means no value.
+    ///
+    /// @param formatter must return a text that the parser reads as the same value
+    public <T> TextField text(
+            String label,
+            ScenarioProperty<Optional<T>> property,
+            Function<String, Typed<T>> parser,
+            Function<T, String> formatter,
+            List<String> suggestions) {
+        return bindText(new AutosaveField<>(this, property, parser, formatter, ""), label, property.id(), suggestions);
+    }
 
-/// Creates a field for a short name.
-public TextField name(String label, ScenarioProperty<String> property) {
-TextField field = text(label, property.part("", name -> Optional.of(name).filter(text -> !text.isEmpty()), (_, name) -> name.orElse("")), Typed.Read::new, name -> name, List.of());
-field.setMaxLength(Math.max(60, field.getValue().length()));
-return field;
-}
+    /// Creates a field for a short name.
+    public TextField name(String label, ScenarioProperty<String> property) {
+        TextField field = text(
+                label,
+                property.part(
+                        "", name -> Optional.of(name).filter(text -> !text.isEmpty()), (_, name) -> name.orElse("")),
+                Typed.Read::new,
+                name -> name,
+                List.of());
+        field.setMaxLength(Math.max(60, field.getValue().length()));
+        return field;
+    }
 
-/// Creates a field for a figure.
-///
-/// @param type is asked each time, because another answer determines whether drive sizes are decimal
-/// @param suggestions the middle one is the example in errors, and gives an empty field its unit
-<T> TextField quantity(String label, ScenarioProperty<Optional<T>> property, Supplier<FieldType<T>> type, List<String> suggestions) {
-String example = suggestions.get((suggestions.size() - 1) / 2);
-var field = new AutosaveField<T>(this, property, text -> QuantityParser.parse(type.get(), text, example), value -> QuantityFormat.format(type.get(), value), example.replaceFirst("[\\d. ]+", ""));
-field.addClassName("quantity-field");
-if (type.get().kind() == FieldType.Kind.BANDWIDTH) {
-// The note stays when the field replaces the typed text with the speed of one link.
-field.addValueChangeListener(change -> {
-if (change.isFromClient()) { field.setHelperText(Quantity.oneOfSeveralLinks(change.getValue()).isPresent() ? LinkSizing.ONE_LINK_COUNTS : ""); }
-});
-}
-return bindText(field, label, property.id(), suggestions);
-}
+    /// Creates a field for a figure.
+    ///
+    /// @param type is asked each time, because another answer determines whether drive sizes are decimal
+    /// @param suggestions the middle one is the example in errors, and gives an empty field its unit
+    <T> TextField quantity(
+            String label,
+            ScenarioProperty<Optional<T>> property,
+            Supplier<FieldType<T>> type,
+            List<String> suggestions) {
+        String example = suggestions.get((suggestions.size() - 1) / 2);
+        var field = new AutosaveField<T>(
+                this,
+                property,
+                text -> QuantityParser.parse(type.get(), text, example),
+                value -> QuantityFormat.format(type.get(), value),
+                example.replaceFirst("[\\d. ]+", ""));
+        field.addClassName("quantity-field");
+        if (type.get().kind() == FieldType.Kind.BANDWIDTH) {
+            // The note stays when the field replaces the typed text with the speed of one link.
+            field.addValueChangeListener(change -> {
+                if (change.isFromClient()) {
+                    field.setHelperText(
+                            Quantity.oneOfSeveralLinks(change.getValue()).isPresent()
+                                    ? LinkSizing.ONE_LINK_COUNTS
+                                    : "");
+                }
+            });
+        }
+        return bindText(field, label, property.id(), suggestions);
+    }
 
-Checkbox checkbox(String label, ScenarioProperty<Boolean> property) {
-var box = new Checkbox(label);
-box.setManualValidation(true);
-return bind(box, property);
-}
+    Checkbox checkbox(String label, ScenarioProperty<Boolean> property) {
+        var box = new Checkbox(label);
+        box.setManualValidation(true);
+        return bind(box, property);
+    }
 
-<T extends Comparable<T>> Div checkboxes(String label, ScenarioProperty<List<T>> property, List<T> items, Function<T, String> text) {
-Div group = Pieces.div("field-checkboxes", Pieces.span("field-label", label));
-group.getElement().setAttribute("role", "group").setAttribute("aria-label", label);
-items.forEach(item -> group.add(checkbox(Spoken.title(text.apply(item)), ScenarioProperty.contains(property, item, String.valueOf(items.indexOf(item))))));
-return group;
-}
+    <T extends Comparable<T>> Div checkboxes(
+            String label, ScenarioProperty<List<T>> property, List<T> items, Function<T, String> text) {
+        Div group = Pieces.div("field-checkboxes", Pieces.span("field-label", label));
+        group.getElement().setAttribute("role", "group").setAttribute("aria-label", label);
+        items.forEach(item -> group.add(checkbox(
+                Spoken.title(text.apply(item)),
+                ScenarioProperty.contains(property, item, String.valueOf(items.indexOf(item))))));
+        return group;
+    }
 
-<T> Select<T> select(String label, ScenarioProperty<T> property, List<T> items, Function<T, String> text) {
-var select = new Select<T>();
-select.setLabel(label);
-select.setManualValidation(true);
-select.setItemLabelGenerator(text::apply);
-select.setItems(items);
-return bind(select, property);
-}
+    <T> Select<T> select(String label, ScenarioProperty<T> property, List<T> items, Function<T, String> text) {
+        var select = new Select<T>();
+        select.setLabel(label);
+        select.setManualValidation(true);
+        select.setItemLabelGenerator(text::apply);
+        select.setItems(items);
+        return bind(select, property);
+    }
 
-/// Creates a list whose first item, called `none`, stands for no value.
-<T> Select<Optional<T>> optionalSelect(String label, ScenarioProperty<Optional<T>> property, String none, List<T> items, Function<T, String> text) {
-return select(label, property, withNone(items), item -> item.map(text).orElse(none));
-}
+    /// Creates a list whose first item, called `none`, stands for no value.
+    <T> Select<Optional<T>> optionalSelect(
+            String label,
+            ScenarioProperty<Optional<T>> property,
+            String none,
+            List<T> items,
+            Function<T, String> text) {
+        return select(label, property, withNone(items), item -> item.map(text).orElse(none));
+    }
 
-<T> Div segments(String label, ScenarioProperty<T> property, List<T> items, Function<T, String> text) {
-Span error = Pieces.span("field-error down", "");
-error.getElement().setAttribute("role", "alert");
-var self = new AtomicReference<SegmentedControl<T>>();
-var control = new SegmentedControl<T>(label, text, item -> {
-error.setText(save(property, item).orElse(""));
-Objects.requireNonNull(self.get()).setValue(read(property));
-});
-self.set(control);
-control.setId(property.id());
-control.setItems(items);
-control.setEnabled(state.canEdit());
-state.observe(control, () -> control.setValue(read(property)));
-return Pieces.div("field-segments", Pieces.span("field-label", label), control, error);
-}
+    <T> Div segments(String label, ScenarioProperty<T> property, List<T> items, Function<T, String> text) {
+        Span error = Pieces.span("field-error down", "");
+        error.getElement().setAttribute("role", "alert");
+        var self = new AtomicReference<SegmentedControl<T>>();
+        var control = new SegmentedControl<T>(label, text, item -> {
+            error.setText(save(property, item).orElse(""));
+            Objects.requireNonNull(self.get()).setValue(read(property));
+        });
+        self.set(control);
+        control.setId(property.id());
+        control.setItems(items);
+        control.setEnabled(state.canEdit());
+        state.observe(control, () -> control.setValue(read(property)));
+        return Pieces.div("field-segments", Pieces.span("field-label", label), control, error);
+    }
 
-Div yesOrNo(String label, ScenarioProperty<Told> property) { return segments(label, property, List.of(Told.values()), Wording::told); }
+    Div yesOrNo(String label, ScenarioProperty<Told> property) {
+        return segments(label, property, List.of(Told.values()), Wording::told);
+    }
 
-static <T> List<Optional<T>> withNone(List<T> items) { return Stream.concat(Stream.of(Optional.<T>empty()), items.stream().map(Optional::of)).toList(); }
+    static <T> List<Optional<T>> withNone(List<T> items) {
+        return Stream.concat(Stream.of(Optional.<T>empty()), items.stream().map(Optional::of))
+                .toList();
+    }
 
-<T> T read(ScenarioProperty<T> property) { return property.read(state.inputs().given()); }
+    <T> T read(ScenarioProperty<T> property) {
+        return property.read(state.inputs().given());
+    }
 
-/// Saves a value, or returns why it was refused.
-<T> Optional<String> save(ScenarioProperty<T> property, T value) {
-return state.edit(latest -> property.read(latest).equals(value) ? latest : property.write(latest, value));
-}
+    /// Saves a value, or returns why it was refused.
+    <T> Optional<String> save(ScenarioProperty<T> property, T value) {
+        return state.edit(latest -> property.read(latest).equals(value) ? latest : property.write(latest, value));
+    }
 
-/// Saves the entries that were invalid only in combination with a value that has now been corrected.
-void retryInvalid() { List.copyOf(attached).stream().filter(TextField::isInvalid).forEach(AutosaveField::save); }
+    /// Saves the entries that were invalid only in combination with a value that has now been corrected.
+    void retryInvalid() {
+        List.copyOf(attached).stream().filter(TextField::isInvalid).forEach(AutosaveField::save);
+    }
 
-/// Shows or clears an error, and returns whether there is none.
-static boolean showError(HasValidation field, Optional<String> error) {
-field.setErrorMessage(error.map(reason -> "Not saved. " + reason).orElse(""));
-field.setInvalid(error.isPresent());
-return error.isEmpty();
-}
+    /// Shows or clears an error, and returns whether there is none.
+    static boolean showError(HasValidation field, Optional<String> error) {
+        field.setErrorMessage(error.map(reason -> "Not saved. " + reason).orElse(""));
+        field.setInvalid(error.isPresent());
+        return error.isEmpty();
+    }
 
-private TextField bindText(AutosaveField<?> field, String label, String id, List<String> suggestions) {
-field.setLabel(label);
-field.setId(id);
-field.setReadOnly(!state.canEdit());
-if (!suggestions.isEmpty()) { SuggestionField.suggest(field, suggestions); }
-field.addAttachListener(_ -> attached.add(field));
-field.addDetachListener(_ -> attached.remove(field));
-state.observe(field, field::refresh);
-return field;
-}
+    private TextField bindText(AutosaveField<?> field, String label, String id, List<String> suggestions) {
+        field.setLabel(label);
+        field.setId(id);
+        field.setReadOnly(!state.canEdit());
+        if (!suggestions.isEmpty()) {
+            SuggestionField.suggest(field, suggestions);
+        }
+        field.addAttachListener(_ -> attached.add(field));
+        field.addDetachListener(detach -> {
+            attached.remove(field);
+            if (field.isInvalid()) {
+                // The user may have left the step or closed the dialog before the error appeared.
+                UI ui = detach.getUI();
+                ui.beforeClientResponse(
+                        ui,
+                        _ -> Notification.show(
+                                label + ": " + field.getErrorMessage(), 10_000, Notification.Position.TOP_CENTER));
+            }
+        });
+        state.observe(field, field::refresh);
+        return field;
+    }
 
-private <T, F extends AbstractField<F, T> & HasValidation> F bind(F field, ScenarioProperty<T> property) {
-field.setId(property.id());
-field.setReadOnly(!state.canEdit());
-field.addValueChangeListener(change -> {
-T value = change.getValue();
-if (value != null && !value.equals(read(property)) && !showError(field, save(property, value))) { field.setValue(read(property)); }
-});
-state.observe(field, () -> field.setValue(read(property)));
-return field;
-}
+    private <T, F extends AbstractField<F, T> & HasValidation> F bind(F field, ScenarioProperty<T> property) {
+        field.setId(property.id());
+        field.setReadOnly(!state.canEdit());
+        field.addValueChangeListener(change -> {
+            T value = change.getValue();
+            if (value != null && !value.equals(read(property)) && !showError(field, save(property, value))) {
+                field.setValue(read(property));
+            }
+        });
+        state.observe(field, () -> field.setValue(read(property)));
+        return field;
+    }
 }
