@@ -1,17 +1,23 @@
 package io.faultline.workshop;
 
+import io.faultline.account.access.ForAnyone;
 import io.faultline.account.access.ForSignedIn;
 import io.faultline.proof.rehearse.ProcedureRecording;
 import io.faultline.proof.runbook.Runbook;
 import io.faultline.proof.runbook.RunbookProcedure;
+import io.faultline.proof.runbook.RunbookStep;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.Prepared;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptTry;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
@@ -28,8 +34,13 @@ public class RunbookRehearsals {
     private final JdbcClient sql;
     private final Facilitation facilitation;
     private final Workbench workbench;
+    private final WorkshopStore store;
+    private final Workshops workshops;
 
-    RunbookRehearsals(JdbcClient sql, Facilitation facilitation, Workbench workbench) {
+    RunbookRehearsals(
+            JdbcClient sql, Facilitation facilitation, Workbench workbench, Workshops workshops, WorkshopStore store) {
+        this.store = store;
+        this.workshops = workshops;
         this.sql = sql;
         this.facilitation = facilitation;
         this.workbench = workbench;
@@ -59,8 +70,8 @@ public class RunbookRehearsals {
                         new Prepared(
                                 "Rehearsal: " + procedure.title(), runbook.blueprint(), lines, recording.start(), true))
                 .thenApply(sandbox -> {
-                    sql.sql("update workshop_sandbox set runbook = ? where attempt_id = ?")
-                            .params(json, sandbox.value())
+                    sql.sql("update workshop_sandbox set runbook = ?, procedure_key = ? where attempt_id = ?")
+                            .params(json, key(runbook, procedure), sandbox.value())
                             .update();
                     return sandbox;
                 });
@@ -72,14 +83,60 @@ public class RunbookRehearsals {
     /// @throws org.springframework.security.access.AccessDeniedException if the caller may not see the sandbox
     @ForSignedIn
     public Optional<Runbook> find(AttemptId sandbox) {
-        AttemptId firstTry = workbench.tries(sandbox).stream()
-                .findFirst()
-                .map(AttemptTry::id)
-                .orElse(sandbox);
+
         return sql.sql("select runbook from workshop_sandbox where attempt_id = ? and runbook is not null")
-                .param(firstTry.value())
+                .param(firstTry(sandbox).value())
                 .query(String.class)
                 .optional()
                 .map(json -> JSON.readValue(json, Runbook.class));
+    }
+
+    private AttemptId firstTry(AttemptId sandbox) {
+        return workbench.tries(sandbox).stream().findFirst().map(AttemptTry::id).orElse(sandbox);
+    }
+
+    /// Stores whether a rehearsal has passed, unless an exam has closed the caller's workshops.
+    ///
+    /// @throws org.springframework.security.access.AccessDeniedException if the caller is not the facilitator
+    @ForSignedIn
+    public void saveResult(WorkshopId id, AttemptId sandbox, boolean passed) {
+        if (workbench.restrictions().advisor().isPresent()) {
+            return;
+        }
+        AttemptId first = firstTry(sandbox);
+        if (!facilitation.sandboxes(id).contains(first)) {
+            throw WorkshopStore.noAccess();
+        }
+        store.change(
+                id,
+                _ -> sql.sql("update workshop_sandbox set rehearsal_passed = ? where attempt_id = ?")
+                        .params(passed, first.value())
+                        .update());
+    }
+
+    /// Returns whether the newest finished rehearsal passed, by the title of its procedure. Rehearsals of other
+    /// scripts or in another environment do not count.
+    @ForAnyone
+    public Map<String, Boolean> results(WorkshopId id, BrowserToken browser, Runbook runbook) {
+        workshops.find(id, browser).orElseThrow(WorkshopStore::noAccess);
+        Map<String, String> titles = new HashMap<>();
+        runbook.procedures().forEach(procedure -> titles.put(key(runbook, procedure), procedure.title()));
+        Map<String, Boolean> results = new HashMap<>();
+        sql.sql("""
+                select procedure_key, rehearsal_passed from workshop_sandbox
+                where workshop_id = ? and rehearsal_passed is not null order by attempt_id""").param(id.value()).query(row -> {
+            String title = titles.get(row.getString(1));
+            if (title != null) {
+                results.put(title, row.getBoolean(2));
+            }
+        });
+        return results;
+    }
+
+    private static String key(Runbook runbook, RunbookProcedure procedure) {
+        String content = runbook.blueprint()
+                + procedure.title()
+                + procedure.steps().stream().map(RunbookStep::script).toList();
+        return UUID.nameUUIDFromBytes(content.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

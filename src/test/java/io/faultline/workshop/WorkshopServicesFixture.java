@@ -39,7 +39,7 @@ public final class WorkshopServicesFixture {
         workshops = new Workshops(store, accounts.current);
         facilitation = new Facilitation(store, accounts.current, workbench, Optional.empty());
         participation = new Participation(store);
-        rehearsals = new RunbookRehearsals(accounts.database.sql(), facilitation, workbench);
+        rehearsals = new RunbookRehearsals(accounts.database.sql(), facilitation, workbench, workshops, store);
     }
 
     public String invitation(WorkshopId id) {

@@ -48,4 +48,17 @@ public record Runbook(String title, List<String> notes, String blueprint, List<R
                         .collect(Collectors.joining(", ", "Steps: ", "."))
                 + (missedTargets() == 0 ? "" : " Missed targets: " + missedTargets() + ".");
     }
+
+    /// Returns the procedures for an overview: all with a problem, then failovers, patching and the first setup.
+    public List<RunbookProcedure> mainProcedures(int wanted) {
+        List<RunbookProcedure> failed =
+                procedures.stream().filter(RunbookProcedure::hasProblem).toList();
+        Stream<RunbookProcedure> byImportance = Stream.of("Failover", "Patch", "Recovery with", "Set up", "")
+                .flatMap(start -> procedures.stream()
+                        .filter(procedure -> procedure.title().startsWith(start)));
+        return Stream.concat(failed.stream(), byImportance)
+                .distinct()
+                .limit(Math.max(wanted, failed.size()))
+                .toList();
+    }
 }

@@ -41,6 +41,11 @@ public record RunbookProcedure(
                 .orElse(RunbookStep.Status.MANUAL);
     }
 
+    /// Returns whether a step failed or a target was missed in the automated run.
+    public boolean hasProblem() {
+        return status() == RunbookStep.Status.FAILED || targets.stream().anyMatch(target -> !target.met());
+    }
+
     /// Returns the console text of a step or of its event; empty if there is none.
     public String script(ScriptId id) {
         RunbookStep step = steps.get(id.step());

@@ -184,7 +184,8 @@ public class BenchScreen extends Div
                                 new RehearsalSession(runbook, attempt, workbench.sandboxHistory(attempt.id()), errands),
                                 workshop,
                                 bench,
-                                retries)));
+                                retries,
+                                passed -> rehearsals.saveResult(workshop, attempt.id(), passed))));
         // A rehearsal has its own button to start over.
         var tools = bench.slot(
                 new SandboxTools(workbench, environments, attempt, bench, retries.filter(_ -> rehearsal.isEmpty())));

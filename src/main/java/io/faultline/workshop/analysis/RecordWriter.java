@@ -94,23 +94,64 @@ public record RecordWriter(
     /// Reveals the positions, writes the record with them, and returns its version.
     public int freeze(Optional<EnvironmentFindings> findings, Function<Workshop, DecisionNotes> notes) {
         facilitation.reveal(id);
-        Workshop workshop = workshops.find(id, BrowserToken.NONE).orElseThrow();
-        ScenarioAnalysis.Progress progress = analysis().progress();
-        DecisionNotes said = notes.apply(workshop);
-        UnitPrices prices = workshops.inputs(id, BrowserToken.NONE).given().prices();
-        IntFunction<Report> report = version -> DecisionReport.write(
-                designs.inputs().scenario().withPrices(prices),
-                designs.all(),
-                index,
-                Optional.of(progress.proofs().get(index)),
-                progress.thresholds().get(index),
-                findings,
-                said.withVersion(version));
+        IntFunction<Report> report = prepare(findings, notes);
         return facilitation.decide(
                 id,
                 designs.inputs().revision(),
                 (designs.inputs().clusters().size() > 1 ? designs.inputs().cluster() + " · " : "")
                         + designs.labels().get(index),
                 report);
+    }
+
+    /// Returns the record as it would be now, without storing it or revealing hidden positions.
+    public Report preview(
+            Optional<EnvironmentFindings> findings, Workshop workshop, UnitPrices prices, DecisionNotes notes) {
+        return write(findings, prices, complete(notes, workshop));
+    }
+
+    private IntFunction<Report> prepare(
+            Optional<EnvironmentFindings> findings, Function<Workshop, DecisionNotes> notes) {
+        DecisionNotes entered =
+                notes.apply(workshops.find(id, BrowserToken.NONE).orElseThrow());
+        UnitPrices prices = workshops.inputs(id, BrowserToken.NONE).given().prices();
+        return version -> write(findings, prices, entered.withVersion(version));
+    }
+
+    private Report write(Optional<EnvironmentFindings> findings, UnitPrices prices, DecisionNotes notes) {
+        ScenarioAnalysis.Progress progress = analysis().progress();
+        return DecisionReport.write(
+                designs.inputs().scenario().withPrices(prices),
+                designs.all(),
+                index,
+                Optional.of(progress.proofs().get(index)),
+                progress.thresholds().get(index),
+                findings,
+                notes);
+    }
+
+    /// Adds the workshop's title, actions and revealed positions to what the facilitator has entered.
+    public DecisionNotes complete(DecisionNotes entered, Workshop workshop) {
+        DesignChoices choices = designs.choices();
+        return new DecisionNotes(
+                workshop.title(),
+                entered.date(),
+                entered.decidedBy().strip(),
+                entered.reason().strip(),
+                entered.objections().strip(),
+                entered.review(),
+                workshop.participants().stream()
+                        .filter(_ -> workshop.revealed())
+                        .flatMap(one -> one.position().stream()
+                                .map(position -> new DecisionNotes.Position(
+                                        one.name(),
+                                        choices.describe(position)
+                                                + (position.revision() < workshop.revision()
+                                                        ? " (before the last change)"
+                                                        : ""),
+                                        position.reason())))
+                        .toList(),
+                workshop.actions().stream()
+                        .map(action -> new DecisionNotes.Action(action.text(), action.owner(), action.due()))
+                        .toList());
     }
 }

@@ -30,6 +30,7 @@ public final class RunbookPane extends Div implements Pane {
     private final RehearsalSession session;
     private final List<RunbookStep> steps;
     private final Bench bench;
+    private final Consumer<Boolean> saveResult;
     private final RehearsalStepResults results;
     private final RehearsalContent content;
     private final RehearsalStatus status = new RehearsalStatus();
@@ -46,7 +47,13 @@ public final class RunbookPane extends Div implements Pane {
     private @Nullable RehearsalVerdict verdict;
 
     /// Shows the step that ran last, or else the first.
-    public RunbookPane(RehearsalSession session, WorkshopId workshop, Bench bench, Optional<RetryDialogs> retries) {
+    public RunbookPane(
+            RehearsalSession session,
+            WorkshopId workshop,
+            Bench bench,
+            Optional<RetryDialogs> retries,
+            Consumer<Boolean> saveResult) {
+        this.saveResult = saveResult;
         this.session = session;
         this.bench = bench;
         steps = session.procedure().steps();
@@ -112,6 +119,9 @@ public final class RunbookPane extends Div implements Pane {
         check(session.progress(bench.isReadOnly()), progress -> {
             results.update(progress);
             check(session.verdict(bench.isReadOnly(), results.passed()), result -> {
+                if (!bench.isReadOnly() && result.kind() != RehearsalVerdict.Kind.NOT_CHECKED) {
+                    saveResult.accept(result.kind() == RehearsalVerdict.Kind.PASSED);
+                }
                 verdict = result;
                 content.showResults(results);
             });

@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.record;
+package io.faultline.report.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

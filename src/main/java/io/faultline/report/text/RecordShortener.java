@@ -1,10 +1,10 @@
-package io.faultline.ui.advisor.record;
+package io.faultline.report.text;
 
 import java.util.List;
 import java.util.Optional;
 
 /// Fits a record into an answer by leaving out generated sections, which its link reproduces.
-final class RecordShortener {
+public final class RecordShortener {
 
     /// The longest answer that an attempt stores.
     static final int LIMIT = 20_000;
@@ -23,7 +23,7 @@ final class RecordShortener {
     private RecordShortener() {}
 
     /// Returns nothing if the record is too long even without them.
-    static Optional<String> fit(String markdown) {
+    public static Optional<String> fit(String markdown) {
         String text = markdown;
         for (String title : DISPENSABLE) {
             int start = text.indexOf("\n## " + title + "\n");
