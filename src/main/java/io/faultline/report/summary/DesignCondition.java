@@ -17,6 +17,7 @@ import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.assessment.purchase.PurchaseNotes;
+import io.faultline.design.InfrastructureDesign;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -38,6 +39,7 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
                                 .sorted(Comparator.comparing((Change change) -> !isUncertain(change))
                                         .thenComparing(Change.IN_SETUP_ORDER))
                                 .flatMap(change -> of(change).stream()),
+                        conversion(design.design()),
                         PurchaseNotes.withSummaries(design.design(), design.changes(), design.facts()).stream()
                                 .filter(note -> !PurchaseNotes.isAboutQuote(note.text()))
                                 .map(note -> new DesignCondition(note.summary(), note.text(), List.of())))
@@ -106,5 +108,16 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
 
     private DesignCondition merge(DesignCondition sameText) {
         return equals(sameText) ? this : new DesignCondition(text, detail + " " + sameText.detail, fields);
+    }
+
+    private static Stream<DesignCondition> conversion(InfrastructureDesign design) {
+        return design.layout().esxi()
+                        && !design.isCurrent()
+                        && !design.technologies().isEmpty()
+                ? Stream.of(new DesignCondition(
+                        "Convert the VMs from VMware.",
+                        "Convert the VMs from VMware to Hyper-V. The decision record lists the work.",
+                        List.of()))
+                : Stream.empty();
     }
 }

@@ -3,6 +3,7 @@ package io.faultline.report.summary;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Sentence;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.AssessedDesign;
@@ -18,10 +19,13 @@ import io.faultline.report.BillOfMaterials;
 import io.faultline.units.Plural;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-public record DesignSummary(AssessedDesign assessed, String name, List<RequirementSummary> byWorkload) {
+public record DesignSummary(
+        AssessedDesign assessed, String name, List<RequirementSummary> byWorkload, List<DesignCondition> conditions) {
 
     /// Summarizes a design.
     ///
@@ -33,7 +37,8 @@ public record DesignSummary(AssessedDesign assessed, String name, List<Requireme
                 design.requirements().stream()
                         .sorted(Comparator.comparing(RequirementVerdict::need))
                         .map(verdict -> RequirementSummary.of(design, WorstCaseResult.of(verdict, sweep)))
-                        .toList());
+                        .toList(),
+                DesignCondition.allOf(design));
     }
 
     /// Returns whether the design uses any technology. Otherwise it only explains why there is no design.
@@ -87,10 +92,6 @@ public record DesignSummary(AssessedDesign assessed, String name, List<Requireme
         };
     }
 
-    public List<DesignCondition> conditions() {
-        return DesignCondition.allOf(assessed);
-    }
-
     public List<Check> questions() {
         return assessed.questions();
     }
@@ -137,5 +138,21 @@ public record DesignSummary(AssessedDesign assessed, String name, List<Requireme
                 .filter(percent -> percent > 0)
                 .map(percent -> "Includes " + percent + "% growth" + period + ".")
                 .orElse("");
+    }
+
+    /// Returns one statement of each rule that judged the design, in the order of the rule IDs.
+    public List<Sentence> appliedRules() {
+        Map<String, Sentence> byRule = new TreeMap<>();
+        Stream.<Stream<? extends Sentence>>of(
+                        assessed.requirements().stream()
+                                .flatMap(
+                                        verdict -> Stream.concat(verdict.reasons().stream(), verdict.trace().stream())),
+                        assessed.changes().stream().flatMap(change -> change.causes().stream()),
+                        assessed.choice().stream().flatMap(choice -> choice.trace().stream()),
+                        assessed.advice().design().because().stream())
+                .<Sentence>flatMap(statements -> statements)
+                .filter(statement -> !statement.rule().isEmpty())
+                .forEach(statement -> byRule.putIfAbsent(statement.rule(), statement));
+        return List.copyOf(byRule.values());
     }
 }

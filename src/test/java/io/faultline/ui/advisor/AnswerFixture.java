@@ -8,7 +8,6 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.PlanningProgress;
 import io.faultline.testing.Screens;
-import io.faultline.ui.advisor.answer.AnswerBody;
 import io.faultline.ui.advisor.link.Asking;
 import io.faultline.ui.advisor.link.Decision;
 import io.faultline.ui.advisor.link.DesignSelection;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 
 /// Opens advisor pages on a queue whose background work the test runs itself.
 public final class AnswerFixture {
@@ -62,15 +60,6 @@ public final class AnswerFixture {
     }
 
     /// Returns the services of a page, without those for failure tests and replay, which the journeys cover.
-    public AnswerBody.Services services() {
-        return services(Runnable::run);
-    }
-
-    @SuppressWarnings("NullAway")
-    public AnswerBody.Services services(Executor assessments) {
-        return new AnswerBody.Services(
-                Advisor.shipped(), queue, assessments, null, null, asked::add, asked::add, TODAY);
-    }
 
     /// Returns the scenarios that pages asked to open or to edit.
     public List<Scenario> asked() {

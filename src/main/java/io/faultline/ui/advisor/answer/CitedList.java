@@ -6,8 +6,10 @@ import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Sentence;
 import io.faultline.assessment.check.Check;
 import io.faultline.ui.advisor.form.QuestionAnswers;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A list of statements, each with buttons that open the rules behind it.
 public final class CitedList extends UnorderedList {
@@ -19,9 +21,12 @@ public final class CitedList extends UnorderedList {
         addClassName("cited");
     }
 
-    public static CitedList of(List<Check> checks, Explained explained) {
+    public static CitedList of(List<? extends Sentence> statements, Explained explained) {
         CitedList list = new CitedList(explained);
-        checks.forEach(check -> list.addStatement(check.text(), List.of(check)));
+        Set<String> seen = new HashSet<>();
+        statements.stream()
+                .filter(statement -> seen.add(statement.text()))
+                .forEach(statement -> list.addStatement(statement.text(), List.of(statement)));
         return list;
     }
 

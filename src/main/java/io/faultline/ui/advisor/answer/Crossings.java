@@ -1,12 +1,11 @@
 package io.faultline.ui.advisor.answer;
 
-import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableCell;
 import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
-import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Crossing;
@@ -19,16 +18,16 @@ import java.util.List;
 
 /// Which processor may follow which: each cell is what a rule says of a running machine that goes from the one to the
 /// other.
-final class Crossings extends Section {
+public final class Crossings extends Div {
 
     private final Explained explained;
 
-    Crossings(Advice advice, Explained explained) {
+    public Crossings(Advice advice, Explained explained) {
         this.explained = explained;
         addClassName("crossings");
         var findings = advice.findings(About.PROCESSORS);
         setVisible(!findings.isEmpty());
-        add(Pieces.div("h", new H2("Live migration between processors")));
+
         if (!advice.crossings().isEmpty()) {
             add(Pieces.div("scroll", table(advice.crossings())));
         }

@@ -1,23 +1,26 @@
 package io.faultline.ui.advisor.answer;
 
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.button.Button;
 import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Cell;
 import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.library.RuleLibrary;
+import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.Verdict;
 import io.faultline.ui.advisor.text.Spoken;
+import io.faultline.ui.workshop.flow.FlowDialog;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The ground below a sentence, over the page: the rule that spoke, what made it speak, and where that can be read.
 public final class Explained {
@@ -33,10 +36,12 @@ public final class Explained {
     }
 
     /// All that the rules said of one technology and one need.
-    void open(Cell cell) {
+    public void open(Cell cell) {
         var lines = new OrderedList();
         lines.addClassName("said");
-        cell.lines().forEach(line -> lines.add(new ListItem(said(line))));
+        Stream.concat(cell.lines().stream(), AdviceText.outstanding(cell.option()).stream())
+                .distinct()
+                .forEach(line -> lines.add(new ListItem(said(line))));
         var verdict = Pieces.div("verdict", Verdict.of(cell.kind()).sign());
         verdict.add(Pieces.span("word", Verdict.of(cell.kind()).word()));
         if (cell.promise().isPresent()) {
@@ -56,12 +61,12 @@ public final class Explained {
     void open(Sentence sentence) {
         var dialog = show(library.card(sentence.rule()).map(RuleCard::title).orElse(sentence.rule()), said(sentence));
         off.ifPresent(switching -> {
-            var button = new Button("Disable this rule", _ -> {
+            var button = new NativeButton("Disable this rule", _ -> {
                 dialog.close();
                 trace.ifPresent(Dialog::close);
                 switching.accept(sentence.rule());
             });
-            button.addClassName("leave-out");
+            button.addClassNames("btn", "leave-out");
             dialog.getFooter().addComponentAsFirst(button);
         });
     }
@@ -98,12 +103,8 @@ public final class Explained {
     }
 
     private static Dialog show(String title, Component... content) {
-        var dialog = new Dialog(title);
+        var dialog = new FlowDialog(title, content);
         dialog.addClassName("explained");
-        dialog.setWidth("620px");
-        dialog.setMaxWidth("calc(100vw - 32px)");
-        dialog.add(content);
-        dialog.getFooter().add(new Button("Close", _ -> dialog.close()));
         dialog.open();
         return dialog;
     }

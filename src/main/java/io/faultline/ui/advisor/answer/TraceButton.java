@@ -10,6 +10,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.SimulatedResult;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.text.VerdictText;
@@ -25,12 +26,13 @@ public final class TraceButton extends NativeButton {
     ///
     /// @param subject what the verdict is about
     public TraceButton(String subject, List<Check> trace, Explained explained) {
-        this(subject, List.of(), trace, explained);
+        this(subject, "", List.of(), trace, explained);
     }
 
     public TraceButton(RequirementVerdict verdict, Explained explained) {
         this(
                 VerdictText.requirement(verdict),
+                derivation(verdict),
                 verdict.conditions().stream()
                         .flatMap(change -> change.causes().stream())
                         .toList(),
@@ -38,9 +40,9 @@ public final class TraceButton extends NativeButton {
                 explained);
     }
 
-    private TraceButton(String subject, List<Check> before, List<Check> trace, Explained explained) {
+    private TraceButton(String subject, String derivation, List<Check> before, List<Check> trace, Explained explained) {
         super("Show trace", _ -> {
-            Div content = Pieces.div("trace");
+            Div content = Pieces.div("trace", new Paragraph(derivation));
             if (!before.isEmpty()) {
                 content.add(
                         new H3("Before the required changes"),
@@ -79,5 +81,14 @@ public final class TraceButton extends NativeButton {
             item.add(Pieces.in(new Paragraph(Pieces.source(check.source())), "compared"));
         }
         return item;
+    }
+
+    private static String derivation(RequirementVerdict verdict) {
+        String phases = VerdictText.phases(verdict);
+        return (phases.isEmpty() ? "" : "Calculated: " + VerdictText.expected(verdict) + " = " + phases + ". ")
+                + (verdict.isSimulated()
+                        ? "Simulated: " + VerdictText.simulated(verdict) + ". " + VerdictText.runs(verdict) + ". "
+                        : "")
+                + verdict.simulated().map(SimulatedResult::note).orElse("");
     }
 }

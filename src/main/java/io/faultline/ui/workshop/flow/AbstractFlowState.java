@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.Location;
+import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.advisor.simulation.SimulationStatus;
 import io.faultline.ui.workshop.LivePart;
@@ -28,11 +29,12 @@ abstract class AbstractFlowState implements FlowState {
     private final Set<Runnable> listeners = new LinkedHashSet<>();
     private final CalculationStatus assessment = new CalculationStatus("assessment");
     private final Div simulation = new Div();
+    private final LiveSummary summary = new LiveSummary(this::publishResult);
     private Optional<WorkshopDesigns> designs = Optional.empty();
     private DesignChoices choices = DesignChoices.NONE;
     private int requestedRevision;
     private int resultVersion;
-    private int simulationResults;
+
     private String section = "";
 
     AbstractFlowState(WorkshopServices services) {
@@ -55,6 +57,7 @@ abstract class AbstractFlowState implements FlowState {
         if (inputs.revision() != requestedRevision) {
             requestedRevision = inputs.revision();
             simulation.removeAll();
+            summary.stop();
             DesignCalculator calculator = services.calculator();
             assessment.start(progress -> calculator.designs(inputs, progress), this::show);
         }
@@ -68,28 +71,22 @@ abstract class AbstractFlowState implements FlowState {
     private void show(WorkshopDesigns calculated) {
         designs = Optional.of(calculated);
         choices = calculated.choices();
-        simulationResults = countSimulationResults();
+
+        summary.start(calculated, services.sweeps());
         resultVersion++;
         designsCalculated();
-        calculated.job().ifPresent(job -> simulation.add(new SimulationStatus(job, this::showSimulation)));
+        calculated.job().ifPresent(job -> simulation.add(new SimulationStatus(job, summary::readSimulation)));
         update();
     }
 
-    private void showSimulation() {
-        int count = countSimulationResults();
-        if (count != simulationResults) {
-            simulationResults = count;
-            resultVersion++;
-            update();
-        }
+    private void publishResult() {
+        resultVersion++;
+        update();
     }
 
-    private int countSimulationResults() {
-        return designs.flatMap(WorkshopDesigns::job)
-                .map(job -> job.analysis().progress())
-                .map(progress ->
-                        progress.proofs().size() + progress.thresholds().size())
-                .orElse(0);
+    @Override
+    public AssessmentSummary summary() {
+        return summary.current();
     }
 
     final List<Component> progress() {
@@ -99,6 +96,7 @@ abstract class AbstractFlowState implements FlowState {
     void close() {
         assessment.stop();
         simulation.removeAll();
+        summary.stop();
         listeners.clear();
     }
 

@@ -3,6 +3,7 @@ package io.faultline.ui.workshop.flow;
 import com.vaadin.flow.component.Component;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.AssessedDesign;
+import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.ui.advisor.link.DesignSelection;
 import io.faultline.ui.workshop.LivePart;
 import io.faultline.ui.workshop.WorkshopContext;
@@ -28,6 +29,9 @@ public interface FlowState {
 
     /// Returns a number that grows when designs, simulation results or thresholds arrive.
     int resultVersion();
+
+    /// Returns the results of [#designs()] in a few words, with the figures that every step and the record show.
+    AssessmentSummary summary();
 
     boolean canEdit();
 

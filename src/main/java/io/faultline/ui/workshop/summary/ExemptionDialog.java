@@ -1,33 +1,29 @@
-package io.faultline.ui.advisor.answer;
+package io.faultline.ui.workshop.summary;
 
-import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.form.FormValidation;
-import io.faultline.ui.advisor.link.ScenarioLink;
 import io.faultline.ui.field.DateField;
+import io.faultline.ui.field.FormField;
+import io.faultline.ui.workshop.flow.FlowDialog;
+import io.faultline.ui.workshop.flow.FlowState;
 import java.time.LocalDate;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Asks for the reason and the expiry date before a rule is disabled.
-final class ExemptionDialog extends Dialog {
+final class ExemptionDialog extends FlowDialog {
 
     private static final int LONGEST_REASON = 200;
 
-    /// Creates the dialog.
-    ///
-    /// @param assessed the assessment date, which is the earliest expiry date
-    /// @param changed  receives the scenario with the exception
-    ExemptionDialog(String rule, Scenario scenario, LocalDate assessed, Consumer<Scenario> changed) {
-        setHeaderTitle("Exception for rule " + rule);
-        setWidth("440px");
-        setMaxWidth("calc(100vw - 32px)");
+    ExemptionDialog(FlowState state, String rule) {
+        super("Exception for rule " + rule);
+        setWidth("28rem");
+        LocalDate assessed =
+                state.inputs().given().assessmentDate().orElse(state.inputs().today());
         var reason = new TextField("Reason (optional)");
         reason.setId("exception-reason");
         reason.setMaxLength(LONGEST_REASON);
@@ -38,12 +34,11 @@ final class ExemptionDialog extends Dialog {
         expires.setHelperText("The rule applies again after this day.");
         var error = Pieces.span("down", "");
         error.getElement().setAttribute("role", "alert");
-        Div fields = Pieces.div("workshop-form", reason, expires);
+        Div fields = Pieces.div("exemption-fields", reason, expires);
         add(fields, error);
-        var cancel = new NativeButton("Cancel", _ -> close());
-        cancel.addClassName("btn");
+
         var confirm = new NativeButton("Disable rule", _ -> {
-            if (!FormValidation.focusInvalid(fields).isEmpty()) {
+            if (FormField.faults(expires).isPresent()) {
                 return;
             }
             var exemption = new RuleExemption(rule, reason.getValue(), expires.read());
@@ -53,17 +48,17 @@ final class ExemptionDialog extends Dialog {
                 expires.focus();
                 return;
             }
-            Scenario result = scenario.withExemptions(Stream.concat(
-                            scenario.exemptions().stream()
-                                    .filter(old -> !old.rule().equals(rule)),
-                            Stream.of(exemption))
-                    .toList());
-            ScenarioLink.sizeError(result).ifPresentOrElse(error::setText, () -> {
-                close();
-                changed.accept(result);
-            });
+            state.edit(scenario ->
+                            scenario.withExemptions(Stream.concat(otherExemptions(scenario, rule), Stream.of(exemption))
+                                    .toList()))
+                    .ifPresentOrElse(error::setText, this::close);
         });
         confirm.addClassNames("btn", "primary");
-        getFooter().add(cancel, confirm);
+        getFooter().add(confirm);
+    }
+
+    static Stream<RuleExemption> otherExemptions(Scenario scenario, String rule) {
+        return scenario.exemptions().stream()
+                .filter(exemption -> !exemption.rule().equals(rule));
     }
 }

@@ -1,0 +1,85 @@
+package io.faultline.ui.workshop.flow;
+
+import com.vaadin.flow.component.UI;
+/// Summarizes the designs with the results so far. It runs their failure sweeps, because a record includes those.
+import io.faultline.environment.analysis.FailureResult;
+import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.ui.environment.SweepFollower;
+import io.faultline.workshop.analysis.AnalysisQueue;
+import io.faultline.workshop.analysis.FailureSweeps;
+import io.faultline.workshop.analysis.ScenarioAnalysis;
+import io.faultline.workshop.analysis.WorkshopDesigns;
+import java.util.List;
+import java.util.Optional;
+
+final class LiveSummary {
+
+    private final Runnable changed;
+    private Optional<ScenarioAnalysis> analysis = Optional.empty();
+    private int simulationResults;
+    private Optional<SweepFollower> follower = Optional.empty();
+    private List<List<FailureResult>> sweeps = List.of();
+    private AssessmentSummary summary = AssessmentSummary.of(List.of());
+
+    LiveSummary(Runnable changed) {
+        this.changed = changed;
+    }
+
+    AssessmentSummary current() {
+        return summary;
+    }
+
+    void start(WorkshopDesigns calculated, FailureSweeps service) {
+        stop();
+        var next = new SweepFollower(calculated.subjects().stream().skip(1).toList(), service, this::readSweeps);
+        next.start(UI.getCurrent(), true);
+        follower = Optional.of(next);
+        sweeps = finishedSweeps(next);
+        analysis = calculated.job().map(AnalysisQueue.Job::analysis);
+        summarize();
+    }
+
+    void readSimulation() {
+        if (countSimulationResults() != simulationResults) {
+            summarize();
+            changed.run();
+        }
+    }
+
+    private int countSimulationResults() {
+        return analysis.map(ScenarioAnalysis::progress)
+                .map(progress ->
+                        progress.proofs().size() + progress.thresholds().size())
+                .orElse(0);
+    }
+
+    private void summarize() {
+        simulationResults = countSimulationResults();
+        summary = AssessmentSummary.of(
+                analysis.map(ScenarioAnalysis::designs).orElse(List.of()),
+                index -> index < sweeps.size() ? sweeps.get(index) : List.of());
+    }
+
+    void stop() {
+        follower.ifPresent(SweepFollower::stop);
+        follower = Optional.empty();
+    }
+
+    private void readSweeps() {
+        follower.map(LiveSummary::finishedSweeps)
+                .filter(finished -> !finished.equals(sweeps))
+                .ifPresent(finished -> {
+                    sweeps = finished;
+                    summarize();
+                    changed.run();
+                });
+    }
+
+    private static List<List<FailureResult>> finishedSweeps(SweepFollower source) {
+        return source.progress().stream()
+                .map(progress -> progress.isFinished() && progress.problem().isEmpty()
+                        ? List.copyOf(progress.results().values())
+                        : List.<FailureResult>of())
+                .toList();
+    }
+}

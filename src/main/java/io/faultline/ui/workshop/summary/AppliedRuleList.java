@@ -1,0 +1,82 @@
+package io.faultline.ui.workshop.summary;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.advisor.Advice;
+import io.faultline.advisor.RuleCard;
+import io.faultline.advisor.Sentence;
+import io.faultline.advisor.Silenced;
+import io.faultline.advisor.library.RuleLibrary;
+import io.faultline.assessment.check.Check;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.text.AdviceText;
+import io.faultline.report.text.EvidenceText;
+import io.faultline.ui.advisor.answer.CitedList;
+import io.faultline.ui.advisor.answer.Explained;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowState;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The exceptions of a scenario, and the rules that judged a design, by topic.
+final class AppliedRuleList extends Div {
+
+    AppliedRuleList(FlowState state, DesignSummary design, Explained rules) {
+        Advice advice = design.assessed().advice();
+        UnorderedList exceptions = Pieces.in(new UnorderedList(), "open-items");
+        for (String text : EvidenceText.exceptions(design.assessed())) {
+            exceptions.add(advice.silenced().stream()
+                    .filter(rule -> text.startsWith(rule.rule() + " is disabled"))
+                    .findFirst()
+                    .map(rule -> disabledRule(state, rule, text))
+                    .orElseGet(() -> new ListItem(text)));
+        }
+        RuleLibrary library = state.designs().orElseThrow().library();
+        Map<String, CitedList> byTopic = new TreeMap<>();
+        for (Sentence statement : design.appliedRules()) {
+            byTopic.computeIfAbsent(topic(statement, design), _ -> new CitedList(rules))
+                    .addStatement(
+                            library.card(statement.rule()).map(RuleCard::title).orElse(statement.text()),
+                            List.of(statement));
+        }
+        Div columns = Pieces.div("rule-columns");
+        byTopic.forEach((topic, list) -> columns.add(DesignContent.section(topic, list)));
+        add(
+                Controls.hint("Select an ID for the rule's inputs and source. Rules revision " + advice.revision()
+                        + ". " + EvidenceText.basis(design.assessed().design().scenario())),
+                DesignContent.section("Exceptions", exceptions),
+                columns);
+    }
+
+    private static String topic(Sentence statement, DesignSummary design) {
+        if (statement instanceof Check check) {
+            return design.assessed()
+                            .choice()
+                            .filter(choice -> choice.trace().contains(check))
+                            .isPresent()
+                    ? "Architecture"
+                    : check.topic().title();
+        }
+        return "Technologies";
+    }
+
+    private static ListItem disabledRule(FlowState state, Silenced rule, String text) {
+        Span error = Pieces.span("down", "");
+        error.getElement().setAttribute("role", "alert");
+        NativeButton enable = Controls.button(
+                "Enable",
+                "small",
+                () -> state.edit(scenario ->
+                                scenario.withExemptions(ExemptionDialog.otherExemptions(scenario, rule.rule())
+                                        .toList()))
+                        .ifPresent(error::setText));
+        enable.setAriaLabel("Enable rule " + rule.rule());
+        enable.setVisible(state.canEdit());
+        return new ListItem(new Div(new Span(text), Controls.hint(AdviceText.disabled(rule)), error), enable);
+    }
+}

@@ -1,0 +1,68 @@
+package io.faultline.ui.workshop.summary;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.dependency.StyleSheet;
+import com.vaadin.flow.component.html.DescriptionList;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.ui.workshop.flow.FlowState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+
+/// Content about one design that follows the results. Simulation results replace it only if its text changes, so
+/// that the focus stays.
+@StyleSheet("flow-summary.css")
+final class DesignContent extends Div {
+
+    private List<Integer> shownDesign = List.of();
+    private int shownVersion = -1;
+
+    DesignContent(FlowState state, IntSupplier index, Function<DesignSummary, Component> render) {
+        addClassName("design-content");
+        state.observe(this, () -> {
+            getElement().setAttribute("aria-busy", String.valueOf(state.isOutdated()));
+            List<Integer> design = List.of(
+                    state.designs().map(designs -> designs.inputs().revision()).orElse(0), index.getAsInt());
+            if (design.equals(shownDesign) && state.resultVersion() == shownVersion) {
+                return;
+            }
+            Component content = find(state, index)
+                    .map(render)
+                    .orElseGet(() -> new Paragraph("There is no design for the current requirements."));
+            if (!design.equals(shownDesign)
+                    || !content.getElement()
+                            .getTextRecursively()
+                            .equals(getElement().getTextRecursively())) {
+                removeAll();
+                add(content);
+            }
+            shownDesign = design;
+            shownVersion = state.resultVersion();
+        });
+    }
+
+    static Optional<DesignSummary> find(FlowState state, IntSupplier index) {
+        return state.summary().designs().stream().skip(index.getAsInt()).findFirst();
+    }
+
+    /// Returns a titled part, which is hidden if it has no text.
+    static Section section(String title, Component... content) {
+        var section = new Section(content);
+        section.setVisible(!section.getElement().getTextRecursively().isBlank());
+        section.addComponentAsFirst(new H3(title));
+        return section;
+    }
+
+    static DescriptionList values(Map<String, String> byLabel) {
+        var list = new DescriptionList();
+        byLabel.forEach((label, value) ->
+                list.add(new Div(new DescriptionList.Term(label), new DescriptionList.Description(value))));
+        return list;
+    }
+}

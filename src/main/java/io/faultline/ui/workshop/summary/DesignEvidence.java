@@ -1,0 +1,117 @@
+package io.faultline.ui.workshop.summary;
+
+import static io.faultline.ui.workshop.summary.DesignContent.section;
+import static io.faultline.ui.workshop.summary.DesignContent.values;
+/// Builds the topics of [WhyDialog] that only list findings and values.
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import io.faultline.advisor.Finding;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.TopicVerdict;
+import io.faultline.assessment.sizing.HostConfiguration;
+import io.faultline.assessment.sizing.PoolBreakdown;
+import io.faultline.design.Origin;
+import io.faultline.design.StorageLayout;
+import io.faultline.report.text.AdviceText;
+import io.faultline.report.text.DesignValueRow;
+import io.faultline.report.text.EvidenceText;
+import io.faultline.report.text.VerdictText;
+import io.faultline.ui.advisor.answer.CitedList;
+import io.faultline.ui.advisor.answer.Crossings;
+import io.faultline.ui.advisor.answer.Explained;
+import io.faultline.ui.advisor.answer.FindingList;
+import io.faultline.ui.advisor.answer.TraceButton;
+import io.faultline.ui.advisor.element.Pieces;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+record DesignEvidence(AssessedDesign design, Explained rules) {
+
+    Component risks(List<Finding> contradictions) {
+        var findings = new CitedList(rules);
+        EvidenceText.otherFindings(design)
+                .forEach(found -> findings.addStatement(EvidenceText.finding(found), List.of(found.finding())));
+        return page(
+                "The rules report no risks.",
+                section("Contradictory inputs", CitedList.of(contradictions, rules)),
+                section("Warnings", CitedList.of(design.checks(CheckOutcome.WARNING), rules)),
+                section(
+                        "Does not protect against",
+                        CitedList.of(design.advice().design().doesNotProtect(), rules)),
+                section("Trade-offs", CitedList.of(design.advice().design().despite(), rules)),
+                section("Other findings", findings));
+    }
+
+    Component sizing() {
+        StorageLayout.Kind storage = design.design().storage().kind();
+        boolean usesArray = !design.design().technologies().isEmpty()
+                && (storage == StorageLayout.Kind.SAN || storage == StorageLayout.Kind.FILE_SHARE);
+        Map<String, String> drives = PoolBreakdown.of(design.design())
+                .filter(_ -> !usesArray)
+                .map(PoolBreakdown::rows)
+                .orElse(Map.of());
+        return page(
+                "Nothing was sized. Sizing needs a design, and figures for the hosts and the VMs.",
+                section(
+                        "Hardware",
+                        values(design.configuration()
+                                .map(HostConfiguration::rows)
+                                .orElse(Map.of()))),
+                section("Capacity checks that passed", CitedList.of(design.sizing(), rules)),
+                section("Drive capacity", values(drives), new FindingList(AdviceText.poolFindings(design), rules)));
+    }
+
+    Component cpuAndQuorum() {
+        return new Div(
+                topic("CPU compatibility", design.cpuCompatibility(), new Crossings(design.advice(), rules)),
+                topic("Quorum", design.quorum(), new FindingList(AdviceText.quorumFindings(design), rules)));
+    }
+
+    private Section topic(String title, TopicVerdict verdict, Component findings) {
+        Paragraph text = Pieces.prose(verdict.text() + " ");
+        text.add(new TraceButton(title, verdict.trace(), rules));
+        return section(
+                title,
+                verdict.state()
+                        .<Component>map(state -> ResultIcons.of(state).line(text))
+                        .orElse(text),
+                findings);
+    }
+
+    Component assumptions() {
+        List<DesignValueRow> rows = DesignValueRow.of(design.design());
+        var page = new Div();
+        for (Origin origin : List.of(Origin.ASSUMED, Origin.PROPOSED, Origin.GIVEN, Origin.READ)) {
+            page.add(group(
+                    VerdictText.origin(origin),
+                    rows.stream().filter(row -> row.origin() == origin),
+                    DesignValueRow::value));
+        }
+        page.add(
+                group(
+                        "Not simulated",
+                        rows.stream().filter(row -> !row.omittedBecause().isEmpty()),
+                        DesignValueRow::omittedBecause),
+                section("Not specified", new Paragraph(String.join("; ", EvidenceText.missingValues(design)))));
+        return page;
+    }
+
+    private static Section group(String title, Stream<DesignValueRow> rows, Function<DesignValueRow, String> text) {
+        return section(
+                title,
+                values(rows.collect(Collectors.toMap(
+                        DesignValueRow::label, text, (first, second) -> first + "; " + second, LinkedHashMap::new))));
+    }
+
+    private static Component page(String ifEmpty, Section... sections) {
+        return Stream.of(sections).anyMatch(Section::isVisible) ? new Div(sections) : new Paragraph(ifEmpty);
+    }
+}

@@ -1,0 +1,50 @@
+package io.faultline.ui.workshop.summary;
+
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.check.Check;
+import io.faultline.assessment.question.OpenQuestions;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.text.EvidenceText;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.StatusIcon;
+import io.faultline.ui.workshop.requirements.QuestionDialog;
+import java.util.List;
+
+/// Questions, conditions or unchecked items, with a button for each one that the viewer can answer.
+final class OpenItemList extends UnorderedList {
+
+    private final FlowState state;
+    private final AssessedDesign design;
+
+    OpenItemList(FlowState state, DesignSummary summary, StatusIcon icon, List<Check> checks) {
+        this.state = state;
+        design = summary.assessed();
+        addClassName("open-items");
+        checks.forEach(check -> addCheck(icon, check));
+    }
+
+    private void addCheck(StatusIcon icon, Check check) {
+        String[] parts = check.text().split("(?<=:) ", 2);
+        boolean hasSubject = parts.length == 2 && check.result() == CheckOutcome.NOT_CHECKED;
+        var item = new ListItem(
+                hasSubject
+                        ? icon.line(Pieces.span("subject", parts[0] + " "), new Span(parts[1]))
+                        : icon.line(check.text()));
+        if (state.canEdit()
+                && (check.result() == CheckOutcome.OPEN
+                        || !OpenQuestions.fieldsOf(check, design, state.inputs().scenario())
+                                .isEmpty())) {
+            NativeButton answer = Controls.button("Answer", "small", () -> QuestionDialog.open(state, check));
+            answer.setAriaLabel("Answer: " + EvidenceText.subjects(List.of(check)));
+            item.add(answer);
+        }
+        add(item);
+    }
+}

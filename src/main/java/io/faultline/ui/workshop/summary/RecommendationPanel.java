@@ -1,0 +1,118 @@
+package io.faultline.ui.workshop.summary;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.dependency.StyleSheet;
+import com.vaadin.flow.component.html.Aside;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.summary.RequirementSummary;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.StatusIcon;
+import io.faultline.ui.workshop.options.ArchitectureDiagram;
+import io.faultline.units.Plural;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The recommendation beside the requirements, which follows every change.
+@StyleSheet("flow-summary.css")
+public final class RecommendationPanel extends Aside {
+
+    private final FlowState state;
+    private final Span label = Pieces.span("subject", "");
+    private final Span freshness = new Span();
+    private final H2 name = new H2();
+    private final Paragraph reason = new Paragraph();
+    private final Paragraph selected = Controls.hint("");
+
+    private final DesignContent results;
+
+    public RecommendationPanel(FlowState state) {
+        this.state = state;
+        addClassName("recommendation");
+        getElement().setAttribute("aria-label", "Recommendation");
+        Div answer = Pieces.div("flow-result", name, reason);
+        answer.getElement().setAttribute("role", "status");
+        results = new DesignContent(state, () -> 0, this::render);
+        results.addClassName("flow-result");
+        add(
+                new Div(Pieces.div("flow-heading", label, freshness), answer),
+                results,
+                selected,
+                Pieces.div("flow-heading", new UncheckedButton(state, () -> 0), new WhyButton(state, () -> 0)));
+        state.observe(this, this::refresh);
+    }
+
+    private void refresh() {
+        AssessmentSummary summary = state.summary();
+        boolean answered = summary.hasRequirements();
+        boolean outdated = answered && state.isOutdated();
+        freshness.setText(outdated ? "Outdated" : state.canEdit() ? "Updates as you type" : "");
+        freshness.setClassName(outdated ? "subject isolated" : "dim");
+        label.setText(summary.hasRecommendation() ? "Recommended" : "Result");
+        label.setClassName("up", summary.hasRecommendation() && !outdated);
+        results.setVisible(answered);
+
+        selected.setVisible(answered && state.selectedIndex() > 0);
+        if (answered) {
+            name.setText(summary.designs().getFirst().name());
+            reason.setText(summary.reason());
+            selected.setText("Selected instead: "
+                    + summary.designs().get(state.selectedIndex()).name());
+        } else if (state.inputs().problem().isEmpty()
+                && state.inputs().scenario().together().wanted().isEmpty()) {
+            name.setText("No recommendation yet");
+            reason.setText(state.canEdit() ? summary.reason() : "The facilitator has not selected a requirement.");
+        } else {
+            name.setText(state.isOutdated() ? "Not calculated yet" : "No recommendation");
+            reason.setText(
+                    state.isOutdated() ? "" : state.designs().orElseThrow().problem());
+        }
+    }
+
+    private Component render(DesignSummary design) {
+        UnorderedList requirements = Pieces.in(new UnorderedList(), "recommendation-results");
+        Set<String> problems = new HashSet<>();
+        for (RequirementSummary result : design.requirements()) {
+            Div text = Pieces.div("flow-heading", Pieces.span("subject", result.title()), new Span(result.figure()));
+            boolean explain = !result.problem().isEmpty() && problems.add(result.problem());
+            requirements.add(new ListItem(ResultIcons.of(result.state())
+                    .line(text, Controls.hint(explain ? result.problem() : result.technology()))));
+        }
+        var content = new Div();
+        WhyDialog.contradictions(state)
+                .forEach(found -> content.add(StatusIcon.FAILED.line(
+                        "Contradictory inputs: " + found.text() + " (" + String.join("; ", found.inputs()) + ")")));
+        state.selection()
+                .orElseThrow()
+                .scenario()
+                .warnings()
+                .forEach(warning -> content.add(StatusIcon.CONDITION.line(warning)));
+        content.add(requirements);
+        if (design.isBuilt()) {
+            content.add(
+                    new ArchitectureDiagram(design.assessed().design()), Pieces.span("subject", design.purchases()));
+        }
+        if (!design.conditions().isEmpty()) {
+            int more = design.conditions().size() - 1;
+            content.add(StatusIcon.CONDITION.line(
+                    new Span(design.conditions().getFirst().text() + " "),
+                    Controls.link(
+                            more == 0 ? "Details" : Plural.of(more, "more condition"),
+                            () -> ConditionsButton.openDialog(state, 0))));
+        }
+        List<String> disabled = design.assessed().design().scenario().off();
+        if (!disabled.isEmpty()) {
+            content.add(StatusIcon.UNCHECKED.line(Plural.of(disabled.size(), "rule") + " disabled"));
+        }
+        return content;
+    }
+}

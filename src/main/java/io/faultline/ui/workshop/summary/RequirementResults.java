@@ -1,0 +1,98 @@
+package io.faultline.ui.workshop.summary;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeTable;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.architecture.ArchitectureChoice;
+import io.faultline.assessment.check.Check;
+import io.faultline.assessment.check.Phrases;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.summary.RequirementSummary;
+import io.faultline.report.text.ScenarioTerms;
+import io.faultline.report.text.VerdictText;
+import io.faultline.ui.advisor.answer.CitedList;
+import io.faultline.ui.advisor.answer.Explained;
+import io.faultline.ui.advisor.answer.TraceButton;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.units.Plural;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Why a design was chosen, its result for each requirement and workload, and the reason for each required change.
+final class RequirementResults extends Div {
+
+    private static final int MAX_ROWS = 200;
+
+    RequirementResults(DesignSummary design, Explained rules) {
+        var changes = new CitedList(rules);
+        design.assessed()
+                .changes()
+                .forEach(change ->
+                        changes.addStatement((change.text() + ". " + change.reason()).strip(), change.causes()));
+        List<Check> choice = design.assessed().choice().map(ArchitectureChoice::reason).stream()
+                .toList();
+        List<Check> failures = Check.select(
+                design.assessed().requirements().stream().flatMap(verdict -> verdict.reasons().stream()),
+                CheckOutcome.FAILED);
+        add(
+                DesignContent.section("Architecture", CitedList.of(choice, rules)),
+                results(design, rules),
+                DesignContent.section("Not met because", CitedList.of(failures, rules)),
+                DesignContent.section("Required changes", changes));
+    }
+
+    /// Workloads with the same result share a row, and the worst results come first.
+    private static Section results(DesignSummary design, Explained rules) {
+        Map<List<Object>, List<RequirementSummary>> rows = design.byWorkload().stream()
+                .sorted(Comparator.comparing(RequirementSummary::state).reversed())
+                .collect(Collectors.groupingBy(RequirementResults::rowKey, LinkedHashMap::new, Collectors.toList()));
+        NativeTable table = Controls.table("Requirement", "Target", "Worst case", "Result");
+        rows.values().stream().limit(MAX_ROWS).forEach(alike -> addRow(table, alike, rules));
+        Section section = DesignContent.section("Requirements", Controls.scrolling("Requirements", table));
+        if (rows.size() > MAX_ROWS) {
+            section.add(Controls.hint(
+                    "The decision record also lists the other " + (rows.size() - MAX_ROWS) + " results."));
+        }
+        return section;
+    }
+
+    private static List<Object> rowKey(RequirementSummary result) {
+        RequirementVerdict verdict = result.verdicts().getFirst();
+        return List.of(
+                verdict.demand(),
+                result.technology(),
+                result.figure(),
+                result.state(),
+                VerdictText.details(verdict),
+                VerdictText.runs(verdict));
+    }
+
+    private static void addRow(NativeTable table, List<RequirementSummary> alike, Explained rules) {
+        RequirementSummary result = alike.getFirst();
+        RequirementVerdict verdict = result.verdicts().getFirst();
+        String title = ScenarioTerms.title(result.need())
+                + (verdict.workload().isEmpty()
+                        ? ""
+                        : ": "
+                                + Phrases.shortList(alike.stream()
+                                        .map(same -> same.verdicts().getFirst().workload())
+                                        .toList()));
+        String basis = verdict.simulated()
+                .filter(_ -> verdict.isSimulated())
+                .map(runs -> "Calculation and " + Plural.of(runs.runs(), "simulated run"))
+                .orElse("Calculated");
+        Controls.addRow(
+                table,
+                new Div(Pieces.span("subject", title), Controls.hint(result.technology())),
+                VerdictText.target(verdict),
+                new Div(new Span(result.figure()), Controls.hint(basis)),
+                ResultIcons.of(result.state()).line(new Div(result.state().title()), new TraceButton(verdict, rules)));
+    }
+}

@@ -1,0 +1,132 @@
+package io.faultline.ui.workshop.summary;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.AnchorTarget;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.advisor.Finding;
+import io.faultline.advisor.Scenario;
+import io.faultline.assessment.Threshold;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.text.AdviceText;
+import io.faultline.ui.advisor.AdvisorView;
+import io.faultline.ui.advisor.answer.Explained;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.link.DesignSelection;
+import io.faultline.ui.advisor.link.ScenarioLink;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowDialog;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.SegmentedControl;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+
+/// Explains one design, a topic at a time.
+final class WhyDialog extends FlowDialog {
+
+    private enum Topic {
+        RESULTS("Results"),
+        RISKS("Risks"),
+        SIZING("Sizing"),
+        CPU_AND_QUORUM("CPU and quorum"),
+        ASSUMPTIONS("Assumptions"),
+        THRESHOLDS("Thresholds"),
+        TECHNOLOGIES("Technologies"),
+        RULES("Rules");
+
+        private final String title;
+
+        Topic(String title) {
+            this.title = title;
+        }
+    }
+
+    private final FlowState state;
+    private final IntSupplier index;
+    private final Div page = Pieces.div("why-page");
+    private final SegmentedControl<Topic> topics = new SegmentedControl<>("Topic", topic -> topic.title, this::show);
+
+    WhyDialog(FlowState state, IntSupplier index) {
+        super("Why?");
+        this.state = state;
+        this.index = index;
+        wide().addClassName("why-dialog");
+        setHeight("50rem");
+        page.getElement().setAttribute("role", "region").setAttribute("tabindex", "0");
+        topics.setItems(List.of(Topic.values()));
+        add(Pieces.div("why-layout", topics, page));
+        show(Topic.RESULTS);
+        state.observe(
+                page,
+                () -> setHeaderTitle(DesignContent.find(state, index)
+                                .map(DesignSummary::name)
+                                .orElse("No design")
+                        + (state.isOutdated() ? " (outdated)" : "")));
+    }
+
+    private void show(Topic topic) {
+        topics.setValue(topic);
+        page.getElement().setAttribute("aria-label", topic.title);
+        page.getElement().executeJs("this.scrollTop = 0");
+        page.removeAll();
+        page.add(new DesignContent(state, index, design -> render(topic, design)));
+    }
+
+    private Component render(Topic topic, DesignSummary design) {
+        Optional<Consumer<String>> disable =
+                state.canEdit() ? Optional.of(rule -> new ExemptionDialog(state, rule).open()) : Optional.empty();
+        var rules = new Explained(state.designs().orElseThrow().library(), disable);
+        var evidence = new DesignEvidence(design.assessed(), rules);
+        return switch (topic) {
+            case RESULTS -> new RequirementResults(design, rules);
+            case RISKS -> evidence.risks(contradictions(state));
+            case SIZING -> evidence.sizing();
+            case CPU_AND_QUORUM -> evidence.cpuAndQuorum();
+            case ASSUMPTIONS -> evidence.assumptions();
+            case THRESHOLDS -> thresholds(state.selection().orElseThrow().select(index.getAsInt()));
+            case TECHNOLOGIES -> new TechnologyComparison(design.assessed().advice(), rules);
+            case RULES -> new AppliedRuleList(state, design, rules);
+        };
+    }
+
+    /// Returns the inputs that contradict each other, before any purchase hides that.
+    static List<Finding> contradictions(FlowState state) {
+        return state.selection()
+                .map(selection -> selection
+                        .analysis()
+                        .assessment()
+                        .withoutPurchases()
+                        .advice()
+                        .findings(Finding.About.CONTRADICTION))
+                .orElse(List.of());
+    }
+
+    private Component thresholds(DesignSelection selection) {
+        UnorderedList list = Pieces.in(new UnorderedList(), "open-items");
+        for (Threshold threshold : selection.thresholds().orElse(List.of())) {
+            var item = new ListItem(new Div(
+                    Pieces.span("subject", AdviceText.condition(threshold)),
+                    Controls.hint(AdviceText.consequence(threshold))));
+            Scenario beyond = selection.withGivenDate(threshold.beyond());
+            // A link holds no inventory, and it would take a workshop's answers outside its access rules.
+            if (state.workshop().isEmpty() && ScenarioLink.sizeError(beyond).isEmpty()) {
+                var link = new Anchor(
+                        AdvisorView.ROUTE + "?s=" + ScenarioLink.of(beyond), "Show that case", AnchorTarget.BLANK);
+                link.setAriaLabel("Show that case in a new tab, beyond " + AdviceText.condition(threshold));
+                item.add(link);
+            }
+            list.add(item);
+        }
+        String status = selection
+                .thresholds()
+                .map(all -> all.isEmpty()
+                        ? "None of the values you entered limits this design."
+                        : "The limits of this design, changing one value at a time.")
+                .orElse("The limits appear when the simulation reaches this design.");
+        return DesignContent.section("What would change this result", Controls.hint(status), list);
+    }
+}
