@@ -1,17 +1,172 @@
 package io.faultline.ui.workshop.options;
 
+import com.vaadin.flow.component.dependency.StyleSheet;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Section;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.report.impact.ComparedDesigns;
+import io.faultline.report.impact.FailedPart;
+import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.FlowStep;
+import io.faultline.ui.workshop.flow.SegmentedControl;
 import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.ui.workshop.summary.UncheckedButton;
+import io.faultline.ui.workshop.summary.WhyButton;
+import io.faultline.workshop.analysis.WorkshopDesigns;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/// The Options step.
+/// Compares up to three designs under one selected failure.
+@StyleSheet("flow-options.css")
 public final class OptionsStep extends StepPane {
+
+    private final H1 headline = new H1();
+    private final SegmentedControl<FailedPart> selector;
+    private final Div legend = Pieces.div("recovery-legend");
+    private final Div toolbar;
+    private final Div grid = Pieces.div("option-cards flow-result");
+    private final Div otherLines = new Div();
+    private final Section others = Pieces.section("other-options", new H2("Other options"), otherLines);
+    private final List<OptionCard> cards = new ArrayList<>();
+    private final NativeButton sizes = Controls.link("", this::toggleSizes);
+    private final NativeButton reset;
+    private final NativeButton requirements;
+    private boolean withSizes;
 
     public OptionsStep(FlowState state) {
         super(state);
-        add(new H1("Options"));
+        addClassName("options-step");
+        selector = new SegmentedControl<>("Failure", FailedPart::title, part -> state.selectFailure(part.name()));
+        toolbar = Pieces.div(
+                "options-toolbar",
+                Pieces.span("dim", "Failure"),
+                selector,
+                Controls.link("Failure details", () -> FailureDetails.open(state)),
+                legend);
+        reset = Controls.link("Return to the recommendation", () -> OtherOptionsList.assess(state, Optional.empty()));
+        requirements = Controls.link("Go to Requirements", () -> state.goTo(FlowStep.REQUIREMENTS));
+        headline.addClassName("flow-result");
+        grid.add(others);
+        add(Pieces.div("flow-heading", headline, new WhyButton(state)), requirements, toolbar, grid);
+        footerStart().add(new UncheckedButton(state));
+        footerEnd().add(reset, sizes);
+        nextButton().setText("Review decision");
+    }
+
+    /// Returns the chosen failure if a design has that part, and otherwise the most severe one that is required.
+    static FailedPart selectedFailure(FlowState state) {
+        return parts(state).stream()
+                .filter(part -> part.name().equals(state.failure()))
+                .findFirst()
+                .orElseGet(() -> state.selectedDesign()
+                        .map(FailedPart::mostSevereRequired)
+                        .orElse(FailedPart.NONE));
+    }
+
+    private static List<FailedPart> parts(FlowState state) {
+        return Stream.of(FailedPart.values())
+                .filter(part -> state.summary().designs().stream()
+                        .anyMatch(design -> part.existsIn(design.assessed().design())))
+                .toList();
     }
 
     @Override
-    protected void refresh() {}
+    protected void refresh() {
+        AssessmentSummary summary = state.summary();
+        boolean answered = summary.hasRequirements();
+        toolbar.setVisible(answered);
+        grid.setVisible(answered);
+        requirements.setVisible(!answered && !state.isOutdated());
+        reset.setVisible(state.canEdit()
+                && state.inputs().given().target().architecture().isPresent());
+        if (!answered) {
+            sizes.setVisible(false);
+            headline.setText(
+                    state.isOutdated()
+                            ? "Calculating the options…"
+                            : state.designs()
+                                    .map(WorkshopDesigns::problem)
+                                    .filter(problem -> !problem.isEmpty())
+                                    .orElse(summary.headline()));
+            return;
+        }
+        headline.setText(summary.headline());
+        ComparedDesigns compared = ComparedDesigns.of(summary.designs(), state.selectedIndex(), withSizes);
+        sizes.setVisible(!compared.otherSizes().isEmpty());
+        sizes.setText(withSizes ? "Hide other sizes" : "Show other sizes");
+        if (changed(
+                "cards",
+                state.resultVersion(),
+                state.selectedIndex(),
+                compared,
+                state.inputs().given().prices())) {
+            showCards(summary, compared);
+        }
+        if (changed("failure", state.resultVersion(), compared, state.failure())) {
+            showFailure(summary, compared);
+        }
+    }
+
+    private void showCards(AssessmentSummary summary, ComparedDesigns compared) {
+        List<DesignSummary> designs = summary.designs();
+        for (int index = cards.size(); index < designs.size(); index++) {
+            cards.add(new OptionCard(state, index));
+            grid.addComponentAtIndex(index, cards.getLast());
+        }
+        for (int index = 0; index < cards.size(); index++) {
+            cards.get(index).setVisible(compared.cards().contains(index));
+        }
+        AssessedDesign first = designs.getFirst().assessed();
+        boolean named = first.design()
+                .scenario()
+                .target()
+                .architecture()
+                .equals(Optional.of(first.architecture().type()));
+        boolean priced = designs.stream()
+                .anyMatch(
+                        design -> design.total(state.inputs().given().prices()).isPresent());
+        compared.cards()
+                .forEach(index -> cards.get(index)
+                        .show(designs.get(index), index == 0 && !named && summary.hasRecommendation(), priced));
+        grid.getElement()
+                .setAttribute("data-cards", String.valueOf(compared.cards().size()));
+        var lines =
+                new OtherOptionsList(state, compared.lines(), compared.cards().size() == ComparedDesigns.MOST_CARDS);
+        if (changed("others", compared.lines(), lines.getElement().getTextRecursively())) {
+            otherLines.removeAll();
+            otherLines.add(lines);
+            others.setVisible(lines.getChildren().findAny().isPresent());
+        }
+    }
+
+    private void showFailure(AssessmentSummary summary, ComparedDesigns compared) {
+        FailedPart part = selectedFailure(state);
+        selector.setItems(parts(state));
+        selector.setValue(part);
+        selector.setClassName("hot", part != FailedPart.NONE);
+        Set<RecoveryBars.Basis> bases = EnumSet.noneOf(RecoveryBars.Basis.class);
+        compared.cards()
+                .forEach(index -> bases.addAll(
+                        cards.get(index).showFailure(summary.designs().get(index), part)));
+        legend.removeAll();
+        bases.forEach(basis -> legend.add(basis.legend()));
+        legend.add(Pieces.span("recovery-key is-target", "Target"));
+        legend.setVisible(!bases.isEmpty());
+    }
+
+    private void toggleSizes() {
+        withSizes = !withSizes;
+        refresh();
+    }
 }

@@ -1,0 +1,47 @@
+package io.faultline.report.impact;
+
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.report.summary.DesignSummary;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Decides which designs of an assessment are compared side by side. All lists hold indexes, in ascending order.
+///
+/// @param cards at most three, always with the first and the selected design
+/// @param lines the designs for which there is no room
+/// @param otherSizes the designs that differ from an earlier one only in size, except the selected one
+public record ComparedDesigns(List<Integer> cards, List<Integer> lines, List<Integer> otherSizes) {
+
+    public static final int MOST_CARDS = 3;
+
+    /// Makes the selection.
+    ///
+    /// @param withSizes whether the other sizes were requested
+    public static ComparedDesigns of(List<DesignSummary> designs, int selected, boolean withSizes) {
+        List<List<?>> outlines =
+                designs.stream().<List<?>>map(ComparedDesigns::outline).toList();
+        List<Integer> sizes = IntStream.range(0, designs.size())
+                .filter(index -> index != selected && outlines.indexOf(outlines.get(index)) < index)
+                .boxed()
+                .toList();
+        List<Integer> offered = IntStream.concat(IntStream.of(selected), IntStream.range(0, designs.size()))
+                .distinct()
+                .filter(index -> withSizes || !sizes.contains(index))
+                .boxed()
+                .toList();
+        return new ComparedDesigns(
+                offered.stream().limit(MOST_CARDS).sorted().toList(),
+                offered.stream().skip(MOST_CARDS).toList(),
+                sizes);
+    }
+
+    /// A size with another verdict is a different answer, and so is the design without purchases.
+    private static List<?> outline(DesignSummary summary) {
+        AssessedDesign assessed = summary.assessed();
+        return List.of(
+                assessed.design().technologies(),
+                assessed.design().storage().kind(),
+                assessed.choice().isEmpty(),
+                summary.state());
+    }
+}

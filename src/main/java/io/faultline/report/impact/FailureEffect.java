@@ -1,0 +1,127 @@
+package io.faultline.report.impact;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
+import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.Topology;
+import io.faultline.report.summary.DesignDrawbacks;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.summary.RequirementSummary;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// What the selected failure does to one design. Only a requirement has figures, so no target is missed without one.
+///
+/// @param text describes the effect where there are no figures
+/// @param requirement the result whose RPO and RTO are drawn; empty if there are no figures
+/// @param failedOver whether VMs run at the second site or in Azure afterwards
+public record FailureEffect(Status status, String text, Optional<RequirementSummary> requirement, boolean failedOver) {
+
+    /// How the effect is to be read.
+    public enum Status {
+        TOLERATED,
+        NOT_COVERED,
+        UNKNOWN,
+        NOT_MET
+    }
+
+    public static FailureEffect of(DesignSummary summary, FailedPart part) {
+        InfrastructureDesign design = summary.assessed().design();
+        if (!part.existsIn(design)) {
+            return tolerated(
+                    "Not affected: this design has no " + (part == FailedPart.WITNESS ? "witness." : "WAN link."));
+        }
+        Optional<RequirementSummary> required = part.need().flatMap(summary::requirement);
+        if (required.isPresent()) {
+            return of(
+                    required.get(),
+                    required.get().verdicts().stream().anyMatch(verdict -> leavesSite(verdict, design)));
+        }
+        Topology topology = design.topology();
+        String restart = "VMs restart only if quorum, memory and storage remain.";
+        return switch (part) {
+            case NONE -> plannedWork(summary);
+            case HOST -> topology.clustered() ? notCovered(restart) : stopped(summary, "VMs on this host stop");
+            case STORAGE -> storage(summary);
+            case WITNESS -> tolerated("VMs keep running. Restore the witness before a host fails.");
+            case WAN_LINK ->
+                topology.stretched()
+                        ? notCovered("VMs stop at a site that loses quorum.")
+                        : tolerated("VMs keep running. Replication falls behind until the link returns.");
+            case SITE -> notCovered(topology.stretched() ? restart : "All VMs at this site stop.");
+        };
+    }
+
+    private static FailureEffect of(RequirementSummary result, boolean failedOver) {
+        Status status = switch (result.state()) {
+            case MET, MET_IF -> Status.TOLERATED;
+            case UNKNOWN -> Status.UNKNOWN;
+            case NOT_MET -> Status.NOT_MET;
+        };
+        return new FailureEffect(
+                status,
+                result.title() + ": " + result.figure(),
+                Optional.of(result).filter(_ -> result.rto().isPresent()),
+                failedOver);
+    }
+
+    private static boolean leavesSite(RequirementVerdict verdict, InfrastructureDesign design) {
+        Technology technology = verdict.technology().orElse(Technology.BACKUP);
+        boolean remote = verdict.need() == Need.SITE_DISASTER
+                || technology == Technology.AZURE_SITE_RECOVERY
+                || (technology == Technology.HYPER_V_REPLICA
+                        && design.groups().get(verdict.group()).replicaTarget() == ReplicaTarget.SECONDARY_SITE);
+        return remote && technology != Technology.BACKUP && verdict.state() != VerdictState.NOT_MET;
+    }
+
+    private static FailureEffect plannedWork(DesignSummary summary) {
+        return Stream.of(Need.PLANNED_HOST_MAINTENANCE, Need.STORAGE_MOVE_WITHOUT_DOWNTIME, Need.PLANNED_SITE_MOVE)
+                .flatMap(need -> summary.requirement(need).stream())
+                .max(Comparator.comparing(RequirementSummary::state))
+                .map(result -> of(result, false))
+                .map(effect -> new FailureEffect(effect.status, effect.text, Optional.empty(), false))
+                .orElse(tolerated("Normal operation"));
+    }
+
+    private static FailureEffect storage(DesignSummary summary) {
+        return switch (summary.assessed().design().storage().kind()) {
+            case POOL ->
+                summary.requirement(Need.NO_EXTERNAL_SAN)
+                        .filter(result -> !result.problem().isEmpty())
+                        .map(result -> of(result, false))
+                        .orElse(tolerated("VMs keep running. The pool tolerates a failed drive."));
+            case LOCAL_DISKS -> stopped(summary, "VMs on these disks stop");
+            case SAN, FILE_SHARE ->
+                stopped(
+                        summary,
+                        new DesignDrawbacks(summary.assessed()).hasOneArray()
+                                ? "All VMs stop"
+                                : "VMs on this array stop");
+        };
+    }
+
+    /// Describes an outage without a requirement, in which the copies kept for another failure may still help.
+    private static FailureEffect stopped(DesignSummary summary, String outage) {
+        Set<Technology> used = summary.assessed().technologies();
+        boolean replicated = Stream.of(
+                        Technology.HYPER_V_REPLICA,
+                        Technology.AZURE_SITE_RECOVERY,
+                        Technology.STORAGE_REPLICA,
+                        Technology.STRETCHED_CLUSTER)
+                .anyMatch(used::contains);
+        return notCovered(outage + (replicated ? "; replicated VMs can fail over." : " until repair or restore."));
+    }
+
+    private static FailureEffect tolerated(String text) {
+        return new FailureEffect(Status.TOLERATED, text, Optional.empty(), false);
+    }
+
+    private static FailureEffect notCovered(String text) {
+        return new FailureEffect(Status.NOT_COVERED, "Not covered. " + text, Optional.empty(), false);
+    }
+}

@@ -1,0 +1,136 @@
+package io.faultline.ui.workshop.options;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Article;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.report.impact.FailedPart;
+import io.faultline.report.impact.FailureEffect;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.summary.RequirementSummary;
+import io.faultline.report.summary.TopicSummary;
+import io.faultline.report.text.ScenarioTerms;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.StatusIcon;
+import io.faultline.ui.workshop.summary.ConditionsButton;
+import io.faultline.ui.workshop.summary.ResultIcons;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.util.StringUtils;
+
+/// One design in the comparison. Its buttons outlive updates, so that they keep the focus.
+final class OptionCard extends Article {
+
+    private final FlowState state;
+    private final int index;
+    private final H2 name = new H2();
+    private final Span badge = Pieces.span("flow-badge", "Recommended");
+    private final Div diagram = new Div();
+    private final Div recovery = new Div();
+    private final Span group = Pieces.span("faint", "");
+    private final Div platform = Pieces.div("option-platform");
+    private final Div purchases = new Div();
+    private final Div drawback = new Div();
+    private final Div notCovered = new Div();
+    private final Span condition = new Span();
+    private final Div verdict = new Div();
+    private final Div total = Pieces.div("option-total");
+    private final Div totalRow = row("Total", total);
+    private final NativeButton select;
+
+    OptionCard(FlowState state, int index) {
+        this.state = state;
+        this.index = index;
+        select = Controls.button("Select", "", () -> state.select(index));
+        addClassName("option-card");
+        add(
+                Pieces.div("option-name", name, badge),
+                diagram,
+                Pieces.div(
+                        "option-row option-recovery", Pieces.div("option-label", new Div("Impact")), recovery, group),
+                row("CPU, quorum", platform),
+                row("Purchases", purchases),
+                row("Drawback", drawback),
+                row("Not covered", notCovered),
+                row("Conditions", new Div(condition, new ConditionsButton(state, index))),
+                totalRow,
+                row("Result", Pieces.div("option-result", verdict, select)));
+    }
+
+    /// Shows everything that does not depend on the selected failure.
+    ///
+    /// @param priced whether any design has a total
+    void show(DesignSummary design, boolean recommended, boolean priced) {
+        name.setText(design.name());
+        getElement().setAttribute("aria-label", design.name());
+        badge.setVisible(recommended);
+        Stream.of(platform, verdict, total).forEach(Div::removeAll);
+        for (TopicSummary topic : List.of(design.cpu(), design.quorum())) {
+            platform.add(
+                    topic.state() == VerdictState.NOT_MET ? Pieces.span("down", topic.text()) : new Span(topic.text()));
+        }
+        purchases.setText(design.purchases());
+        drawback.setText(design.isBuilt() ? design.drawback() : "No protection");
+        notCovered.setText(
+                design.notCovered().isEmpty()
+                        ? "Multiple failures at once"
+                        : StringUtils.capitalize(String.join(", ", design.notCovered())));
+        condition.setText(design.conditions().stream()
+                .findFirst()
+                .map(first -> first.text() + " ")
+                .orElse("None"));
+        showVerdict(design);
+        totalRow.setVisible(priced);
+        design.total(state.inputs().given().prices())
+                .ifPresentOrElse(
+                        sum -> total.add(
+                                Pieces.span("option-amount", sum.amount()), Pieces.span("dim", " " + sum.note())),
+                        () -> total.add(Pieces.span("dim", "No priced items")));
+        boolean selected = state.selectedIndex() == index;
+        setClassName("selected", selected);
+        select.setText(selected ? "Selected" : "Select");
+        select.setAriaLabel(select.getText() + ": " + design.name());
+        select.getElement().setAttribute("aria-pressed", String.valueOf(selected));
+    }
+
+    private void showVerdict(DesignSummary design) {
+        StatusIcon icon = ResultIcons.of(design.state());
+        if (design.failed().isEmpty()) {
+            verdict.add(icon.line(design.status()));
+        }
+        design.failed()
+                .forEach(failed -> verdict.add(icon.line(failed.title() + " not met"
+                        + (index == state.selectedIndex() ? ". " + failed.problem() : ""))));
+    }
+
+    /// Shows the effect of a failure, and returns the kinds of bars that it needed.
+    Set<RecoveryBars.Basis> showFailure(DesignSummary design, FailedPart part) {
+        FailureEffect effect = FailureEffect.of(design, part);
+        diagram.removeAll();
+        diagram.add(new ArchitectureDiagram(design.assessed().design(), part, effect.failedOver()));
+        group.setText(effect.requirement()
+                .filter(result -> !result.title().equals(ScenarioTerms.title(result.need())))
+                .map(RequirementSummary::title)
+                .orElse(""));
+        Optional<RecoveryBars> bars = effect.requirement().map(RecoveryBars::new);
+        StatusIcon icon = switch (effect.status()) {
+            case TOLERATED -> StatusIcon.MET;
+            case NOT_COVERED, UNKNOWN -> StatusIcon.UNCHECKED;
+            case NOT_MET -> StatusIcon.FAILED;
+        };
+        recovery.removeAll();
+        recovery.add(bars.isPresent() ? bars.get() : icon.line(effect.text()));
+        return bars.map(RecoveryBars::bases).orElse(Set.of());
+    }
+
+    private static Div row(String label, Component content) {
+        return Pieces.div("option-row", Pieces.span("option-label", label), content);
+    }
+}

@@ -1,0 +1,73 @@
+package io.faultline.ui.workshop.options;
+
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.advisor.architecture.StandardArchitecture;
+import io.faultline.assessment.architecture.ArchitectureChoice;
+import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowDialog;
+import io.faultline.ui.workshop.flow.FlowState;
+import java.util.List;
+import java.util.Optional;
+
+/// The designs and architectures that have no card, each with the reason why it is not recommended.
+final class OtherOptionsList extends UnorderedList {
+
+    /// Creates the list.
+    ///
+    /// @param designs the indexes of the designs without a card
+    /// @param brief whether to shorten a reason such as `More complex: …` to its lead
+    OtherOptionsList(FlowState state, List<Integer> designs, boolean brief) {
+        AssessmentSummary summary = state.summary();
+        for (int index : designs) {
+            DesignSummary design = summary.designs().get(index);
+            String reason = design.assessed()
+                    .choice()
+                    .filter(_ -> design.failed().isEmpty())
+                    .map(choice -> choice.reason().text())
+                    .orElse(design.status() + ".");
+            addLine(design.name(), reason, brief).add(link("Select", design.name(), () -> state.select(index)));
+        }
+        for (var other : summary.designs()
+                .getFirst()
+                .assessed()
+                .choice()
+                .map(ArchitectureChoice::others)
+                .orElse(List.of())) {
+            ListItem line = addLine(other.name().text(), other.reason().text(), brief);
+            if (state.canEdit() && other.best().isPresent()) {
+                line.add(link(
+                        "Assess",
+                        other.name().text(),
+                        () -> assess(state, Optional.of(other.name().type()))));
+            }
+        }
+    }
+
+    /// Names the architecture of the first design, or leaves that choice to the rules again.
+    static void assess(FlowState state, Optional<StandardArchitecture> architecture) {
+        state.select(0);
+        state.edit(scenario -> scenario.withTarget(scenario.target().withArchitecture(architecture)))
+                .ifPresent(refusal -> new FlowDialog("Not changed", new Paragraph(refusal)).open());
+    }
+
+    private ListItem addLine(String name, String reason, boolean brief) {
+        var line = new ListItem(
+                Pieces.span("other-option-name", name + ": "),
+                new Span((brief ? reason.replaceFirst(": .*", ".") : reason) + " "));
+        add(line);
+        return line;
+    }
+
+    private static NativeButton link(String verb, String name, Runnable action) {
+        NativeButton link = Controls.link(verb, action);
+        link.setAriaLabel(verb + ": " + name);
+        return link;
+    }
+}

@@ -1,0 +1,61 @@
+package io.faultline.ui.workshop.options;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeTable;
+import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.summary.RequirementSummary;
+import io.faultline.ui.advisor.answer.Explained;
+import io.faultline.ui.advisor.answer.TraceButton;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.VerdictBadge;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.workshop.analysis.WorkshopDesigns;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Lists the result of every requirement and workload, for the current state and for each design.
+final class RequirementComparison extends Div {
+
+    RequirementComparison(WorkshopDesigns designs, AssessmentSummary summary) {
+        var explained = new Explained(designs.library(), Optional.empty());
+        List<DesignSummary> columns = Stream.concat(
+                        designs
+                                .current()
+                                .map(today -> DesignSummary.of(today, "Today (calculated)", List.of()))
+                                .stream(),
+                        summary.designs().stream())
+                .toList();
+        NativeTable table = Controls.table(
+                Stream.concat(Stream.of("Requirement"), columns.stream().map(DesignSummary::name))
+                        .toArray(String[]::new));
+        columns.stream()
+                .flatMap(design -> design.byWorkload().stream())
+                .map(RequirementSummary::title)
+                .distinct()
+                .forEach(title -> Controls.addRow(
+                        table,
+                        Stream.concat(Stream.of(title), columns.stream().map(design -> cell(design, title, explained)))
+                                .toArray()));
+        add(Controls.scrolling("Requirements by design", table));
+    }
+
+    private static Div cell(DesignSummary design, String title, Explained explained) {
+        return design.byWorkload().stream()
+                .filter(result -> result.title().equals(title))
+                .max(Comparator.comparing(RequirementSummary::state))
+                .map(result -> new Div(
+                        Pieces.div(
+                                "flow-row",
+                                new VerdictBadge(result.state(), result.state().title()),
+                                new TraceButton(result.verdicts().getFirst(), explained)),
+                        new Div(
+                                result.rto().isPresent()
+                                                && !design.assessed().design().isCurrent()
+                                        ? result.figure()
+                                        : "")))
+                .orElseGet(() -> new Div("Not assessed"));
+    }
+}

@@ -1,0 +1,96 @@
+package io.faultline.report.impact;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Technology;
+import io.faultline.report.impact.FailureEffect.Status;
+import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.ui.advisor.AnswerFixture;
+import io.faultline.ui.advisor.link.Founding;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FailureEffectTest {
+
+    private static final String SAN =
+            "\nhave: { hosts: 2, sharedStorage: yes, witness: yes, secondSite: yes, azure: no,"
+                    + " betweenSites: 1Gbit/s, writes: 2MB/s }";
+
+    @Test
+    void aClusterOnOneArrayCoversAHostButNotTheArrayOrTheSite() {
+        DesignSummary cluster = design("needs: { unplannedHostFailure: yes }" + SAN, Technology.FAILOVER_CLUSTERING);
+
+        assertThat(FailedPart.mostSevereRequired(cluster.assessed())).isEqualTo(FailedPart.HOST);
+        assertThat(FailureEffect.of(cluster, FailedPart.HOST).requirement())
+                .isPresent()
+                .isEqualTo(cluster.requirement(Need.UNPLANNED_HOST_FAILURE));
+        assertThat(List.of(FailedPart.STORAGE, FailedPart.SITE))
+                .map(part -> FailureEffect.of(cluster, part))
+                .allSatisfy(effect -> {
+                    assertThat(effect.text()).startsWith("Not covered. All VMs");
+                    assertThat(effect.requirement()).isEmpty();
+                });
+        assertThat(FailureEffect.of(cluster, FailedPart.WAN_LINK).text()).contains("has no WAN link");
+    }
+
+    @Test
+    void replicasRunOnlyAfterTheSiteFails() {
+        DesignSummary replicated =
+                design("needs: { unplannedHostFailure: yes, siteDisaster: yes }" + SAN, Technology.HYPER_V_REPLICA);
+
+        assertThat(FailedPart.mostSevereRequired(replicated.assessed())).isEqualTo(FailedPart.SITE);
+        assertThat(FailedPart.values())
+                .filteredOn(part -> FailureEffect.of(replicated, part).failedOver())
+                .containsExactly(FailedPart.SITE);
+        assertThat(FailureEffect.of(replicated, FailedPart.STORAGE).text()).contains("replicated VMs can fail over");
+        assertThat(FailureEffect.of(replicated, FailedPart.WAN_LINK).status()).isEqualTo(Status.TOLERATED);
+    }
+
+    @Test
+    void aPoolToleratesADrive() {
+        DesignSummary pool = designs(Founding.NO_SAN.scenario()).getFirst();
+
+        assertThat(FailedPart.mostSevereRequired(pool.assessed())).isEqualTo(FailedPart.STORAGE);
+        assertThat(FailureEffect.of(pool, FailedPart.STORAGE).status()).isEqualTo(Status.TOLERATED);
+    }
+
+    @Test
+    void aStretchClusterLosesNoDataButDependsOnItsLink() {
+        DesignSummary stretched = design("""
+                needs: { siteDisaster: { rpo: 0s, rto: 6m } }
+                have: { hosts: 2, sharedStorage: yes, secondSite: yes, secondSiteHosts: 2, roundTrip: 2ms, decision: 30m }
+                """, Technology.STRETCHED_CLUSTER);
+
+        assertThat(FailureEffect.of(stretched, FailedPart.SITE).text()).contains("RPO 0 s");
+        assertThat(FailureEffect.of(stretched, FailedPart.WAN_LINK).status()).isEqualTo(Status.NOT_COVERED);
+    }
+
+    @Test
+    void theFirstAndTheSelectedDesignAreAlwaysCompared() {
+        List<DesignSummary> sizes =
+                Collections.nCopies(4, designs(Founding.NO_SAN.scenario()).getFirst());
+
+        assertThat(ComparedDesigns.of(sizes, 0, false))
+                .isEqualTo(new ComparedDesigns(List.of(0), List.of(), List.of(1, 2, 3)));
+        assertThat(ComparedDesigns.of(sizes, 2, false).cards()).containsExactly(0, 2);
+        assertThat(ComparedDesigns.of(sizes, 3, true))
+                .isEqualTo(new ComparedDesigns(List.of(0, 1, 3), List.of(2), List.of(1, 2)));
+    }
+
+    private static List<DesignSummary> designs(Scenario scenario) {
+        return AssessmentSummary.of(
+                        AnswerFixture.calculated(scenario).analysis().designs())
+                .designs();
+    }
+
+    private static DesignSummary design(String yaml, Technology technology) {
+        return designs(AnswerFixture.scenario(yaml)).stream()
+                .filter(design -> design.assessed().design().technologies().contains(technology))
+                .findFirst()
+                .orElseThrow();
+    }
+}

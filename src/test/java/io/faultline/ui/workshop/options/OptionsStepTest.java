@@ -1,0 +1,117 @@
+package io.faultline.ui.workshop.options;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.environment.TestInventories;
+import io.faultline.ui.advisor.AnswerFixture;
+import io.faultline.ui.advisor.link.Founding;
+import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.workshop.flow.FlowFixture;
+import io.faultline.ui.workshop.flow.FlowStep;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+
+class OptionsStepTest extends FlowFixture {
+
+    @Autowired
+    OptionsStepTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @Test
+    void oneSelectorDrivesAllCardsAndTheLinkKeepsTheDesign() {
+        SimulatedBrowser browser = advisor("case=site-disaster", FlowStep.OPTIONS);
+        assertThat(diagrams(browser)).hasSizeBetween(2, 3).allMatch(label -> label.contains("Primary down"));
+        assertThat(browser.texts(".recovery-bars").getFirst()).contains("RPO", "15 min", "RTO", "1 h");
+
+        browser.press("Host");
+        assertThat(diagrams(browser)).allMatch(label -> label.contains("Host down"));
+        assertThat(browser.texts(".option-recovery")).allMatch(text -> text.contains("Not covered"));
+        assertThat(browser.texts(".recovery-bars")).isEmpty();
+
+        String other = browser.texts(".option-name h2").get(1);
+        browser.press("Select: " + other);
+        assertThat(advisor(state(browser).linkQuery(), FlowStep.OPTIONS).texts(".selected h2"))
+                .containsExactly(other);
+    }
+
+    @Test
+    void aFailedRequirementStaysVisibleUnderAnotherFailure() {
+        SimulatedBrowser browser =
+                advisor(AnswerFixture.scenario("""
+                needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 0s, rto: 1s } }
+                have: { hosts: 12, sharedStorage: yes }
+                """), FlowStep.OPTIONS).press("Host");
+
+        assertThat(browser.texts(".option-card")).isNotEmpty().allMatch(text -> text.contains("Site failure not met"));
+        assertThat(diagrams(browser).getFirst()).contains("12 hosts");
+    }
+
+    @Test
+    void anotherArchitectureCanBeAssessedAndDroppedAgain() {
+        SimulatedBrowser browser = advisor(newHosts(), FlowStep.OPTIONS);
+        List<String> recommended = browser.texts(".selected h2");
+
+        awaitDesigns(browser.press("Assess: Stretch cluster"));
+        assertThat(browser.texts(".selected h2")).containsExactly("Stretch cluster");
+        assertThat(browser.texts(".selected .flow-badge")).doesNotContain("Recommended");
+
+        awaitDesigns(browser.press("Return to the recommendation"));
+        assertThat(browser.texts(".selected h2")).isEqualTo(recommended);
+    }
+
+    @Test
+    void participantsFollowTheFailureAndItsPlaybackOnNewHosts() {
+        SimulatedBrowser facilitator = workshop(TestInventories.cluster(3, 6), FlowStep.OPTIONS);
+        assertThat(facilitator.texts(".option-card")).isEmpty();
+        awaitDesigns(act(facilitator, state -> state.edit(_ -> newHosts())));
+        SimulatedBrowser participant = participant(facilitator, "Ines", FlowStep.OPTIONS);
+
+        facilitator.press("Host");
+        participant.await(
+                () -> assertThat(diagrams(participant)).isNotEmpty().allMatch(label -> label.contains("Host down")));
+        participant.press("Site").press("Failure details");
+        assertThat(diagrams(facilitator)).allMatch(label -> label.contains("Host down"));
+        participant.await(() -> assertThat(participant.text()).contains("Worst of all hosts"));
+        assertThat(participant.text()).doesNotContain("Play for everyone", "Open in sandbox");
+
+        facilitator
+                .press("Failure details")
+                .await(() -> assertThat(facilitator.text()).contains("Worst of all hosts"));
+        facilitator.press("Play for everyone: Host failure: Worst of all hosts");
+        participant.await(() -> assertThat(participant.texts(".playback-panel"))
+                .hasSizeGreaterThan(1)
+                .allMatch(text -> text.contains("Its worst host fails")));
+        facilitator.press("End for everyone");
+        participant.await(() -> assertThat(participant.texts(".playback-panel")).isEmpty());
+    }
+
+    @Test
+    void detailsTestDoubleFailuresAndOpenARunInTheSandbox() {
+        SimulatedBrowser browser = awaitSimulation(workshop(Founding.HOST_FAILURE.scenario(), FlowStep.OPTIONS));
+
+        browser.press("Failure details").press("Double failures").press("Test failures");
+        browser.await(() -> assertThat(browser.text()).contains("Failure matrix", "Invoke-Fault"));
+        assertThat(browser.press("Requirements by design").texts(".failure-view tbody tr"))
+                .singleElement()
+                .asString()
+                .contains("RTO");
+        assertThat(browser.press("Simulated runs").texts(".runs tbody tr")).hasSize(20);
+        assertThat(browser.press("Replay run 11 in the sandbox").path()).contains("bench/");
+    }
+
+    private static Scenario newHosts() {
+        return AnswerFixture.scenario("""
+                needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
+                have: { sharedStorage: yes, secondSite: yes, azure: no, roundTrip: 2ms, writes: 2MB/s }
+                target: { strategy: replace }
+                """);
+    }
+
+    private static List<String> diagrams(SimulatedBrowser browser) {
+        return browser.attributes(".architecture-diagram", "aria-label");
+    }
+}
