@@ -52,8 +52,11 @@ final class FirstVisit {
         load();
         go("", "");
         // A slow first assessment does not arrive with the page, and leaving the page cancels it.
-        for (int visit = 0; visit < 30 && !go("advisor", "case=host-failure").contains("decision-bar"); visit++) {
+        for (int visit = 0; visit < 30 && !go("advisor", "case=host-failure").contains("Recommended"); visit++) {
             go("", "");
+        }
+        for (String step : List.of("today", "requirements", "decision")) {
+            go("advisor", "case=host-failure&step=" + step);
         }
         String join = go("join", "");
         if (join.contains(GUEST_BUTTON)) {

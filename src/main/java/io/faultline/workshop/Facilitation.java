@@ -88,12 +88,16 @@ public class Facilitation {
         return store.inTransaction(() -> create(owner, title));
     }
 
-    /// Creates a workshop from what was entered in the Advisor.
+    /// Creates a workshop from what was entered in the Advisor. Without requirements, it gets the default ones.
     @ForSignedIn
     public WorkshopId create(String title, Scenario scenario, WorkshopSelection selection) {
         return store.inTransaction(() -> {
             WorkshopId id = create(title);
-            save(id, WorkshopAnswers.of(scenario));
+            editScenario(
+                    id,
+                    initial -> scenario.together().wanted().isEmpty()
+                            ? scenario.withDemands(initial.demands())
+                            : scenario);
             select(id, _ -> selection);
             return id;
         });

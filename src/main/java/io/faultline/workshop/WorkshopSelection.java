@@ -2,7 +2,7 @@ package io.faultline.workshop;
 
 /// What the facilitator has selected for everyone to look at.
 ///
-/// @param design  the text of a design's key; empty for the recommended design
+/// @param design  the text of a design's key, or `recommended`; empty if none was selected
 /// @param failure the key of a failure; empty if none was selected
 public record WorkshopSelection(String design, String failure) {
 

@@ -58,7 +58,14 @@ class GradedWorkFlowTest extends BrowserlessFlow {
         start(learner.open("/"));
         String attempt = learner.path();
 
-        for (String path : List.of("/environments", editor, "/?free", "/?intro", "/?lab=no-san")) {
+        for (String path : List.of(
+                "/environments",
+                editor,
+                "/?free",
+                "/?intro",
+                "/?lab=no-san",
+                "/advisor?case=no-san&step=options",
+                "/workshops/1/options")) {
             assertThat(learner.open(path).text()).as(path).contains("Not available right now", "until you submit");
         }
         assertThat(learner.open("/").texts("button")).doesNotContain("Open the sandbox");

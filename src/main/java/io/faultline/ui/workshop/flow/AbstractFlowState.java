@@ -4,11 +4,12 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.Location;
+import io.faultline.assessment.PlanningProgress;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.advisor.simulation.SimulationStatus;
-import io.faultline.ui.workshop.LivePart;
 import io.faultline.ui.workshop.WorkshopServices;
+import io.faultline.workshop.Workshop;
 import io.faultline.workshop.WorkshopInputs;
 import io.faultline.workshop.WorkshopSelection;
 import io.faultline.workshop.analysis.DesignCalculator;
@@ -19,11 +20,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Calculates and simulates the designs in the background, and notifies the components that show them.
 abstract class AbstractFlowState implements FlowState {
+
+    /// Stored instead of a key, so that the selection follows the recommendation.
+    static final String RECOMMENDED = "recommended";
 
     private final WorkshopServices services;
     private final Set<Runnable> listeners = new LinkedHashSet<>();
@@ -55,11 +59,17 @@ abstract class AbstractFlowState implements FlowState {
     final void update() {
         WorkshopInputs inputs = inputs();
         if (inputs.revision() != requestedRevision) {
+            boolean opening = requestedRevision == 0;
             requestedRevision = inputs.revision();
             simulation.removeAll();
             summary.stop();
             DesignCalculator calculator = services.calculator();
-            assessment.start(progress -> calculator.designs(inputs, progress), this::show);
+            Function<PlanningProgress, WorkshopDesigns> work = progress -> calculator.designs(inputs, progress);
+            if (opening) {
+                assessment.startAndWaitBriefly(work, this::show);
+            } else {
+                assessment.start(work, this::show);
+            }
         }
         for (Runnable listener : List.copyOf(listeners)) {
             if (listeners.contains(listener)) {
@@ -115,11 +125,6 @@ abstract class AbstractFlowState implements FlowState {
     }
 
     @Override
-    public boolean isOutdated() {
-        return designs.isEmpty() || designs.get().inputs().revision() != inputs().revision();
-    }
-
-    @Override
     public int resultVersion() {
         return resultVersion;
     }
@@ -132,7 +137,10 @@ abstract class AbstractFlowState implements FlowState {
     /// Returns the index of the selected design; empty if it is no longer proposed.
     final Optional<Integer> findSelected() {
         String key = selected().design();
-        return key.isEmpty() ? Optional.of(0) : choices.findResized(DesignKey.parse(key));
+        if (key.isEmpty()) {
+            return Optional.of(currentDecision().flatMap(choices::findByLabel).orElse(0));
+        }
+        return key.equals(RECOMMENDED) ? Optional.of(0) : choices.findResized(DesignKey.parse(key));
     }
 
     @Override
@@ -140,9 +148,17 @@ abstract class AbstractFlowState implements FlowState {
         changeSelection(selection -> selection.withDesign(keyOf(index)));
     }
 
-    /// The recommended design has no key, so that the selection follows the recommendation.
+    /// Returns the label of the design that was decided on for these inputs. It is selected by default.
+    private Optional<String> currentDecision() {
+        return workshop()
+                .flatMap(workshop -> workshop.decisions().stream()
+                        .filter(decision -> decision.revision() == workshop.revision())
+                        .findFirst())
+                .map(Workshop.FrozenDecision::design);
+    }
+
     final String keyOf(int index) {
-        return index == 0 ? "" : choices.keyOf(choices.labels().get(index));
+        return index == 0 ? RECOMMENDED : choices.keyOf(choices.labels().get(index));
     }
 
     @Override
@@ -178,22 +194,5 @@ abstract class AbstractFlowState implements FlowState {
         if (owner.isAttached()) {
             start.run();
         }
-    }
-
-    @Override
-    public <T extends Component & LivePart> T follow(T part) {
-        var inputsShown = new AtomicInteger();
-        var designsShown = new AtomicInteger();
-        observe(part, () -> {
-            int revision = inputs().revision();
-            workshop().ifPresent(part::show);
-            if (inputsShown.getAndSet(revision) != revision) {
-                part.show(inputs());
-            }
-            if (!isOutdated() && designsShown.getAndSet(revision) != revision) {
-                designs.ifPresent(part::show);
-            }
-        });
-        return part;
     }
 }

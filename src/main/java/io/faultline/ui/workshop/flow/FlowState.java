@@ -12,6 +12,7 @@ import io.faultline.workshop.Workshop;
 import io.faultline.workshop.WorkshopInputs;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -25,7 +26,11 @@ public interface FlowState {
     Optional<WorkshopDesigns> designs();
 
     /// Returns whether the designs are missing or belong to earlier inputs.
-    boolean isOutdated();
+    default boolean isOutdated() {
+        return designs()
+                .filter(calculated -> calculated.inputs().revision() == inputs().revision())
+                .isEmpty();
+    }
 
     /// Returns a number that grows when designs, simulation results or thresholds arrive.
     int resultVersion();
@@ -96,5 +101,19 @@ public interface FlowState {
     void observe(Component owner, Runnable listener);
 
     /// Keeps a part up to date while it is attached, and returns it.
-    <T extends Component & LivePart> T follow(T part);
+    default <T extends Component & LivePart> T follow(T part) {
+        var inputsShown = new AtomicInteger();
+        var designsShown = new AtomicInteger();
+        observe(part, () -> {
+            int revision = inputs().revision();
+            workshop().ifPresent(part::show);
+            if (inputsShown.getAndSet(revision) != revision) {
+                part.show(inputs());
+            }
+            if (!isOutdated() && designsShown.getAndSet(revision) != revision) {
+                designs().ifPresent(part::show);
+            }
+        });
+        return part;
+    }
 }

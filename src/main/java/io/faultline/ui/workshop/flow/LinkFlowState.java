@@ -1,7 +1,6 @@
 package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.advisor.Scenario;
@@ -30,12 +29,16 @@ public final class LinkFlowState extends AbstractFlowState {
 
     private static final int MAX_REMEMBERED_ADDRESSES = 500;
 
-    /// Keeps the step of the history entry, because a navigation may be under way.
+    /// Keeps the step of the history entry. It runs again after a navigation, whose link may predate the last edit.
     private static final String REPLACE_ADDRESS = """
-            if (location.pathname.endsWith('/advisor')) {
+            removeEventListener('vaadin-navigated', window.keepAdvisorAddress);
+            window.keepAdvisorAddress = () => {
+              if (!this.isConnected || !location.pathname.endsWith('/advisor')) return;
               const step = new URLSearchParams(location.search).get('step') ?? $1;
               history.replaceState(history.state, '', 'advisor?' + $0 + '&step=' + encodeURIComponent(step));
-            }""";
+            };
+            addEventListener('vaadin-navigated', window.keepAdvisorAddress);
+            window.keepAdvisorAddress()""";
 
     private final Asking.Answered opened;
     private final SequencedSet<Integer> ownAddresses = new LinkedHashSet<>();
@@ -51,7 +54,9 @@ public final class LinkFlowState extends AbstractFlowState {
                 1,
                 opened.scenario(),
                 LocalTimes.ofBrowser().local(services.clock().instant()).toLocalDate());
-        selected = new WorkshopSelection(opened.key().map(DesignKey::text).orElse(""), failure);
+        selected = new WorkshopSelection(
+                opened.key().map(DesignKey::text).orElse(""),
+                failure.length() > WorkshopSelection.LONGEST_FAILURE ? "" : failure);
     }
 
     /// Returns whether this state wrote an address. Going back to such a step keeps the edits made since.
@@ -141,7 +146,7 @@ public final class LinkFlowState extends AbstractFlowState {
 
     private void replaceAddress() {
         if (edited) {
-            UI.getCurrent().getPage().executeJs(REPLACE_ADDRESS, query(), section());
+            notices.getElement().executeJs(REPLACE_ADDRESS, query(), section());
         }
     }
 
@@ -151,8 +156,9 @@ public final class LinkFlowState extends AbstractFlowState {
             DesignSelection current = selection().orElseThrow();
             return Asking.query(inputs.given(), current, Seal.of(current.advice()));
         }
-        Optional<DesignKey> key =
-                Optional.of(selected.design()).filter(text -> !text.isEmpty()).map(DesignKey::parse);
+        Optional<DesignKey> key = Optional.of(selected.design())
+                .filter(text -> !text.isEmpty() && !text.equals(RECOMMENDED))
+                .map(DesignKey::parse);
         return Asking.query(
                 edited ? new Asking.Answered(inputs.given(), Optional.empty(), Optional.empty(), key) : opened);
     }

@@ -36,7 +36,7 @@ final class ScenarioDialog extends FlowDialog {
         file.button().setVisible(state.inputs().inventory().isEmpty());
         var save = new SaveScenarioLink(state.inputs().given());
         state.observe(save, () -> save.setScenario(state.inputs().given()));
-        Div actions = Pieces.div("workshop-row", nameField(), file.button(), save);
+        Div actions = Pieces.div("workshop-row", nameField(), new Div(file.button()), save);
         add(actions, file.messages(), status);
         state.context().ifPresentOrElse(context -> actions.add(deleteButton(context)), () -> {
             actions.add(Pieces.in(new Anchor("/advisor?" + Asking.EDIT, "New scenario"), "btn"));
