@@ -90,9 +90,4 @@ public final class Controls {
                 .setAttribute("aria-label", label);
         return region;
     }
-
-    /// Returns a VM's name, followed by its name in the inventory if the import changed that.
-    public static String vmLabel(String name, String listed) {
-        return name.startsWith(listed) ? name : name + " (" + listed + ")";
-    }
 }

@@ -1,17 +1,159 @@
 package io.faultline.ui.workshop.today;
 
+import com.vaadin.flow.component.dependency.StyleSheet;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.environment.InventoryClusters;
+import io.faultline.environment.analysis.FailureResult;
+import io.faultline.environment.migration.VmScope;
+import io.faultline.environment.overview.EnvironmentFacts;
+import io.faultline.environment.overview.EnvironmentOverview;
+import io.faultline.inventory.InventoryVm;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.units.Plural;
+import io.faultline.units.Units;
+import io.faultline.workshop.WorkshopInputs;
+import java.util.Collection;
+import java.util.Optional;
 
-/// The Today step.
+/// The first step: what a host failure does to the environment as it is, and what else matters about it.
+@StyleSheet("flow-today.css")
 public final class TodayStep extends StepPane {
+
+    private final H1 headline = new H1();
+    private final Span description = Pieces.span("today-description", "");
+    private final FindingsCard findings = new FindingsCard(state);
+    private final CurrentFailures failures = new CurrentFailures(state, this::refresh);
+    private final CapacityCard capacity = new CapacityCard(state, failures);
+    private final Span scope = new Span();
+    private final NativeButton scopeAction = Controls.button("", "", this::openScope);
+    private final Div results = Pieces.div(
+            "today-columns",
+            Pieces.div("today-left", findings, Pieces.in(new FlowCard(scope, scopeAction), "flow-heading today-scope")),
+            capacity);
+    private final Div start = Pieces.div("today-columns today-start");
+    private final InventoryActions inventory = new InventoryActions(state);
+    private Optional<EnvironmentFacts> facts = Optional.empty();
 
     public TodayStep(FlowState state) {
         super(state);
-        add(new H1("Today"));
+        headline.getElement().setAttribute("tabindex", "-1");
+        nextButton().setText(state.canEdit() ? "Set requirements" : "View requirements");
+        footerStart().add(inventory);
+        add(
+                new Div(headline, Pieces.div("flow-heading today-subtitle", description, new ClusterChooser(state))),
+                results,
+                start);
     }
 
     @Override
-    protected void refresh() {}
+    protected void refresh() {
+        WorkshopInputs inputs = state.inputs();
+        if (changed("inputs", inputs.revision())) {
+            facts = readFacts(inputs);
+            showScope(inputs);
+        }
+        Collection<FailureResult> simulated = failures.update();
+        Optional<EnvironmentOverview> overview = facts.map(known -> EnvironmentOverview.of(known, simulated))
+                .filter(known ->
+                        !known.description().isEmpty() || !known.findings().isEmpty());
+        results.setVisible(overview.isPresent());
+        start.setVisible(overview.isEmpty() && state.canEdit());
+        overview.ifPresentOrElse(this::show, () -> showStart(inputs));
+        if (changed("section", state.section())) {
+            boolean importing =
+                    state.section().equals("import") && inputs.inventory().isEmpty() && state.canEdit();
+            if ((importing && overview.isPresent())
+                    || (state.section().equals("scope") && inputs.environment().isPresent())) {
+                openScope();
+            }
+        }
+    }
+
+    private Optional<EnvironmentFacts> readFacts(WorkshopInputs inputs) {
+        ProductLimits limits = state.services().advisors().current().library().limits();
+        if (inputs.inventory().isEmpty()) {
+            return Optional.of(EnvironmentFacts.of(inputs.scenario(), limits));
+        }
+        return inputs.environment()
+                .map(environment -> EnvironmentFacts.of(
+                        environment,
+                        InventoryClusters.of(inputs.inventory().get()).volumeBytes(inputs.cluster()),
+                        limits));
+    }
+
+    private void show(EnvironmentOverview overview) {
+        headline.setText(overview.headline());
+        description.setText(overview.description());
+        findings.show(overview);
+        capacity.show(overview);
+    }
+
+    private void showStart(WorkshopInputs inputs) {
+        boolean invalid = inputs.inventory().isPresent();
+        headline.setText(invalid ? "The inventory cannot be assessed with these values." : "What do you run today?");
+        description.setText(
+                invalid
+                        ? inputs.problem()
+                        : state.canEdit()
+                                ? "Import or describe your hosts and VMs to see what a host failure does."
+                                : "The facilitator has not imported an inventory.");
+        if (!state.canEdit() || !changed("start", invalid)) {
+            return;
+        }
+        start.removeAll();
+        FlowCard values = FlowCard.titled(invalid ? "Values and scope" : "Without a file");
+        values.add(
+                new Paragraph("Enter the figures that you know. The others stay unknown."),
+                Controls.button("Describe environment", "", () -> InventoryActions.editValues(state)));
+        if (invalid) {
+            values.add(Controls.button("Edit VMs and scope", "", this::openScope));
+            start.add(values);
+            return;
+        }
+        FlowCard upload = FlowCard.titled("From an inventory");
+        if (state.context().isPresent()) {
+            upload.add(inventory.createUpload(() -> headline.getElement().callJsFunction("focus")));
+        } else {
+            upload.add(
+                    new Paragraph(
+                            "Use RVTools, Live Optics, a Hyper-V export or any VM table. Your answers move to a workshop, which stores the inventory."),
+                    Controls.button("Import inventory", "primary", inventory::openImport));
+        }
+        start.add(upload, values);
+    }
+
+    private void showScope(WorkshopInputs inputs) {
+        boolean imported = inputs.inventory().isPresent();
+        scopeAction.setVisible(imported || state.canEdit());
+        scopeAction.setText(!imported ? "Import inventory" : state.canEdit() ? "Edit VMs and scope" : "Show VMs");
+        scope.setText(
+                inputs.environment().map(VmScope::of).map(TodayStep::describe).orElse("No inventory"));
+    }
+
+    private static String describe(VmScope vms) {
+        int included = vms.inScope().size();
+        long off = vms.inScope().stream()
+                .filter(vm -> vm.source().status() == InventoryVm.Status.POWERED_OFF)
+                .count();
+        return (included == vms.members().size() ? "" : Units.count(included) + " of ")
+                + Plural.grouped(vms.members().size(), "VM") + " in scope"
+                + (off == 0 ? "" : ", " + Units.count(off) + " off");
+    }
+
+    private void openScope() {
+        if (state.inputs().inventory().isPresent()) {
+            VmTable.open(state);
+        } else {
+            inventory.openImport();
+        }
+    }
 }

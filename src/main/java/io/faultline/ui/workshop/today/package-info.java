@@ -1,4 +1,4 @@
-/// The Today step of the Advisor and of a workshop.
+/// The Today step: the findings and the capacity of the present environment, its import and its VMs.
 @NullMarked
 package io.faultline.ui.workshop.today;
 

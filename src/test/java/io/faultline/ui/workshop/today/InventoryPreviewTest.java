@@ -1,13 +1,16 @@
-package io.faultline.ui.workshop;
+package io.faultline.ui.workshop.today;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.environment.ListedVm;
 import io.faultline.environment.TestInventories;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.workshop.ScopedVm;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class InventoryPanesTest {
+class InventoryPreviewTest {
 
     @Test
     void theCountAndTheMemoryCoverTheSameVms() {
@@ -17,8 +20,8 @@ class InventoryPanesTest {
 
     @Test
     void aChangedNameIsShownWithTheOriginal() {
-        assertThat(Controls.vmLabel("web_01", "web|01")).isEqualTo("web_01 (web|01)");
-        assertThat(Controls.vmLabel("web (2)", "web")).isEqualTo("web (2)");
+        assertThat(label("web_01", "web|01")).isEqualTo("web_01 (web|01)");
+        assertThat(label("web (2)", "web")).isEqualTo("web (2)");
     }
 
     @Test
@@ -40,5 +43,10 @@ class InventoryPanesTest {
         var inventory = TestInventories.cluster(2, 4);
         var environment = TestInventories.environment(inventory, "needs: {unplannedHostFailure: yes}\n" + scope);
         return new InventoryPreview(inventory, environment).getElement().getTextRecursively();
+    }
+
+    private static String label(String name, String listed) {
+        return new ScopedVm(new ListedVm("", name, "", TestInventories.vm(listed, "", 1)), true, "", Optional.empty())
+                .label();
     }
 }

@@ -1,4 +1,4 @@
-package io.faultline.ui.workshop;
+package io.faultline.ui.workshop.today;
 
 import com.vaadin.flow.component.html.DescriptionList;
 import com.vaadin.flow.component.html.Div;
@@ -15,7 +15,8 @@ import io.faultline.environment.Environment.OmittedVm;
 import io.faultline.environment.EnvironmentHost;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryVm;
-import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.inventory.reader.RoutineNotes;
+import io.faultline.ui.workshop.Controls;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.LinkedHashMap;
@@ -36,19 +37,29 @@ final class InventoryPreview extends Div {
     private static final int MOST_LISTED = 100;
 
     InventoryPreview(Inventory inventory, Environment environment) {
-        environment.platformNotice().ifPresent(notice -> add(Pieces.div("told ours", new Paragraph(notice))));
+
         add(Controls.section(
                 "Read",
-                Controls.hint("Source: " + inventory.source().title() + ", with "
-                        + Plural.grouped(inventory.vms().size(), "VM") + " in all. The workshop uses:"),
+                Controls.hint("Source: " + inventory.source().title()
+                        + (inventory.files().isEmpty() ? "" : " (" + String.join(", ", inventory.files()) + ")")
+                        + ", with " + Plural.grouped(inventory.vms().size(), "VM") + " in all. The workshop uses:"),
                 totals(environment),
                 new NativeDetails("Hosts", hosts(environment))));
-        addList("Warnings", environment.warnings());
-        addList("Notes on the files", inventory.notes());
+        addList("Warnings", warnings(inventory, environment));
+        addList(
+                "Notes on the files",
+                inventory.notes().stream().filter(RoutineNotes::isRoutine).toList());
         if (!environment.omitted().isEmpty()) {
             add(omitted(environment.omitted()));
         }
         addList("Assumed", environment.assumptions());
+    }
+
+    static List<String> warnings(Inventory inventory, Environment environment) {
+        return Stream.concat(
+                        environment.warnings().stream(),
+                        inventory.notes().stream().filter(note -> !RoutineNotes.isRoutine(note)))
+                .toList();
     }
 
     private void addList(String title, List<String> items) {

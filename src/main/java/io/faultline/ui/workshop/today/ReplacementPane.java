@@ -1,4 +1,4 @@
-package io.faultline.ui.workshop;
+package io.faultline.ui.workshop.today;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
@@ -11,13 +11,15 @@ import com.vaadin.flow.component.html.Section;
 import io.faultline.inventory.Inventory;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
+import io.faultline.ui.workshop.ActionStatus;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.units.Units;
 import io.faultline.workshop.InventoryDifferences;
 import io.faultline.workshop.InventoryReplacement;
 import io.faultline.workshop.WorkshopInputs;
 import io.faultline.workshop.analysis.DesignCalculator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Shows what an uploaded inventory would change, and stores it only after confirmation.
@@ -25,37 +27,40 @@ final class ReplacementPane extends Div {
 
     private static final int OPEN_UP_TO = 10;
 
-    private final WorkshopContext context;
+    private final FlowState state;
+    private final Runnable stored;
     private final CalculationStatus calculation = new CalculationStatus("comparison");
     private final ActionStatus status = new ActionStatus();
     private final Div review = new Div();
-    private @Nullable WorkshopInputs current;
+    private int comparedRevision;
     private @Nullable Inventory uploaded;
 
-    ReplacementPane(WorkshopContext context) {
-        this.context = context;
-        addClassName("workshop-comparison");
+    ReplacementPane(FlowState state, Runnable stored) {
+        this.state = state;
+        this.stored = stored;
+        state.observe(this, () -> show(state.inputs()));
+        addClassName("today-details");
         review.getElement().setAttribute("tabindex", "-1");
         add(review, status);
         addDetachListener(_ -> close());
     }
 
     /// Compares an unconfirmed upload again when the workshop changes.
-    void show(WorkshopInputs inputs) {
-        current = inputs;
+    private void show(WorkshopInputs inputs) {
         if (inputs.inventory().isEmpty()) {
             close();
-        } else if (uploaded != null) {
+        } else if (uploaded != null && inputs.revision() != comparedRevision) {
             compare(inputs, uploaded);
         }
     }
 
     /// Stores a first inventory at once.
     void receive(Inventory inventory) {
-        WorkshopInputs inputs = Objects.requireNonNull(current);
+        WorkshopInputs inputs = state.inputs();
         close();
         if (inputs.inventory().isEmpty()) {
-            status.attempt("", () -> context.facilitation().importInventory(context.id(), inventory));
+            state.change(context -> context.facilitation().importInventory(context.id(), inventory))
+                    .ifPresentOrElse(status::fail, stored);
         } else if (status.attempt("", () -> compare(inputs, inventory))) {
             review.getElement().executeJs("this.focus(); this.scrollIntoView({block: 'start'})");
         }
@@ -65,6 +70,7 @@ final class ReplacementPane extends Div {
         var replacement = new InventoryReplacement(inputs, inventory);
         InventoryDifferences differences = InventoryDifferences.of(replacement);
         uploaded = inventory;
+        comparedRevision = inputs.revision();
         Section section = Controls.section(
                 "Changes in the new inventory",
                 Controls.hint("Nothing has been replaced yet. Recorded decisions do not change."));
@@ -76,11 +82,14 @@ final class ReplacementPane extends Div {
                 list("Changed clusters and hosts", differences.infrastructure()),
                 list("Notes on the new files", inventory.notes()));
         NativeButton confirm = Controls.button("Replace without comparing verdicts", "", () -> {
-            if (status.attempt(
-                    "The inventory was replaced.",
-                    () -> context.facilitation().importInventory(context.id(), inventory, inputs.revision()))) {
-                close();
-            }
+            close();
+            state.change(context -> context.facilitation().importInventory(context.id(), inventory, inputs.revision()))
+                    .ifPresentOrElse(
+                            reason -> {
+                                receive(inventory);
+                                status.fail(reason);
+                            },
+                            stored);
         });
         NativeButton cancel = Controls.button("Cancel import", "", () -> {
             close();
@@ -94,7 +103,7 @@ final class ReplacementPane extends Div {
                 Pieces.div("workshop-row", confirm, cancel));
         review.removeAll();
         review.add(section);
-        DesignCalculator calculator = context.services().calculator();
+        DesignCalculator calculator = state.services().calculator();
         calculation.start(progress -> calculator.compare(replacement, progress), changes -> {
             verdicts.add(
                     changes.isEmpty()

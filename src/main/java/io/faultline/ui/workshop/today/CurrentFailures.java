@@ -1,0 +1,62 @@
+package io.faultline.ui.workshop.today;
+
+import com.vaadin.flow.component.UI;
+/// Follows the simulated failures of the imported environment while it is attached, and shows their progress.
+import com.vaadin.flow.component.html.Span;
+import io.faultline.environment.analysis.AnalysisSubject;
+import io.faultline.environment.analysis.FailureResult;
+import io.faultline.ui.environment.SweepFollower;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.workshop.analysis.SweepProgress;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+final class CurrentFailures extends Span {
+
+    private final FlowState state;
+    private final Runnable changed;
+    private Optional<AnalysisSubject> subject = Optional.empty();
+    private Optional<SweepFollower> follower = Optional.empty();
+
+    CurrentFailures(FlowState state, Runnable changed) {
+        this.state = state;
+        this.changed = changed;
+        addClassName("dim");
+        addDetachListener(_ -> follow(Optional.empty()));
+    }
+
+    /// Returns the results so far, and none that belong to earlier inputs.
+    Collection<FailureResult> update() {
+        Optional<AnalysisSubject> current = state.designs()
+                .filter(_ -> !state.isOutdated())
+                .flatMap(designs -> designs.subjects().stream().findFirst());
+        if (!current.equals(subject)) {
+            follow(current);
+        }
+        Optional<SweepProgress> progress = follower.map(one -> one.progress().getFirst());
+        setText(progress.map(CurrentFailures::describe).orElse(""));
+        return progress.map(known -> known.results().values()).orElse(List.of());
+    }
+
+    private void follow(Optional<AnalysisSubject> next) {
+        follower.ifPresent(SweepFollower::stop);
+        subject = next;
+        follower =
+                next.map(one -> new SweepFollower(List.of(one), state.services().sweeps(), changed));
+        follower.ifPresent(one -> one.start(UI.getCurrent(), true));
+    }
+
+    private static String describe(SweepProgress progress) {
+        return progress.problem()
+                .map(problem -> "Not simulated. " + problem)
+                .orElse(
+                        progress.isFinished()
+                                ? ""
+                                : "Simulating: "
+                                        + 100
+                                                * progress.results().size()
+                                                / Math.max(
+                                                        1, progress.failures().size()) + "%");
+    }
+}

@@ -1,0 +1,102 @@
+package io.faultline.ui.workshop.today;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.environment.migration.MigrationPlan;
+import io.faultline.environment.overview.EnvironmentFinding;
+import io.faultline.environment.overview.EnvironmentOverview;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowCard;
+import io.faultline.ui.workshop.flow.FlowDialog;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.StatusIcon;
+import io.faultline.units.Plural;
+import java.util.List;
+import java.util.Locale;
+
+/// Shows the most serious findings and names what is unknown. The other findings open on request.
+final class FindingsCard extends FlowCard {
+
+    private static final int MOST_SHOWN = 3;
+
+    private final FlowState state;
+    private final Div rows = Pieces.div("today-findings");
+    private final NativeButton all = Controls.link("", this::openAll);
+    private final NativeButton conversion;
+    private final Span unknown = Pieces.span("dim", "");
+    private final Div unknownLine = StatusIcon.UNCHECKED.line(unknown);
+    private final Paragraph none = Controls.hint("No findings from the values so far.");
+    private List<EnvironmentFinding> findings = List.of();
+
+    FindingsCard(FlowState state) {
+        this.state = state;
+        conversion = Controls.link(
+                "Conversion work",
+                () -> state.inputs().environment().flatMap(MigrationPlan::of).ifPresent(ScopeDialogs::openConversion));
+        Div values = Pieces.div("today-unknown", unknownLine);
+        if (state.canEdit()) {
+            values.add(Controls.link("Edit values", () -> InventoryActions.editValues(state)));
+        }
+        add(
+                Pieces.div("flow-heading", new H2("Findings"), Pieces.div("flow-row", conversion, all)),
+                none,
+                rows,
+                values);
+    }
+
+    void show(EnvironmentOverview overview) {
+        conversion.setVisible(state.inputs()
+                .inventory()
+                .filter(inventory -> inventory.source().isVmware())
+                .isPresent());
+        unknown.setText("Unknown: " + String.join(", ", overview.unknown()));
+        unknownLine.setVisible(!overview.unknown().isEmpty());
+        List<EnvironmentFinding> next = overview.findings();
+        // Unchanged rows stay, because one of them may have the focus.
+        List<Component> drawn = rows.getChildren().toList();
+        for (int index = 0; index < MOST_SHOWN; index++) {
+            boolean same = index < Math.min(next.size(), drawn.size())
+                    && next.get(index).equals(findings.get(index));
+            if (!same && index < drawn.size()) {
+                rows.remove(drawn.get(index));
+            }
+            if (!same && index < next.size()) {
+                rows.addComponentAtIndex(index, row(next.get(index)));
+            }
+        }
+        findings = next;
+        none.setVisible(findings.isEmpty());
+        all.setText("All " + findings.size() + " findings");
+        all.setVisible(findings.size() > MOST_SHOWN);
+    }
+
+    private void openAll() {
+        new FlowDialog(
+                        "Findings",
+                        Pieces.div(
+                                "today-findings",
+                                findings.stream().map(this::row).toArray(Component[]::new)))
+                .open();
+    }
+
+    private Div row(EnvironmentFinding finding) {
+        Div title = Pieces.div("flow-heading", new H3(finding.title()));
+        if (!finding.vms().isEmpty()) {
+            title.add(Controls.link(
+                    "Show " + Plural.grouped(finding.vms().size(), "VM"), () -> VmTable.open(state, finding)));
+        }
+        Span icon = switch (finding.severity()) {
+            case PROBLEM -> StatusIcon.FAILED.create();
+            case CAUTION -> StatusIcon.CONDITION.create();
+            case GOOD -> StatusIcon.MET.create();
+        };
+        icon.getElement().setAttribute("aria-label", finding.severity().name().toLowerCase(Locale.ROOT));
+        return Pieces.div("flow-line", icon, new Div(title, Controls.hint(finding.detail())));
+    }
+}

@@ -1,0 +1,139 @@
+package io.faultline.ui.workshop.today;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.environment.Environment;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.inventory.InventoryUploadPane;
+import io.faultline.ui.workshop.ActionStatus;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowDialog;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.requirements.EnvironmentDialog;
+import io.faultline.ui.workshop.requirements.QuestionList;
+import io.faultline.units.Plural;
+import io.faultline.workshop.Workshop;
+import io.faultline.workshop.WorkshopInputs;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Names the source of the inventory, and opens its details, another import and its deletion.
+final class InventoryActions extends Div {
+
+    private static final List<ScenarioField<?>> BASIC_QUESTIONS = List.of(
+            ScenarioField.HOSTS,
+            ScenarioField.HOST_MEMORY,
+            ScenarioField.HOST_CORES,
+            ScenarioField.VM_COUNT,
+            ScenarioField.VM_MEMORY,
+            ScenarioField.VCPUS,
+            ScenarioField.VM_STORAGE,
+            ScenarioField.ONE_CLUSTER,
+            ScenarioField.SHARED_STORAGE,
+            ScenarioField.WITNESS,
+            ScenarioField.SECOND_SITE,
+            ScenarioField.PROCESSORS);
+
+    private final FlowState state;
+    private final Span source = Pieces.span("dim", "");
+    private final NativeButton details = Controls.link("", this::openDetails);
+
+    InventoryActions(FlowState state) {
+        this.state = state;
+        addClassName("flow-row");
+        add(source, details);
+        if (state.canEdit()) {
+            add(Controls.link("Import again", this::openImport));
+        }
+        state.observe(this, this::refresh);
+    }
+
+    private void refresh() {
+        WorkshopInputs inputs = state.inputs();
+        setVisible(inputs.inventory().isPresent());
+        inputs.inventory().ifPresent(inventory -> {
+            source.setText("Source: " + inventory.source().title()
+                    + (inventory.collected() == null ? "" : ", " + inventory.collected()));
+            int warnings = inputs.environment()
+                    .map(environment ->
+                            InventoryPreview.warnings(inventory, environment).size())
+                    .orElse(0);
+            details.setText(warnings == 0 ? "Import details" : Plural.grouped(warnings, "import warning"));
+            details.setClassName("isolated", warnings > 0);
+        });
+    }
+
+    /// Asks for what the inventory lacks, or without one for the figures that this step shows.
+    static void editValues(FlowState state) {
+        List<ScenarioField<?>> questions = new ArrayList<>(
+                state.inputs().environment().map(Environment::questions).orElse(BASIC_QUESTIONS));
+        questions.add(ScenarioField.COPIED_DISKS);
+        var dialog = new FlowDialog(
+                state.inputs().environment().isPresent() ? "Values that the inventory lacks" : "Your environment",
+                new QuestionList(state, questions));
+        dialog.getFooter().addComponentAsFirst(Controls.button("All questions", "", () -> {
+            dialog.close();
+            EnvironmentDialog.open(state);
+        }));
+        dialog.wide().open();
+    }
+
+    void openImport() {
+        if (state.context().isEmpty()) {
+            state.convertToWorkshop("import");
+            return;
+        }
+        FlowDialog dialog = new FlowDialog("Import an inventory").wide();
+        dialog.setCloseOnOutsideClick(false);
+        dialog.add(createUpload(dialog::close));
+        dialog.open();
+    }
+
+    Div createUpload(Runnable stored) {
+        var replacement = new ReplacementPane(state, stored);
+        return Pieces.div(
+                "today-details",
+                Controls.hint("Only you and the participants of this workshop can see it."),
+                new InventoryUploadPane(replacement::receive),
+                replacement);
+    }
+
+    private void openDetails() {
+        WorkshopInputs inputs = state.inputs();
+        FlowDialog dialog = new FlowDialog("Import details").wide();
+        var status = new ActionStatus();
+        dialog.add(Pieces.div(
+                "today-details",
+                status,
+                inputs.environment()
+                        .<Component>map(environment ->
+                                new InventoryPreview(inputs.inventory().orElseThrow(), environment))
+                        .orElseGet(() -> new Paragraph(inputs.problem()))));
+        if (state.canEdit()) {
+            dialog.getFooter()
+                    .addComponentAsFirst(Controls.confirming(
+                            "Delete inventory",
+                            "Delete the inventory?",
+                            this::describeDeletion,
+                            () -> state.change(context -> {
+                                        context.forgetSimulations();
+                                        context.facilitation().deleteInventory(context.id());
+                                    })
+                                    .ifPresentOrElse(status::fail, dialog::close)));
+        }
+        dialog.open();
+    }
+
+    private String describeDeletion() {
+        Workshop workshop = state.workshop().orElseThrow();
+        return "This also deletes what contains its data: the VM assignments and rules of groups, the scope, the values of the clusters that are not selected, "
+                + Plural.grouped(workshop.decisions().size(), "decision record") + " and "
+                + Plural.of(
+                        state.services().facilitation().sandboxes(workshop.id()).size(), "sandbox", "sandboxes")
+                + ". It cannot be undone.";
+    }
+}

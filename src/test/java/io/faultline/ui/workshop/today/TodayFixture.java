@@ -1,0 +1,57 @@
+package io.faultline.ui.workshop.today;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.checkbox.Checkbox;
+import io.faultline.inventory.Inventory;
+import io.faultline.inventory.reader.InventoryFile;
+import io.faultline.inventory.reader.InventoryReader;
+import io.faultline.testing.Screens;
+import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.workshop.flow.FlowFixture;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.springframework.context.ApplicationContext;
+
+/// Reaches the controls of the Today step that a simulated browser cannot name.
+abstract class TodayFixture extends FlowFixture {
+
+    TodayFixture(ApplicationContext beans) {
+        super(beans);
+    }
+
+    static Inventory read(String... tables) {
+        return InventoryReader.open(IntStream.range(0, tables.length)
+                        .mapToObj(index ->
+                                new InventoryFile(index + ".csv", tables[index].getBytes(StandardCharsets.UTF_8)))
+                        .toList())
+                .result()
+                .checked();
+    }
+
+    /// Hands over an inventory as the newest upload control does when it has read the files.
+    static SimulatedBrowser upload(SimulatedBrowser browser, Inventory inventory) {
+        return act(browser, _ -> all(ReplacementPane.class).getLast().receive(inventory));
+    }
+
+    static SimulatedBrowser check(SimulatedBrowser browser, String label) {
+        return act(
+                browser,
+                _ -> all(Checkbox.class).stream()
+                        .filter(box -> label.equals(box.getLabel()))
+                        .findFirst()
+                        .orElseThrow()
+                        .setValue(true));
+    }
+
+    static SimulatedBrowser awaitText(SimulatedBrowser browser, String... texts) {
+        return browser.await(() -> assertThat(browser.text()).contains(texts));
+    }
+
+    static <T extends Component> List<T> all(Class<T> type) {
+        return Screens.all(UI.getCurrent(), type);
+    }
+}
