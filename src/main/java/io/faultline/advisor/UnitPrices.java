@@ -41,6 +41,10 @@ public record UnitPrices(String currency, Map<String, BigDecimal> amounts, Map<S
         items = Collections.unmodifiableMap(new TreeMap<>(items));
     }
 
+    public UnitPrices withCurrency(String label) {
+        return new UnitPrices(label, amounts, items);
+    }
+
     public Optional<BigDecimal> find(String key) {
         return Optional.ofNullable(amounts.get(key));
     }

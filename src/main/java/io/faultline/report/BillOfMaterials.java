@@ -23,6 +23,7 @@ import java.util.Optional;
 public record BillOfMaterials(
         String design, String currency, List<Item> items, String reservation, List<String> notes) {
 
+    static final String FALLBACK_NOTE = "Fallback price: none was entered for this specification.";
     private static final String AZURE = "Azure";
 
     /// One line of the bill.
@@ -139,8 +140,7 @@ public record BillOfMaterials(
                 purchase.specification(),
                 purchase.quantity(),
                 purchase.kind().unit(),
-                (purchase.note() + (fallback ? " Fallback price: none was entered for this specification." : ""))
-                        .strip(),
+                (purchase.note() + (fallback ? " " + FALLBACK_NOTE : "")).strip(),
                 purchase.priceKey().orElse(""),
                 own.or(() -> ofKind),
                 purchase.disputed(),

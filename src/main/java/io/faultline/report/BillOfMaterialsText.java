@@ -21,7 +21,13 @@ public final class BillOfMaterialsText {
         return new ReportBlock.Table(
                 columns(bill),
                 bill.items().stream()
-                        .map(item -> row(bill, item, name(item), item.note(), item.fallbackPrice()))
+                        .map(item -> row(
+                                bill,
+                                item,
+                                name(item),
+                                item.note()
+                                        .replace(BillOfMaterials.FALLBACK_NOTE, "")
+                                        .strip()))
                         .toList());
     }
 
@@ -60,13 +66,12 @@ public final class BillOfMaterialsText {
                 + (item.quantity() > 0 ? " (no price)" : " (quantity unknown)");
     }
 
-    static TableRow row(BillOfMaterials bill, Item item, String name, String note, boolean markFallback) {
+    static TableRow row(BillOfMaterials bill, Item item, String name, String note) {
         List<String> cells = List.of(
                 name,
                 item.site(),
                 quantity(item),
-                item.unitPrice().map(BillOfMaterialsText::number).orElse("No price")
-                        + (markFallback ? " (fallback)" : ""),
+                item.unitPrice().map(BillOfMaterialsText::number).orElse("No price"),
                 item.amount().map(BillOfMaterialsText::number).orElse("–"));
         return new TableRow(cells.subList(0, columns(bill).size()), Optional.empty(), note);
     }

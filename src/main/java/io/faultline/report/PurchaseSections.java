@@ -84,8 +84,8 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
         String name = item.title().equals(PurchaseKind.WITNESS.title())
                 ? item.title() + " (see Conditions)"
                 : BillOfMaterialsText.name(item);
-        List<String> cells = new ArrayList<>(
-                BillOfMaterialsText.row(bill, item, name, "", false).cells());
+        List<String> cells =
+                new ArrayList<>(BillOfMaterialsText.row(bill, item, name, "").cells());
         if (item.unit().equals("TB") && item.quantity() > 0) {
             int quantity = BillOfMaterialsText.columns(bill).indexOf("Quantity");
             cells.set(quantity, cells.get(quantity) + " (decimal)");

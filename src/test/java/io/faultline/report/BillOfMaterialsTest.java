@@ -56,7 +56,7 @@ class BillOfMaterialsTest {
 
         assertThat(BillOfMaterialsText.total(large)).startsWith("Total: 912.00").doesNotContain("Fallback");
         assertThat(BillOfMaterialsText.total(small)).contains("Total: 112.00", "ignore the specification: Host.");
-        assertThat(BillOfMaterialsText.table(small).rows().getFirst().cells()).contains("100.00 (fallback)");
+        assertThat(BillOfMaterialsText.table(small).rows().getFirst().cells()).contains("100.00");
         assertThat(BillOfMaterialsJson.read(BillOfMaterialsJson.write(small))).isEqualTo(small);
     }
 

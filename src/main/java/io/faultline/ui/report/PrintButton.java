@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.NativeButton;
 public final class PrintButton extends NativeButton {
 
     public PrintButton() {
-        super("Print");
+        super("Print or save as PDF");
         addClassNames("btn", "small", "primary");
         addClickListener(_ -> getUI().ifPresent(ui -> ui.getPage().executeJs("window.print()")));
     }

@@ -5,6 +5,7 @@ import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Article;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
@@ -21,7 +22,6 @@ import io.faultline.units.Plural;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 
 /// A runbook as a list of procedures with their results. Steps are shown on request, and are always printed.
 @StyleSheet("runbook.css")
@@ -34,12 +34,9 @@ public final class RunbookArticle extends Article {
         Component open(RunbookProcedure procedure);
     }
 
-    /// Shows a runbook.
-    ///
-    /// @param opener empty if the viewer may not rehearse
-    public RunbookArticle(Runbook runbook, Optional<RehearsalOpener> opener) {
+    public RunbookArticle(Runbook runbook, ProcedureControls controls) {
         addClassName("runbook");
-        var title = new Paragraph(runbook.title());
+        var title = new H1(runbook.title());
         title.addClassName("runbook-title");
         var notice = new Div(new Paragraph(Runbook.NOTICE));
         notice.addClassNames("told", "ours");
@@ -48,20 +45,25 @@ public final class RunbookArticle extends Article {
         var introduction = new RunbookSection("Before you begin");
         introduction.addDetails(notes);
         introduction.addToRow(actions(runbook));
-        add(title, notice, introduction);
+        add(title, new Paragraph(runbook.summary()), notice, introduction);
         for (int index = 0; index < runbook.procedures().size(); index++) {
-            add(procedure(index + 1, runbook.procedures().get(index), opener));
+            add(procedure(index + 1, runbook.procedures().get(index), controls));
         }
     }
 
-    private static Div actions(Runbook runbook) {
-        var save = new Anchor(
+    /// Returns a link that saves all steps as Markdown.
+    public static Anchor download(Runbook runbook, String label) {
+        return new Anchor(
                 DownloadHandler.fromInputStream(_ -> {
                     byte[] file = RunbookMarkdown.write(runbook).getBytes(StandardCharsets.UTF_8);
                     return new DownloadResponse(
                             new ByteArrayInputStream(file), "runbook.md", "text/markdown;charset=utf-8", file.length);
                 }),
-                "Save as Markdown");
+                label);
+    }
+
+    private static Div actions(Runbook runbook) {
+        var save = download(runbook, "Save as Markdown");
         save.addClassNames("btn", "small");
         var print = new NativeButton(
                 "Print", click -> click.getSource().getElement().executeJs("window.print()"));
@@ -71,15 +73,12 @@ public final class RunbookArticle extends Article {
         return actions;
     }
 
-    private static RunbookSection procedure(int number, RunbookProcedure procedure, Optional<RehearsalOpener> opener) {
+    private static RunbookSection procedure(int number, RunbookProcedure procedure, ProcedureControls controls) {
         var section = new RunbookSection(number + ". " + procedure.title());
         var size = new Span(Plural.of(procedure.steps().size(), "step"));
         size.addClassName("dim");
-        boolean missed = procedure.targets().stream().anyMatch(target -> !target.met());
-        var result = new Span(missed ? "Target missed" : procedure.status().title());
-        result.getElement().setAttribute("data-result", missed ? "Failed" : result.getText());
-        section.addToRow(size, result);
-        opener.ifPresent(sandboxes -> addRehearse(section, procedure, sandboxes));
+        section.addToRow(size);
+        section.addToRow(controls.of(procedure));
         procedure.steps().stream()
                 .filter(step -> step.status() == RunbookStep.Status.FAILED)
                 .forEach(step -> section.addToRow(failure("Step " + step.number() + ": " + step.observed())));
@@ -93,22 +92,6 @@ public final class RunbookArticle extends Article {
         }
         procedure.steps().forEach(step -> section.addDetails(step(step)));
         return section;
-    }
-
-    private static void addRehearse(RunbookSection section, RunbookProcedure procedure, RehearsalOpener opener) {
-        var cell = new Div();
-        cell.addClassName("runbook-actions");
-        var progress = new Paragraph();
-        if (procedure.recording().isPresent()) {
-            var rehearse = new NativeButton("Rehearse", _ -> {
-                progress.removeAll();
-                progress.add(opener.open(procedure));
-            });
-            rehearse.addClassNames("btn", "small");
-            rehearse.setAriaLabel("Rehearse: " + procedure.title());
-            cell.add(rehearse);
-        }
-        section.addToRow(cell, progress);
     }
 
     private static Paragraph failure(String text) {

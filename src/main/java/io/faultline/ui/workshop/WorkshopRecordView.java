@@ -22,7 +22,7 @@ import java.util.Optional;
 @Route(value = WorkshopListView.ROUTE + "/:workshop/record/:version([0-9]{1,6})", layout = MainLayout.class)
 @PageTitle("Decision record · Faultline")
 @AnonymousAllowed
-class WorkshopRecordView extends Div implements BeforeEnterObserver {
+public class WorkshopRecordView extends Div implements BeforeEnterObserver {
 
     private final WorkshopServices services;
     private Runnable unsubscribe = () -> {};
@@ -32,7 +32,7 @@ class WorkshopRecordView extends Div implements BeforeEnterObserver {
         addDetachListener(_ -> unsubscribe.run());
     }
 
-    static String path(WorkshopId id, int version) {
+    public static String path(WorkshopId id, int version) {
         return WorkshopListView.ROUTE + "/" + id + "/record/" + version;
     }
 

@@ -34,6 +34,7 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
 
     private final ApplicationContext beans;
     private long owner;
+    private WorkshopId workshop = new WorkshopId(0);
 
     RunbookRehearsalFlowTest(ApplicationContext beans) {
         super(beans);
@@ -51,6 +52,7 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
         awaitStatus(page.press("Skip the wait"), "No result yet");
         awaitStatus(page.press("Finish"), "Rehearsal: Failed", "HV01 is paused.");
 
+        assertThat(runbookCard(page)).containsOnlyOnce("Rehearsal failed");
         page.follow("/workshops");
         removeFromMemory(new AttemptId(id(path)));
         page.open(path);
@@ -58,11 +60,25 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
         awaitStatus(page.enterCommand("Resume-ClusterNode HV01"), "Its changes have been made.");
         awaitStatus(page.press("Finish"), "Rehearsal: Passed");
 
-        page.press("Start over")
+        assertThat(runbookCard(page)).containsOnlyOnce("Rehearsal passed");
+        page.open(path)
+                .press("Start over")
                 .press("Reset")
                 .await(() -> assertThat(page.path()).isNotEqualTo(path));
         awaitStatus(page, "No result yet");
         awaitStatus(page.press("Finish"), "Rehearsal: Failed", "Not drained: HV01.");
+        assertThat(runbookCard(page)).containsOnlyOnce("Rehearsal failed");
+
+        page.follow("/workshops");
+        asOwner(() -> beans.getBean(Facilitation.class)
+                .editScenario(workshop, _ -> Scenario.of("office.yaml", SCENARIO.replace("hosts: 2", "hosts: 3"))));
+        assertThat(runbookCard(page)).doesNotContain("Rehearsal");
+    }
+
+    private String runbookCard(SimulatedBrowser page) {
+        page.open("/workshops/" + workshop.value() + "/decision")
+                .await(() -> assertThat(page.text()).contains("Passed in simulation"));
+        return page.texts(".runbook-card").getFirst();
     }
 
     @Test
@@ -104,7 +120,7 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
                 .open("/workshops")
                 .fill("Workshop name", "Office")
                 .press("Create workshop");
-        var workshop = new WorkshopId(id(page.path()));
+        workshop = new WorkshopId(id(page.path()));
         page.open("/workshops");
         owner = beans.getBean(JdbcClient.class)
                 .sql("select owner_id from workshop where id = ?")

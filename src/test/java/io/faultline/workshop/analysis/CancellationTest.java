@@ -56,13 +56,7 @@ class CancellationTest {
         accounts.actAsNobody();
         Deque<Errands.Steps> steps = new ArrayDeque<>();
         var calculator = new DesignCalculator(Advisor.shipped(), new AnalysisQueue(steps::add));
-        var writer = new RecordWriter(
-                services.workshops,
-                services.facilitation,
-                new FailureSweeps(steps::add),
-                id,
-                calculator.designs(inputs, (_, _) -> {}),
-                0);
+        var writer = new RecordDraft(new FailureSweeps(steps::add), calculator.designs(inputs, (_, _) -> {}), 0);
 
         var cancelled = writer.findings(calculator, _ -> {}, (_, _) -> {});
         assertThat(steps.element().next()).isTrue();

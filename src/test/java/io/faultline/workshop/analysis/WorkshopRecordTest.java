@@ -88,9 +88,9 @@ class WorkshopRecordTest {
         while (analysis.progress().proofs().isEmpty()) {
             analysis.step();
         }
-        var writer = new RecordWriter(
-                services.workshops, services.facilitation, new FailureSweeps(steps::add), id, designs, 0);
-        var findings = writer.findings(calculator, _ -> {}, (_, _) -> {});
+        var draft = new RecordDraft(new FailureSweeps(steps::add), designs, 0);
+        var writer = new RecordWriter(services.workshops, services.facilitation, id, draft);
+        var findings = draft.findings(calculator, _ -> {}, (_, _) -> {});
         while (!steps.isEmpty()) {
             if (!steps.element().next()) {
                 steps.remove();

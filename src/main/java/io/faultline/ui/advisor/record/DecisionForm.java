@@ -4,43 +4,47 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
+import io.faultline.report.DecisionNotes;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.link.Decision;
 import io.faultline.ui.field.DateField;
+import io.faultline.ui.field.FormField;
 import io.faultline.ui.field.LinesField;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What only people can say of a decision. The record beside it follows as one writes.
-final class DecisionForm extends Div {
+/// What only people can say of a decision. The Advisor and the workshop share it.
+public final class DecisionForm extends Div {
 
-    private static final int ROWS = 4;
-    private static final int LONGEST_NAME = 160;
+    private static final int ROWS = 3;
+    private static final int LONGEST_NAME = 200;
 
-    private final LinesField why = new LinesField(ROWS, Decision.LONGEST);
+    private final LinesField why;
     private final TextField by = new TextField("Decided by");
-    private final LinesField dissent = new LinesField(ROWS, Decision.LONGEST);
+    private final LinesField dissent;
     private final DateField review = new DateField("Review date");
-    private Decision decision;
 
     /// @param told hears of each change
-    DecisionForm(Decision before, Consumer<Decision> told) {
-        decision = before;
+    public DecisionForm(DecisionNotes before, int longest, Consumer<DecisionNotes> told) {
+        why = new LinesField(ROWS, longest);
+        dissent = new LinesField(ROWS, longest);
         addClassName("decision-form");
         by.setMaxLength(LONGEST_NAME);
         by.setValueChangeMode(ValueChangeMode.LAZY);
-        why.setValue(before.why());
-        by.setValue(before.by());
-        dissent.setValue(before.dissent());
+        why.setValue(before.reason());
+        by.setValue(before.decidedBy());
+        dissent.setValue(before.objections());
         review.show(before.review());
         add(
                 lines("why", "Rationale", "Why you chose this design.", why),
                 by,
                 lines("dissent", "Objections", "Who disagrees, and why.", dissent),
                 review);
-        why.addValueChangeListener(_ -> told.accept(now()));
-        by.addValueChangeListener(_ -> told.accept(now()));
-        dissent.addValueChangeListener(_ -> told.accept(now()));
-        review.addValueChangeListener(_ -> told.accept(now()));
+        why.addValueChangeListener(_ -> told.accept(notes(before.date())));
+        by.addValueChangeListener(_ -> told.accept(notes(before.date())));
+        dissent.addValueChangeListener(_ -> told.accept(notes(before.date())));
+        review.addValueChangeListener(_ -> told.accept(notes(before.date())));
     }
 
     private static Div lines(String id, String title, String help, LinesField field) {
@@ -51,13 +55,21 @@ final class DecisionForm extends Div {
         return Pieces.div("lines", label, field);
     }
 
-    /// The rest of the record is another one now.
-    void keep(Decision other) {
-        decision = other;
+    public void focus() {
+        why.getElement().executeJs("setTimeout(() => this.focus())");
     }
 
-    private Decision now() {
-        decision = decision.said(why.getValue(), by.getValue(), dissent.getValue(), review.read());
-        return decision;
+    /// Says why a record cannot be frozen with these entries, and moves the focus to the field.
+    public Optional<String> problem() {
+        if (why.getValue().isBlank()) {
+            focus();
+            return Optional.of("Enter the rationale. The other fields are optional.");
+        }
+        return FormField.faults(review);
+    }
+
+    public DecisionNotes notes(Optional<LocalDate> date) {
+        return new DecisionNotes(
+                "", date, by.getValue(), why.getValue(), dissent.getValue(), review.read(), List.of(), List.of());
     }
 }

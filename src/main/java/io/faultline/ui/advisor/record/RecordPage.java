@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.Div;
 import io.faultline.advisor.Scenario;
 import io.faultline.proof.DesignProof;
 import io.faultline.report.BillOfMaterials;
+import io.faultline.report.DecisionNotes;
 import io.faultline.report.EarlierDesignReport;
 import io.faultline.ui.advisor.AdvisorView;
 import io.faultline.ui.advisor.answer.ShareButton;
@@ -40,7 +41,7 @@ public final class RecordPage extends Div {
     private final SaveWorkbook bill;
     private final SimulationStatus simulation;
     private final LocalDate today;
-    private final DecisionForm form;
+
     private final Revisited revisited;
     private final SaveMarkdown save;
     private final Aside beside = new Aside();
@@ -73,13 +74,14 @@ public final class RecordPage extends Div {
         earlier = said.isPresent();
         seal = said.flatMap(_ -> asked.shared()).orElseGet(() -> Seal.of(selection.advice()));
         decision = said.orElseGet(() -> Decision.of(selection.design(), today));
-        form = new DecisionForm(decision, this::told);
+        var form = new DecisionForm(decision.notes(), Decision.LONGEST, this::told);
         revisited = new Revisited(() -> updateHandler.accept(decision));
         save = new SaveMarkdown(selection.report(decision.notes()));
         bill = new SaveWorkbook(BillOfMaterials.of(selection.design()));
         simulation = new SimulationStatus(job, this::progressed);
         addClassName("record");
-        var back = new Anchor("/" + AdvisorView.ROUTE + "?" + Asking.query(selection), "‹ Back to the recommendation");
+        var back = new Anchor(
+                "/" + AdvisorView.ROUTE + "?step=decision&" + Asking.query(selection), "‹ Back to the decision");
         back.addClassName("back");
         beside.add(
                 back,
@@ -122,8 +124,8 @@ public final class RecordPage extends Div {
         });
     }
 
-    private void told(Decision now) {
-        decision = now;
+    private void told(DecisionNotes now) {
+        decision = decision.said(now.reason(), now.decidedBy(), now.objections(), now.review());
         show();
     }
 
@@ -173,7 +175,7 @@ public final class RecordPage extends Div {
         unmatched = false;
         decision = current();
         seal = Seal.of(selection.advice());
-        form.keep(decision);
+
         show();
     }
 

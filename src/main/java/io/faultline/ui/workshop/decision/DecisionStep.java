@@ -1,17 +1,109 @@
 package io.faultline.ui.workshop.decision;
 
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.Focusable;
+import com.vaadin.flow.component.dependency.StyleSheet;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.FlowStep;
+import io.faultline.ui.workshop.flow.StatusIcon;
 import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.ui.workshop.summary.ConditionsButton;
+import io.faultline.ui.workshop.summary.UncheckedButton;
+import io.faultline.workshop.analysis.WorkshopDesigns;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
-/// The Decision step.
+/// The selected design with its purchases, conditions, positions and runbook, and the way to its record.
+@StyleSheet("flow-decision.css")
 public final class DecisionStep extends StepPane {
+
+    private final H1 title = new H1("Decision");
+    private final Span status = new Span();
+    private final Paragraph figures = new Paragraph();
+    private final Div conditions = Pieces.div("decision-lines flow-result");
+    private final Component conditionDetails =
+            Controls.link("Full text", () -> ConditionsButton.openDialog(state, state.selectedIndex()));
+    private final Div overview = Pieces.div("decision-overview");
+    private final Div document = Pieces.div("decision-document");
+    private final List<Component> aboutDesign;
 
     public DecisionStep(FlowState state) {
         super(state);
-        add(new H1("Decision"));
+        figures.addClassNames("decision-figures", "flow-result");
+        FlowCard open = FlowCard.titled("Conditions", conditionDetails, new UncheckedButton(state));
+        open.add(conditions);
+        var purchases = new PurchasesCard(state);
+        var runbook = new RunbookCard(state, this::showDocument);
+        var change = Controls.link(
+                state.canEdit() ? "Change design" : "Compare the designs", () -> state.goTo(FlowStep.OPTIONS));
+        aboutDesign = List.of(status, change, open, purchases, runbook);
+        Div side = Pieces.div("decision-side", open);
+        if (state.context().isPresent()) {
+            side.add(new PositionsCard(state));
+            footerStart().add(new ActionsButton(state), new RecordsButton(state));
+        }
+        side.add(runbook);
+        overview.add(
+                Pieces.div("flow-heading", Pieces.div("flow-row flow-result", title, status), change),
+                figures,
+                Pieces.div("decision-columns", purchases, side));
+        add(overview, document);
+        footerEnd().add(new RecordControls(state, purchases::checkPrices, this::showDocument));
     }
 
     @Override
-    protected void refresh() {}
+    protected void refresh() {
+        if (!changed("design", state.resultVersion(), state.selectedIndex())) {
+            return;
+        }
+        Optional<DesignSummary> selected =
+                state.selection().map(one -> state.summary().designs().get(one.index()));
+        aboutDesign.forEach(part -> part.setVisible(selected.isPresent()));
+        title.setText(selected.map(DesignSummary::name).orElse("Decision"));
+        figures.setText(state.designs().map(WorkshopDesigns::problem).orElse("Calculating the designs…"));
+        selected.ifPresent(this::show);
+    }
+
+    private void show(DesignSummary design) {
+        status.setText(design.status());
+        status.setClassName("flow-badge");
+        status.setClassName("down", design.state() == VerdictState.NOT_MET);
+        status.setClassName("isolated", design.state() == VerdictState.UNKNOWN);
+        figures.setText(design.requirements().stream()
+                        .filter(one -> one.rpo().isPresent())
+                        .map(one -> one.title() + ": " + one.figure() + ". ")
+                        .collect(Collectors.joining())
+                + design.growth());
+        conditions.removeAll();
+        design.failed()
+                .forEach(one -> conditions.add(StatusIcon.FAILED.line(one.title() + " is not met. " + one.problem())));
+        design.conditions().forEach(one -> conditions.add(StatusIcon.CONDITION.line(one.text())));
+        if (conditions.getComponentCount() == 0) {
+            conditions.add(Controls.hint(design.questions().isEmpty() ? "None." : "The open questions may add some."));
+        }
+        conditionDetails.setVisible(!design.conditions().isEmpty());
+    }
+
+    /// Shows a document in place of the overview, because browsers print only the first page of a dialog.
+    private void showDocument(Component content, Focusable<?> opener) {
+        var back = Controls.link("‹ Back to the decision", () -> {
+            document.removeAll();
+            overview.setVisible(true);
+            opener.focus();
+        });
+        overview.setVisible(false);
+        document.removeAll();
+        document.add(back, content);
+        back.focus();
+    }
 }

@@ -1,4 +1,4 @@
-/// The Decision step of the Advisor and of a workshop.
+/// The last step of the Advisor and of a workshop. Start at [DecisionStep].
 @NullMarked
 package io.faultline.ui.workshop.decision;
 

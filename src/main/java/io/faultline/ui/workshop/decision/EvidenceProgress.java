@@ -1,0 +1,87 @@
+package io.faultline.ui.workshop.decision;
+
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Div;
+import io.faultline.report.EnvironmentFindings;
+import io.faultline.ui.advisor.simulation.ProgressIndicator;
+import io.faultline.ui.advisor.simulation.SimulationStatus;
+import io.faultline.ui.shell.Later;
+import io.faultline.ui.workshop.ActionStatus;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.workshop.analysis.QueueFullException;
+import io.faultline.workshop.analysis.RecordDraft;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+
+/// Waits for the simulations that a record needs. It gives up when the inputs or the selected design change.
+final class EvidenceProgress extends Div {
+
+    private final FlowState state;
+    private final ActionStatus status = new ActionStatus();
+    private final Div progress = new Div();
+    private CompletableFuture<?> running = CompletableFuture.allOf();
+    private List<Integer> subject = List.of();
+
+    EvidenceProgress(FlowState state) {
+        this.state = state;
+        add(status, progress);
+        addDetachListener(_ -> stop());
+        state.observe(this, () -> {
+            if (!subject.isEmpty() && !subject.equals(List.of(state.inputs().revision(), state.selectedIndex()))) {
+                fail("The inputs or the selected design have changed. Check the design, and try again.");
+            }
+        });
+    }
+
+    void gather(BiConsumer<RecordDraft, Optional<EnvironmentFindings>> use) {
+        stop();
+        if (state.isOutdated() || state.selection().isEmpty()) {
+            fail("The changed inputs have no design yet. Check the design, and try again.");
+            return;
+        }
+        subject = List.of(state.inputs().revision(), state.selectedIndex());
+        var draft = new RecordDraft(state.services().sweeps(), state.designs().orElseThrow(), state.selectedIndex());
+        var simulated = new CompletableFuture<Boolean>();
+        var bar = new ProgressIndicator("Progress of the failure results");
+        status.show("Waiting for the simulations. Close cancels.");
+        progress.add(bar, new SimulationStatus(draft.designs().job().orElseThrow(), () -> {
+            if (draft.isSimulated()) {
+                simulated.complete(true);
+            }
+        }));
+        List<String> problems = new CopyOnWriteArrayList<>();
+        var findings = draft.findings(state.services().calculator(), problems::add, bar.restart());
+        running = findings;
+        Later.show(UI.getCurrent(), findings.handle((_, _) -> true).thenCompose(_ -> simulated), _ -> {
+            if (!running.equals(findings)) {
+                return;
+            }
+            progress.removeAll();
+            status.show("");
+            if (QueueFullException.ended(findings)) {
+                fail(QueueFullException.MESSAGE);
+            } else if (problems.isEmpty()) {
+                use.accept(draft, findings.join());
+            } else {
+                status.fail("Some failures were not simulated. " + problems.getFirst());
+                progress.add(Controls.button("Continue without them", "", () -> use.accept(draft, findings.join())));
+            }
+        });
+    }
+
+    void fail(String reason) {
+        stop();
+        status.fail(reason);
+    }
+
+    void stop() {
+        running.cancel(false);
+        running = CompletableFuture.allOf();
+        subject = List.of();
+        progress.removeAll();
+    }
+}

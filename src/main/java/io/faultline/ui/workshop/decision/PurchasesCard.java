@@ -1,0 +1,161 @@
+package io.faultline.ui.workshop.decision;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.NativeTable;
+import com.vaadin.flow.component.html.NativeTableCell;
+import com.vaadin.flow.component.html.NativeTableRow;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.textfield.TextField;
+import com.vaadin.flow.data.value.ValueChangeMode;
+import io.faultline.report.BillOfMaterials;
+import io.faultline.report.price.PriceKey;
+import io.faultline.report.price.PriceRow;
+import io.faultline.typed.Writing;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.field.FormField;
+import io.faultline.ui.field.NumberRange;
+import io.faultline.ui.report.BillOfMaterialsPane;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowCard;
+import io.faultline.ui.workshop.flow.FlowDialog;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.requirements.ScenarioBinder;
+import io.faultline.workshop.edit.ScenarioProperty;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The bill of the selected design. A row stays in place while its price applies, so its field keeps the focus.
+final class PurchasesCard extends Div {
+
+    private static final NumberRange PRICE = new NumberRange(0, 999_999_999_999L, 4, "");
+
+    private record Row(NativeTableRow element, Div name, Span quantity, TextField price, Span amount) {}
+
+    private final FlowState state;
+    private final Map<PriceKey, Row> rows = new LinkedHashMap<>();
+    private final NativeTable table = Controls.table("Item", "Quantity", "Unit price", "Amount");
+    private final Div totals = Pieces.div("purchase-totals");
+    private final TextField currency;
+    private BillOfMaterials bill = new BillOfMaterials("", "", List.of(), "");
+
+    PurchasesCard(FlowState state) {
+        this.state = state;
+        currency = new ScenarioBinder(state)
+                .name(
+                        "",
+                        new ScenarioProperty<>(
+                                "currency",
+                                scenario -> scenario.prices().currency(),
+                                (scenario, text) ->
+                                        scenario.withPrices(scenario.prices().withCurrency(text))));
+        currency.setMaxLength(12);
+        currency.setAriaLabel("Currency");
+        currency.setPlaceholder("Currency");
+        table.setClassName("flow-result");
+        FlowCard card =
+                FlowCard.titled("Purchases", Controls.link("Details and download", this::openDetails), currency);
+        card.add(table, totals);
+        add(card);
+        addClassName("purchases");
+        state.observe(
+                this,
+                () -> state.selectedDesign()
+                        .map(design -> BillOfMaterials.of(
+                                design, state.inputs().given().prices()))
+                        .filter(current -> !current.equals(bill))
+                        .ifPresent(this::show));
+    }
+
+    /// Returns whether all prices are saved, and otherwise moves the focus to the first that is not.
+    boolean checkPrices() {
+        var invalid = rows.values().stream()
+                .map(Row::price)
+                .filter(TextField::isInvalid)
+                .findFirst();
+        invalid.ifPresent(TextField::focus);
+        return invalid.isEmpty();
+    }
+
+    private void show(BillOfMaterials current) {
+        bill = current;
+        List<PriceRow> lines = PriceRow.of(bill);
+        List<PriceKey> keys = lines.stream().map(PriceRow::key).toList();
+        List.copyOf(rows.keySet()).stream()
+                .filter(key -> !keys.contains(key))
+                .map(rows::remove)
+                .forEach(row -> row.element().removeFromParent());
+        for (int index = 0; index < lines.size(); index++) {
+            PriceRow line = lines.get(index);
+            Row row = rows.computeIfAbsent(line.key(), this::createRow);
+            if (table.getBody().getElement().indexOfChild(row.element().getElement()) != index) {
+                table.getBody().getElement().insertChild(index, row.element().getElement());
+            }
+            row.name().removeAll();
+            row.name()
+                    .add(
+                            new Span(line.name()),
+                            Pieces.span("dim", (line.isRecurring() ? " recurring " : " ") + line.omission()));
+            row.quantity().setText(line.quantity());
+            row.price().setAriaLabel("Unit price: " + line.name());
+            row.price()
+                    .setPlaceholder(
+                            line.fallbackPrice().map(FormField.writing()::shown).orElse(""));
+            row.amount().setText(line.amount().map(PriceRow::format).orElse("–"));
+        }
+        table.setVisible(!lines.isEmpty());
+        currency.setVisible(!lines.isEmpty());
+        setClassName("empty", lines.isEmpty());
+        totals.removeAll();
+        if (lines.isEmpty()) {
+            totals.add(new H3(bill.reservation().isEmpty() ? "Nothing to buy" : "No purchases so far"));
+            totals.add(Controls.hint("This design uses the hardware and licenses that you have."));
+        }
+        addTotal("One-time total", bill.oneTime());
+        addTotal("Recurring, per billing period", bill.recurring());
+        totals.add(Controls.hint(bill.reservation()));
+    }
+
+    private void addTotal(String label, BillOfMaterials part) {
+        if (!part.items().isEmpty()) {
+            String sum = part.total()
+                    .map(total -> PriceRow.format(total) + " " + bill.currency())
+                    .orElse("–");
+            totals.add(new Div(new Span(label + " "), Pieces.span("dim", PriceRow.gaps(part) + " "), new Span(sum)));
+        }
+    }
+
+    private Row createRow(PriceKey key) {
+        var row = new Row(new NativeTableRow(), new Div(), new Span(), priceField("Unit price", key), new Span());
+        row.price().setLabel("");
+        List.of(row.name(), row.quantity(), row.price(), row.amount())
+                .forEach(cell -> row.element().add(new NativeTableCell(cell)));
+        return row;
+    }
+
+    private TextField priceField(String label, PriceKey key) {
+        Writing writing = FormField.writing();
+        var property =
+                new ScenarioProperty<Optional<BigDecimal>>("price-" + key.name().hashCode(), key::read, key::write);
+        TextField field = new ScenarioBinder(state)
+                .text(label, property, text -> PRICE.read(writing, text), writing::shown, List.of());
+        // The first digits of a price that turns out to be invalid must not be saved.
+        field.setValueChangeMode(ValueChangeMode.ON_CHANGE);
+        field.getElement().setAttribute("inputmode", "decimal");
+        return field;
+    }
+
+    private void openDetails() {
+        var pane = new BillOfMaterialsPane(
+                bill, item -> priceField(item.title() + ", per " + item.unit(), new PriceKey(item.priceKey(), false)));
+        state.observe(
+                pane,
+                () -> state.selectedDesign()
+                        .ifPresent(design -> pane.show(BillOfMaterials.of(
+                                design, state.inputs().given().prices()))));
+        new FlowDialog("Bill of materials", pane).wide().open();
+    }
+}

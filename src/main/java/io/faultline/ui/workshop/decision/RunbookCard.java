@@ -1,0 +1,139 @@
+package io.faultline.ui.workshop.decision;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.Focusable;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.proof.runbook.Runbook;
+import io.faultline.proof.runbook.RunbookProcedure;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.runbook.ProcedureControls;
+import io.faultline.ui.runbook.RunbookArticle;
+import io.faultline.ui.workshop.ActionStatus;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.SandboxOpener;
+import io.faultline.ui.workshop.flow.FlowCard;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.units.Plural;
+import io.faultline.workshop.analysis.RunbookSimulations;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the runbook of the selected design in the simulator, and lists its main procedures.
+final class RunbookCard extends Div {
+
+    private final FlowState state;
+    private final BiConsumer<Component, Focusable<?>> showDocument;
+    private final Div links = Pieces.div("flow-row");
+    private final Div rows = new Div();
+    private final ActionStatus status = new ActionStatus();
+    private RunbookSimulations.@Nullable Subscription subscription;
+    private List<Object> subject = List.of();
+    private @Nullable Map<String, Boolean> rehearsed;
+
+    RunbookCard(FlowState state, BiConsumer<Component, Focusable<?>> showDocument) {
+        this.state = state;
+        this.showDocument = showDocument;
+        FlowCard card = FlowCard.titled("Runbook", links);
+        card.add(rows, status);
+        add(card);
+        addClassName("runbook-card");
+        addDetachListener(_ -> clear());
+        state.observe(this, () -> {
+            List<Object> current = List.of(state.inputs().revision(), state.isOutdated(), state.selectedIndex());
+            if (!current.equals(subject)) {
+                subject = current;
+                simulate();
+            }
+            update();
+        });
+    }
+
+    private void simulate() {
+        clear();
+        status.show("Waiting for the assessment…");
+        state.selection().filter(_ -> !state.isOutdated()).ifPresent(selection -> {
+            // Unlike the simulated designs, this instance is the same for all pages, so they share one run.
+            var design = selection.analysis().assessment().allDesigns().get(selection.index());
+            links.add(Controls.link("Cancel simulation", () -> stop("The simulation was canceled.")));
+            subscription = state.services()
+                    .runbooks()
+                    .subscribe(
+                            selection.scenario(),
+                            design,
+                            state.designs().orElseThrow().limits(),
+                            UI.getCurrent().accessLater(this::update, () -> {}));
+            update();
+        });
+    }
+
+    private void update() {
+        if (subscription != null) {
+            switch (subscription.state()) {
+                case RunbookSimulations.Running(int done, int total) ->
+                    status.show("Running it in the simulator"
+                            + (total == 0 ? "…" : ": " + done + " of " + total + " steps."));
+                case RunbookSimulations.Refused(String reason) -> stop("There is no runbook. " + reason);
+                case RunbookSimulations.Finished(Runbook runbook) -> show(runbook);
+            }
+        }
+    }
+
+    private void show(Runbook runbook) {
+        Map<String, Boolean> results = state.context()
+                .map(c -> c.services().rehearsals().results(c.id(), c.browser(), runbook))
+                .orElse(Map.of());
+        if (results.equals(rehearsed)) {
+            return;
+        }
+        rehearsed = results;
+        int revision = state.inputs().revision();
+        var controls = new ProcedureControls(
+                results,
+                state.canEdit() ? Optional.of(procedure -> rehearse(revision, runbook, procedure)) : Optional.empty());
+        var all = new NativeButton(
+                Plural.of(runbook.procedures().size(), "procedure"),
+                click -> showDocument.accept(new RunbookArticle(runbook, controls), click.getSource()));
+        all.addClassName("flow-link");
+        links.removeAll();
+        links.add(all, RunbookArticle.download(runbook, "Download"));
+        status.show("");
+        rows.removeAll();
+        for (RunbookProcedure procedure : runbook.mainProcedures(state.context().isPresent() ? 3 : 4)) {
+            Div row = Pieces.div("decision-row", new Span(procedure.title()));
+            row.add(controls.of(procedure));
+            rows.add(row);
+        }
+    }
+
+    private Component rehearse(int revision, Runbook runbook, RunbookProcedure procedure) {
+        var opening = new ActionStatus();
+        state.context()
+                .ifPresentOrElse(
+                        c -> SandboxOpener.open(
+                                opening, () -> c.services().rehearsals().open(c.id(), revision, runbook, procedure)),
+                        () -> state.convertToWorkshop("runbook"));
+        return opening;
+    }
+
+    private void stop(String reason) {
+        clear();
+        status.show(reason);
+        links.add(Controls.link("Simulate again", this::simulate));
+    }
+
+    private void clear() {
+        if (subscription != null) {
+            subscription.cancel();
+        }
+        subscription = null;
+        rehearsed = null;
+        links.removeAll();
+        rows.removeAll();
+    }
+}

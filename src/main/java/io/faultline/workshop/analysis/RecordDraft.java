@@ -1,0 +1,120 @@
+package io.faultline.workshop.analysis;
+
+import io.faultline.advisor.UnitPrices;
+import io.faultline.assessment.PlanningProgress;
+import io.faultline.environment.Environment;
+import io.faultline.environment.analysis.FailureResult;
+import io.faultline.environment.analysis.MigrationMatrix;
+import io.faultline.report.DecisionNotes;
+import io.faultline.report.DecisionReport;
+import io.faultline.report.EnvironmentFindings;
+import io.faultline.report.Report;
+import io.faultline.source.ProblemException;
+import io.faultline.workshop.Workshop;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/// Gathers the evidence for one design and writes its record, without storing anything.
+///
+/// @param index of the chosen design
+public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int index) {
+
+    private ScenarioAnalysis analysis() {
+        return designs.job().orElseThrow().analysis();
+    }
+
+    public boolean isSimulated() {
+        return analysis().isFinished();
+    }
+
+    /// Starts the failure sweeps of the current state and the chosen design and the overview of all clusters, if
+    /// there is an inventory. Cancelling the future stops them.
+    ///
+    /// @param problems receives the reason for each sweep that fails, whose results are then missing
+    public CompletableFuture<Optional<EnvironmentFindings>> findings(
+            DesignCalculator calculator, Consumer<String> problems, PlanningProgress progress) {
+        if (designs.inputs().environment().isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        List<PlanningProgress> parts = BackgroundCalculation.concurrentParts(
+                progress, designs.inputs().clusters().size() > 1 ? 3 : 2);
+        var current = sweep(0, parts.get(0));
+        var chosen = sweep(index + 1, parts.get(1));
+        var overview = BackgroundCalculation.start(
+                own -> calculator.overview(designs.inputs(), own), parts.getLast(), Thread::startVirtualThread);
+        var findings = orNone(current, problems)
+                .thenCombine(orNone(chosen, problems), this::findingsOf)
+                .thenCombine(overview, (found, clusters) -> Optional.of(found.withClusters(clusters.table())));
+        var _ = findings.whenComplete(
+                (_, _) -> List.of(current, chosen, overview).forEach(part -> part.cancel(false)));
+        return findings;
+    }
+
+    private EnvironmentFindings findingsOf(List<FailureResult> current, List<FailureResult> chosen) {
+        Environment environment = designs.inputs().environment().orElseThrow();
+        MigrationMatrix matrix = MigrationMatrix.of(environment);
+        var findings = new EnvironmentFindings(
+                        environment, designs.sizing(), matrix.columns(), matrix.rows(), current, chosen)
+                .withInventory(designs.inputs().inventory().orElseThrow());
+        return designs.current().map(findings::withCurrent).orElse(findings);
+    }
+
+    private CompletableFuture<List<FailureResult>> sweep(int subject, PlanningProgress progress) {
+        return sweeps.results(
+                designs.subjects().get(subject),
+                now -> progress.report(now.results().size(), now.failures().size()));
+    }
+
+    private static CompletableFuture<List<FailureResult>> orNone(
+            CompletableFuture<List<FailureResult>> sweep, Consumer<String> problems) {
+        return sweep.exceptionally(failure -> {
+            if (failure instanceof ProblemException refused) {
+                problems.accept(refused.problems().getFirst().message());
+                return List.of();
+            }
+            throw new CompletionException(failure);
+        });
+    }
+
+    /// Writes the record, once [#isSimulated()].
+    public Report write(Optional<EnvironmentFindings> findings, UnitPrices prices, DecisionNotes notes) {
+        ScenarioAnalysis.Progress progress = analysis().progress();
+        return DecisionReport.write(
+                designs.inputs().scenario().withPrices(prices),
+                designs.all(),
+                index,
+                Optional.of(progress.proofs().get(index)),
+                progress.thresholds().get(index),
+                findings,
+                notes);
+    }
+
+    /// Adds the workshop's title, actions and revealed positions to what the facilitator has entered.
+    public DecisionNotes complete(DecisionNotes entered, Workshop workshop) {
+        DesignChoices choices = designs.choices();
+        return new DecisionNotes(
+                workshop.title(),
+                entered.date(),
+                entered.decidedBy().strip(),
+                entered.reason().strip(),
+                entered.objections().strip(),
+                entered.review(),
+                workshop.participants().stream()
+                        .filter(_ -> workshop.revealed())
+                        .flatMap(one -> one.position().stream()
+                                .map(position -> new DecisionNotes.Position(
+                                        one.name(),
+                                        choices.describe(position)
+                                                + (position.revision() < workshop.revision()
+                                                        ? " (before the last change)"
+                                                        : ""),
+                                        position.reason())))
+                        .toList(),
+                workshop.actions().stream()
+                        .map(action -> new DecisionNotes.Action(action.text(), action.owner(), action.due()))
+                        .toList());
+    }
+}
