@@ -31,13 +31,13 @@ public final class LinkFlowState extends AbstractFlowState {
 
     /// Keeps the step of the history entry. It runs again after a navigation, whose link may predate the last edit.
     private static final String REPLACE_ADDRESS = """
-            removeEventListener('vaadin-navigated', window.keepAdvisorAddress);
+            removeEventListener('vaadin-router-location-changed', window.keepAdvisorAddress);
             window.keepAdvisorAddress = () => {
               if (!this.isConnected || !location.pathname.endsWith('/advisor')) return;
               const step = new URLSearchParams(location.search).get('step') ?? $1;
               history.replaceState(history.state, '', 'advisor?' + $0 + '&step=' + encodeURIComponent(step));
             };
-            addEventListener('vaadin-navigated', window.keepAdvisorAddress);
+            addEventListener('vaadin-router-location-changed', window.keepAdvisorAddress);
             window.keepAdvisorAddress()""";
 
     private final Asking.Answered opened;
