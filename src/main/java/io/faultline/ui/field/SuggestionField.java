@@ -31,12 +31,12 @@ public final class SuggestionField<T> extends TypedField<T> {
         this.parser = parser;
         this.formatter = formatter;
         suggest(this, suggestions);
-}
+    }
 
-/// Adds the browser's suggestion list to any text field.
-public static void suggest(TextField field, List<String> suggestions) {
-field.addAttachListener(_ -> field.getElement().executeJs(ATTACH_SUGGESTIONS, String.join("\n", suggestions)));
-}
+    /// Adds the browser's suggestion list to any text field.
+    public static void suggest(TextField field, List<String> suggestions) {
+        field.addAttachListener(_ -> field.getElement().executeJs(ATTACH_SUGGESTIONS, String.join("\n", suggestions)));
+    }
 
     /// Runs the listener when the user finishes an edit: on Enter, on picking a suggestion, or on leaving the field.
     public void addCommitListener(Runnable listener) {

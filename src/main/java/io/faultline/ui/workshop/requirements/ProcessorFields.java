@@ -1,22 +1,23 @@
 package io.faultline.ui.workshop.requirements;
 
 import com.vaadin.flow.component.textfield.TextField;
-import java.util.Arrays;
-import java.util.Optional;
-import io.faultline.workshop.edit.ScenarioProperty;
-import io.faultline.processor.CpuCompatibility;
-import io.faultline.fabric.CpuVendor;
-import io.faultline.advisor.ProcessorName;
-import io.faultline.typed.Typed;
-import io.faultline.advisor.QuantityParser;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.ArrayList;
 import io.faultline.advisor.Processor;
 /// Creates the fields for processor names. Each shows the generations that were recognized, or a warning.
+import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.QuantityParser;
+import io.faultline.fabric.CpuVendor;
+import io.faultline.processor.CpuCompatibility;
+import io.faultline.typed.Typed;
+import io.faultline.workshop.edit.ScenarioProperty;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
 final class ProcessorFields {
 
-private static final String EXAMPLE = "Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz";
+    private static final String EXAMPLE = "Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz";
     private static final List<String> GENERATIONS = Arrays.stream(CpuVendor.values())
             .flatMap(vendor -> CpuCompatibility.generations(vendor).reversed().stream()
                     .map(generation -> new Processor(vendor, generation).words()))
@@ -24,35 +25,46 @@ private static final String EXAMPLE = "Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz"
 
     private ProcessorFields() {}
 
-static TextField single(ScenarioBinder binder, String label, ScenarioProperty<Optional<ProcessorName>> property) {
-return described(binder.text(label, property, text -> parse(text, "Enter only one."), ProcessorFields::format, GENERATIONS));
-}
+    static TextField single(ScenarioBinder binder, String label, ScenarioProperty<Optional<ProcessorName>> property) {
+        return described(binder.text(
+                label, property, text -> parse(text, "Enter only one."), ProcessorFields::format, GENERATIONS));
+    }
 
-static TextField list(ScenarioBinder binder, String label, ScenarioProperty<Optional<List<ProcessorName>>> property) {
-TextField field = binder.text(label, property, ProcessorFields::parseList, names -> names.stream().map(ProcessorFields::format).collect(Collectors.joining("; ")), GENERATIONS);
-field.setPlaceholder("e.g. Xeon Gold 6338; Skylake");
-return described(field);
-}
+    static TextField list(
+            ScenarioBinder binder, String label, ScenarioProperty<Optional<List<ProcessorName>>> property) {
+        TextField field = binder.text(
+                label,
+                property,
+                ProcessorFields::parseList,
+                names -> names.stream().map(ProcessorFields::format).collect(Collectors.joining("; ")),
+                GENERATIONS);
+        field.setPlaceholder("e.g. Xeon Gold 6338; Skylake");
+        return described(field);
+    }
 
-private static TextField described(TextField field) {
-Runnable describe = () -> field.setHelperText(parseList(field.getValue()).value().orElse(List.of()).stream()
-.map(name -> name.warning().map(text -> "Warning: " + text).orElseGet(() -> recognized(name))).distinct().collect(Collectors.joining("; ")));
-field.addValueChangeListener(_ -> describe.run());
-describe.run();
-return field;
-}
+    private static TextField described(TextField field) {
+        Runnable describe = () -> field.setHelperText(parseList(field.getValue()).value().orElse(List.of()).stream()
+                .map(name -> name.warning().map(text -> "Warning: " + text).orElseGet(() -> recognized(name)))
+                .distinct()
+                .collect(Collectors.joining("; ")));
+        field.addValueChangeListener(_ -> describe.run());
+        describe.run();
+        return field;
+    }
 
-private static Typed<List<ProcessorName>> parseList(String text) {
-List<ProcessorName> names = new ArrayList<>();
-for (String part : text.split(";", -1)) {
-Typed<ProcessorName> name = parse(part, "Separate them with semicolons.");
-if (name instanceof Typed.Unclear<ProcessorName>(String reason)) { return new Typed.Unclear<>(reason); }
-name.value().ifPresent(names::add);
-}
-return names.isEmpty() ? new Typed.Blank<>() : new Typed.Read<>(List.copyOf(names));
-}
+    private static Typed<List<ProcessorName>> parseList(String text) {
+        List<ProcessorName> names = new ArrayList<>();
+        for (String part : text.split(";", -1)) {
+            Typed<ProcessorName> name = parse(part, "Separate them with semicolons.");
+            if (name instanceof Typed.Unclear<ProcessorName>(String reason)) {
+                return new Typed.Unclear<>(reason);
+            }
+            name.value().ifPresent(names::add);
+        }
+        return names.isEmpty() ? new Typed.Blank<>() : new Typed.Read<>(List.copyOf(names));
+    }
 
-private static String recognized(ProcessorName name) {
+    private static String recognized(ProcessorName name) {
         Processor processor = name.processor();
         return "Recognized: " + processor.words() + (processor.generation().isEmpty() ? ", generation unknown" : "");
     }

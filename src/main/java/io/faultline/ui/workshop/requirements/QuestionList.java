@@ -1,15 +1,16 @@
 package io.faultline.ui.workshop.requirements;
 
-import io.faultline.ui.workshop.flow.FlowState;
-import java.util.List;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.advisor.ScenarioField;
 /// Asks questions about the existing environment. Each answer is saved on change.
+import io.faultline.ui.workshop.flow.FlowState;
+import java.util.List;
+
 public final class QuestionList extends Div {
 
-public QuestionList(FlowState state, List<ScenarioField<?>> questions) {
-addClassName("field-grid");
-var inputs = new QuestionInputs(state);
-questions.forEach(question -> add(inputs.existing(question)));
-}
+    public QuestionList(FlowState state, List<ScenarioField<?>> questions) {
+        addClassName("field-grid");
+        var inputs = new QuestionInputs(state);
+        questions.forEach(question -> add(inputs.existing(question)));
+    }
 }

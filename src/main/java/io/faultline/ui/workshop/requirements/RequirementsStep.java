@@ -1,90 +1,113 @@
 package io.faultline.ui.workshop.requirements;
 
-import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.textfield.TextField;
-import com.vaadin.flow.component.html.Div;
-import static io.faultline.advisor.ScenarioField.VM_COUNT;
-import io.faultline.ui.workshop.flow.FlowCard;
-import com.vaadin.flow.component.html.Span;
-import io.faultline.units.Plural;
-import io.faultline.advisor.Scenario;
-import io.faultline.assessment.sizing.PoolBreakdown;
-import io.faultline.ui.advisor.element.Pieces;
-import java.util.stream.Stream;
-import com.vaadin.flow.component.html.H1;
-import io.faultline.ui.workshop.Controls;
-import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.advisor.Need;
-import io.faultline.ui.workshop.flow.StepPane;
-import io.faultline.ui.advisor.element.DriveCapacityPane;
-import static io.faultline.advisor.ScenarioField.HOSTS;
-import io.faultline.workshop.edit.DemandProperties;
-import io.faultline.ui.workshop.flow.FlowState;
-import java.util.List;
-import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
 import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 /// The Requirements step: what the design must do and with which hardware, beside the live recommendation.
+import io.faultline.assessment.sizing.PoolBreakdown;
+import io.faultline.ui.advisor.element.DriveCapacityPane;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowCard;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.ui.workshop.summary.RecommendationPanel;
+import io.faultline.units.Plural;
+import io.faultline.workshop.edit.DemandProperties;
+import java.util.List;
+import java.util.stream.Stream;
+
 public final class RequirementsStep extends StepPane {
 
-/// Asked on the step itself, unless an inventory answers them.
-private static final List<ScenarioField<?>> BASICS = List.of(HOSTS, VM_COUNT, SHARED_STORAGE);
+    /// Asked on the step itself, unless an inventory answers them.
+    private static final List<ScenarioField<?>> BASICS = List.of(HOSTS, VM_COUNT, SHARED_STORAGE);
 
-private final H1 title = new H1();
-private final NativeButton groups;
-private final RequirementRow siteMove;
-private final SettingRow today = new SettingRow("Today");
-private final Span hardware = Pieces.span("dim grow", "");
-private final Span growth = Pieces.span("dim grow", "");
-private final Span policy = Pieces.span("dim grow", "");
-private final Paragraph warnings = Pieces.in(new Paragraph(), "isolated");
-private final Div capacity = new Div();
+    private final H1 title = new H1();
+    private final NativeButton groups;
+    private final RequirementRow siteMove;
+    private final SettingRow today = new SettingRow("Today");
+    private final Span hardware = Pieces.span("dim grow", "");
+    private final Span growth = Pieces.span("dim grow", "");
+    private final Span policy = Pieces.span("dim grow", "");
 
-public RequirementsStep(FlowState state) {
-super(state);
-addClassName("requirements-step");
-var inputs = new QuestionInputs(state);
-groups = Controls.link("", () -> GroupsDialog.open(state));
-var needs = new FlowCard();
-needs.addClassName("requirement-list");
-Stream.of(Need.values()).filter(need -> need != Need.PLANNED_SITE_MOVE).forEach(need -> needs.add(new RequirementRow(state, new DemandProperties(need), false)));
-siteMove = new RequirementRow(state, new DemandProperties(Need.PLANNED_SITE_MOVE), false);
-siteMove.setVisible(false);
-needs.add(siteMove);
-today.addField("Hosts", (TextField) inputs.existing(HOSTS));
-today.addField("VMs", (TextField) inputs.existing(VM_COUNT));
-today.add(inputs.existing(SHARED_STORAGE, "SAN or SMB 3"));
-today.addClassName("environment-row");
-String verb = state.canEdit() ? "Edit" : "Show";
-var hardwareRow = new SettingRow(HardwareDialog.strategy(new ScenarioBinder(state)), hardware, Controls.link(verb + " hardware", () -> HardwareDialog.open(state)));
-var growthRow = new SettingRow("Growth");
-growthRow.addField("", (TextField) inputs.existing(GROWTH_PERCENT));
-growthRow.add(growth);
-var policyRow = new SettingRow("Policy");
-policyRow.add(policy, Controls.link(verb + " policy", () -> PolicyDialog.open(state)));
-var settings = new FlowCard(today, hardwareRow, growthRow, policyRow);
-var questions = new KeyQuestions(state, field -> state.inputs().environment().isEmpty() && BASICS.contains(field));
-add(Pieces.div("requirements-form", Pieces.div("flow-heading", title, groups), needs, settings, warnings, new FlowCard(questions), capacity));
-}
+    private final Div capacity = new Div();
 
-@Override
-protected void refresh() {
-Scenario given = state.inputs().given();
-Scenario assessed = state.inputs().scenario().together();
-title.setText("Requirements" + assessed.have().get(VM_COUNT).map(count -> " for " + Plural.of(count, "VM")).orElse(""));
-groups.setText(given.workloads().isEmpty() ? "Set targets per group" : "Targets of " + Plural.of(given.workloads().size(), "group"));
-groups.setVisible(state.canEdit() || !given.workloads().isEmpty());
-siteMove.setVisible(siteMove.isVisible() || assessed.wanted().contains(Need.PLANNED_SITE_MOVE));
-today.setVisible(state.inputs().environment().isEmpty());
-hardware.setText(SettingsText.hardware(given.target()));
-growth.setText(SettingsText.growth(assessed.have()));
-policy.setText(SettingsText.policy(given));
-warnings.setText(assessed.target().warning(assessed.have(), assessed.actual()).orElse(""));
-capacity.removeAll();
-if (assessed.wanted().isEmpty()) { PoolBreakdown.of(given).map(DriveCapacityPane::new).ifPresent(capacity::add); }
-int options = Math.min(3, state.designs().map(designs -> designs.all().size()).orElse(0));
-nextButton().setText(options > 1 ? "Compare " + options + " options" : "Show options");
-}
+    public RequirementsStep(FlowState state) {
+        super(state);
+        addClassName("requirements-step");
+        var inputs = new QuestionInputs(state);
+        groups = Controls.link("", () -> GroupsDialog.open(state));
+        var needs = new FlowCard();
+        Stream.of(Need.values())
+                .filter(need -> need != Need.PLANNED_SITE_MOVE)
+                .forEach(need -> needs.add(new RequirementRow(state, new DemandProperties(need), false)));
+        siteMove = new RequirementRow(state, new DemandProperties(Need.PLANNED_SITE_MOVE), false);
+        siteMove.setVisible(false);
+        needs.add(siteMove);
+        today.addField("Hosts", (TextField) inputs.existing(HOSTS));
+        today.addField("VMs", (TextField) inputs.existing(VM_COUNT));
+        today.add(inputs.existing(SHARED_STORAGE, "SAN or SMB 3"));
+        today.addClassName("environment-row");
+        String verb = state.canEdit() ? "Edit" : "Show";
+        var hardwareRow = new SettingRow(
+                HardwareDialog.strategy(new ScenarioBinder(state)),
+                hardware,
+                Controls.link(verb + " hardware", () -> HardwareDialog.open(state)));
+        var growthRow = new SettingRow("Growth");
+        growthRow.addField("", (TextField) inputs.existing(GROWTH_PERCENT));
+        growthRow.add(growth);
+        var policyRow = new SettingRow("Policy");
+        policyRow.add(policy, Controls.link(verb + " policy", () -> PolicyDialog.open(state)));
+        var settings = new FlowCard(today, hardwareRow, growthRow, policyRow);
+        var questions =
+                new KeyQuestions(state, field -> state.inputs().environment().isEmpty() && BASICS.contains(field));
+        add(
+                Pieces.div(
+                        "requirements-form",
+                        Pieces.div("flow-heading", title, groups),
+                        needs,
+                        settings,
+                        new FlowCard(questions),
+                        capacity),
+                new RecommendationPanel(state));
+    }
 
+    @Override
+    protected void refresh() {
+        Scenario given = state.inputs().given();
+        Scenario assessed = state.inputs().scenario().together();
+        title.setText("Requirements"
+                + assessed.have()
+                        .get(VM_COUNT)
+                        .map(count -> " for " + Plural.of(count, "VM"))
+                        .orElse(""));
+        groups.setText(
+                given.workloads().isEmpty()
+                        ? "Set targets per group"
+                        : "Targets of " + Plural.of(given.workloads().size(), "group"));
+        groups.setVisible(state.canEdit() || !given.workloads().isEmpty());
+        siteMove.setVisible(siteMove.isVisible() || assessed.wanted().contains(Need.PLANNED_SITE_MOVE));
+        today.setVisible(state.inputs().environment().isEmpty());
+        hardware.setText(SettingsText.hardware(given.target()));
+        growth.setText(SettingsText.growth(assessed.have()));
+        policy.setText(SettingsText.policy(given));
+
+        capacity.removeAll();
+        if (assessed.wanted().isEmpty()) {
+            PoolBreakdown.of(given).map(DriveCapacityPane::new).ifPresent(capacity::add);
+        }
+        int options =
+                Math.min(3, state.designs().map(designs -> designs.all().size()).orElse(0));
+        nextButton().setText(options > 1 ? "Compare " + options + " options" : "Show options");
+    }
 }

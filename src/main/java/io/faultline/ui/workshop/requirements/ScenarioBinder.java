@@ -2,18 +2,14 @@ package io.faultline.ui.workshop.requirements;
 
 import com.vaadin.flow.component.AbstractField;
 import com.vaadin.flow.component.HasValidation;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.FieldType;
-import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.QuantityParser;
 import io.faultline.advisor.Told;
-import io.faultline.source.Quantity;
 import io.faultline.typed.Typed;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.text.QuantityFormat;
@@ -87,15 +83,7 @@ public final class ScenarioBinder {
                 example.replaceFirst("[\\d. ]+", ""));
         field.addClassName("quantity-field");
         if (type.get().kind() == FieldType.Kind.BANDWIDTH) {
-            // The note stays when the field replaces the typed text with the speed of one link.
-            field.addValueChangeListener(change -> {
-                if (change.isFromClient()) {
-                    field.setHelperText(
-                            Quantity.oneOfSeveralLinks(change.getValue()).isPresent()
-                                    ? LinkSizing.ONE_LINK_COUNTS
-                                    : "");
-                }
-            });
+            field.noteSeveralLinks();
         }
         return bindText(field, label, property.id(), suggestions);
     }
@@ -189,17 +177,7 @@ public final class ScenarioBinder {
             SuggestionField.suggest(field, suggestions);
         }
         field.addAttachListener(_ -> attached.add(field));
-        field.addDetachListener(detach -> {
-            attached.remove(field);
-            if (field.isInvalid()) {
-                // The user may have left the step or closed the dialog before the error appeared.
-                UI ui = detach.getUI();
-                ui.beforeClientResponse(
-                        ui,
-                        _ -> Notification.show(
-                                label + ": " + field.getErrorMessage(), 10_000, Notification.Position.TOP_CENTER));
-            }
-        });
+        field.addDetachListener(_ -> attached.remove(field));
         state.observe(field, field::refresh);
         return field;
     }

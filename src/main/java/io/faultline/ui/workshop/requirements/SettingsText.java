@@ -1,52 +1,68 @@
 package io.faultline.ui.workshop.requirements;
 
+import static io.faultline.advisor.ScenarioField.GROWTH_YEARS;
+import static io.faultline.advisor.ScenarioField.VCPUS;
+import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.List;
+
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
-import static io.faultline.advisor.ScenarioField.VCPUS;
-import static io.faultline.advisor.ScenarioField.GROWTH_YEARS;
-import java.util.ArrayList;
-import io.faultline.units.Plural;
-import static io.faultline.advisor.ScenarioField.VM_MEMORY;
-import io.faultline.units.Units;
-import java.util.stream.Stream;
 import io.faultline.advisor.TargetHardware;
 /// Summarizes the target hardware, the growth and the policy in one line each.
+import io.faultline.units.Plural;
+import io.faultline.units.Units;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 final class SettingsText {
 
-private static final int LONGEST_POLICY = 55;
+    private static final int LONGEST_POLICY = 55;
 
-private SettingsText() {}
+    private SettingsText() {}
 
-static String hardware(TargetHardware target) {
-long fixed = TargetHardware.FIELDS.stream().filter(target.values()::has).count() + target.storage().stream().count() + target.architecture().stream().count();
-return fixed == 0 ? "" : Plural.of((int) fixed, "fixed value");
-}
+    static String hardware(TargetHardware target) {
+        long fixed = TargetHardware.FIELDS.stream().filter(target.values()::has).count()
+                + target.storage().stream().count()
+                + target.architecture().stream().count();
+        return fixed == 0 ? "" : Plural.of((int) fixed, "fixed value");
+    }
 
-static String growth(Holdings have) {
-String totals = Stream.of(
-have.get(VM_MEMORY).map(bytes -> Units.size(have.grown(bytes)) + " of memory"),
-have.get(VCPUS).map(count -> Units.count(have.grown(count)) + " vCPUs"),
-have.get(VM_STORAGE).map(bytes -> Units.size(have.grown(bytes)) + " of disks"))
-.flatMap(Optional::stream).collect(Collectors.joining(", "));
-int years = have.get(GROWTH_YEARS).orElse(1);
-if (years > 1) { return "a year for " + years + " years" + (totals.isEmpty() ? "" : ": " + totals); }
-return totals.isEmpty() ? "Added to memory, CPU and storage" : "Sized for " + totals;
-}
+    static String growth(Holdings have) {
+        String totals = Stream.of(
+                        have.get(VM_MEMORY).map(bytes -> Units.size(have.grown(bytes)) + " of memory"),
+                        have.get(VCPUS).map(count -> Units.count(have.grown(count)) + " vCPUs"),
+                        have.get(VM_STORAGE).map(bytes -> Units.size(have.grown(bytes)) + " of disks"))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", "));
+        int years = have.get(GROWTH_YEARS).orElse(1);
+        if (years > 1) {
+            return "a year for " + years + " years" + (totals.isEmpty() ? "" : ": " + totals);
+        }
+        return totals.isEmpty() ? "Added to memory, CPU and storage" : "Sized for " + totals;
+    }
 
-/// Names the limits that fit on a line, and counts the others.
-static String policy(Scenario scenario) {
-List<String> limits = new ArrayList<>(scenario.policy().describe());
-if (scenario.policy().spareHosts().isEmpty()) { limits.addFirst("N+1"); }
-if (scenario.policy().allowCloudServices() && limits.size() < 3) { limits.add("cloud services allowed"); }
-int named = limits.size();
-while (String.join(", ", limits.subList(0, named)).length() > LONGEST_POLICY + (named == limits.size() ? 12 : 0)) { named--; }
-return String.join(", ", limits.subList(0, named))
-+ (named < limits.size() ? " and " + (limits.size() - named) + " more" : "")
-+ (scenario.exemptions().isEmpty() ? "" : "; " + Plural.of(scenario.exemptions().size(), "exception"))
-+ scenario.assessmentDate().map(date -> "; as of " + date).orElse("");
-}
+    /// Names the limits that fit on a line, and counts the others.
+    static String policy(Scenario scenario) {
+        List<String> limits = new ArrayList<>(scenario.policy().describe());
+        if (scenario.policy().spareHosts().isEmpty()) {
+            limits.addFirst("N+1");
+        }
+        if (scenario.policy().allowCloudServices() && limits.size() < 3) {
+            limits.add("cloud services allowed");
+        }
+        int named = limits.size();
+        while (String.join(", ", limits.subList(0, named)).length()
+                > LONGEST_POLICY + (named == limits.size() ? 12 : 0)) {
+            named--;
+        }
+        return String.join(", ", limits.subList(0, named))
+                + (named < limits.size() ? " and " + (limits.size() - named) + " more" : "")
+                + (scenario.exemptions().isEmpty()
+                        ? ""
+                        : "; " + Plural.of(scenario.exemptions().size(), "exception"))
+                + scenario.assessmentDate().map(date -> "; as of " + date).orElse("");
+    }
 }

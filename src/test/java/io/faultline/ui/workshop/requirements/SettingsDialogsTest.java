@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.check.VerdictState;
 import io.faultline.environment.Tiers;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.workshop.edit.GroupProperties;
@@ -39,9 +41,37 @@ class SettingsDialogsTest extends RequirementsFixture {
         SimulatedBrowser browser = open("needs: {}\ntarget: { hosts: 4, capacityDriveSize: 3.84TB }");
         Scenario before = given(browser);
         assertThat(given(browser.press("Keep"))).isEqualTo(scenario("needs: {}\ntarget: keep"));
-        assertThat(browser.text()).contains("the number of existing hosts is not known");
+
         assertThat(given(browser.press("As needed"))).isEqualTo(scenario("needs: {}"));
         assertThat(given(browser.press("Replace"))).isEqualTo(before);
+    }
+
+    @Test
+    void anEditedConfigurationIsJudgedAsItIs() {
+        SimulatedBrowser browser = open("""
+                needs: { unplannedHostFailure: { rto: 10m }, noExternalSan: yes }
+                have: { vmCount: 12, vcpus: 48, vmMemory: 600GB, vmStorage: 4TB }""").press("Edit hardware").press("Fill in from the selected design");
+        assertThat(shown(field(browser, "target-hostMemory"))).isEqualTo("768 GB");
+        type(browser, "target-hostMemory", "512");
+        AssessedDesign design = state(awaitDesigns(browser)).selectedDesign().orElseThrow();
+        assertThat(design.title()).contains("2 hosts of 512 GB");
+        assertThat(design.state()).isEqualTo(VerdictState.NOT_MET);
+    }
+
+    @Test
+    void theRecoveryLocationLeavesOutAzureIfThePolicyDoes() {
+        SimulatedBrowser browser =
+                open("needs: {}\npolicy: { allowCloudServices: no }").press("another location");
+        assertThat(browser.attributes("vaadin-dialog vaadin-text-field", "id"))
+                .contains("betweenSites", "plannedSiteMove-rto")
+                .doesNotContain("toAzure");
+    }
+
+    @Test
+    void keepingUnknownHostsGivesAWarning() {
+        assertThat(awaitDesigns(open("needs: { unplannedHostFailure: yes }").press("Keep"))
+                        .text())
+                .contains("the number of existing hosts is not known");
     }
 
     @Test
@@ -87,6 +117,7 @@ class SettingsDialogsTest extends RequirementsFixture {
         assertThat(type(browser, "group-name", "").getErrorMessage()).contains("Enter a name");
         type(browser, "group-name", "Databases");
         type(browser, "group-siteDisaster-rpo", "5");
+        assertThat(browser.text()).contains("Only for 1 group");
         assertThat(given(browser))
                 .isEqualTo(
                         scenario(
