@@ -149,7 +149,9 @@ public record DesignSummary(
                                         verdict -> Stream.concat(verdict.reasons().stream(), verdict.trace().stream())),
                         assessed.changes().stream().flatMap(change -> change.causes().stream()),
                         assessed.choice().stream().flatMap(choice -> choice.trace().stream()),
-                        assessed.advice().design().because().stream())
+                        assessed.advice().design().because().stream(),
+                        assessed.advice().design().despite().stream(),
+                        assessed.advice().design().doesNotProtect().stream())
                 .<Sentence>flatMap(statements -> statements)
                 .filter(statement -> !statement.rule().isEmpty())
                 .forEach(statement -> byRule.putIfAbsent(statement.rule(), statement));

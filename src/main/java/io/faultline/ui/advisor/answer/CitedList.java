@@ -4,11 +4,8 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Sentence;
-import io.faultline.assessment.check.Check;
-import io.faultline.ui.advisor.form.QuestionAnswers;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// A list of statements, each with buttons that open the rules behind it.
@@ -30,20 +27,10 @@ public final class CitedList extends UnorderedList {
         return list;
     }
 
-    /// Adds an open question, with a button for viewers who may answer it.
-    public void addQuestion(Check question, Optional<QuestionAnswers> answers) {
-        ListItem item = addItem(question.text(), List.of(question));
-        answers.ifPresent(editor -> editor.addButton(item, question));
-    }
-
     public void addStatement(String text, List<? extends Sentence> rules) {
-        addItem(text, rules);
-    }
 
-    private ListItem addItem(String text, List<? extends Sentence> rules) {
         ListItem item = new ListItem(new Span(text));
         rules.stream().filter(rule -> !rule.rule().isEmpty()).forEach(rule -> item.add(new RuleChip(rule, explained)));
         add(item);
-        return item;
     }
 }

@@ -1,0 +1,93 @@
+package io.faultline.ui.workshop.summary;
+
+import static io.faultline.ui.advisor.AnswerFixture.scenario;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.ScenarioField;
+import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.workshop.flow.FlowFixture;
+import io.faultline.ui.workshop.flow.FlowFrame;
+import io.faultline.ui.workshop.flow.FlowStep;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+
+@NullMarked
+class RecommendationPanelTest extends FlowFixture {
+
+    private static final String HOST_FAILURE = "needs: {unplannedHostFailure: {rto: 10m}}\n";
+
+    RecommendationPanelTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @Test
+    void anEmptyScenarioAsksForARequirement() {
+        assertThat(panel(open("needs: {}\nhave: {hosts: 3}")))
+                .contains("Select a requirement")
+                .doesNotContain("Why?", "not checked", "Recommended");
+    }
+
+    @Test
+    void aMissingFigureIsEnteredFromTheUncheckedItems() {
+        SimulatedBrowser browser = open(HOST_FAILURE + "have: {hosts: 3, sharedStorage: yes, vmMemory: 300GB}");
+        assertThat(panel(browser))
+                .contains("Cluster on shared storage", "RTO 4 min 55 s", "How much memory")
+                .doesNotContain("Contradictory");
+
+        browser.press(browser.texts(".summary-count button").getFirst());
+
+        browser.press(browser.attributes(".open-items button", "aria-label").getFirst())
+                .fill(ScenarioField.HOST_MEMORY.label(), "512 GB");
+
+        assertThat(panel(awaitDesigns(browser)))
+                .contains("meets the requirement")
+                .doesNotContain("How much memory");
+        assertThat(browser.texts(".open-items li")).isNotEmpty().noneMatch(item -> item.contains("How much memory"));
+    }
+
+    @Test
+    void thePreviousAnswerIsMarkedUntilTheNextOneArrives() {
+        SimulatedBrowser browser = advisor("case=host-failure", FlowStep.REQUIREMENTS);
+
+        String pending = browser.onView(FlowFrame.class, frame -> {
+            assertThat(frame.state().orElseThrow().edit(_ -> scenario("needs: {unplannedHostFailure: {rto: 1s}}")))
+                    .isEmpty();
+            return frame.getElement().getTextRecursively();
+        });
+
+        assertThat(pending).contains("Outdated", "Cluster on shared storage");
+        assertThat(panel(awaitDesigns(browser)))
+                .contains("No design meets", "the RTO is 1 s")
+                .doesNotContain("Outdated", "Recommended");
+    }
+
+    @Test
+    void contradictionsAndUnknownProcessorsAreAlwaysVisible() {
+        assertThat(
+                        panel(
+                                open(
+                                        HOST_FAILURE
+                                                + "have: {hosts: 1, spareMemoryForOneHost: yes, processors: 'Intel(R) Xeon(R) Gold 9999Z CPU'}")))
+                .contains("Contradictory inputs", "Hosts: 1", "Spare memory for one host failure: yes", "9999Z");
+    }
+
+    @Test
+    void aShortConditionOpensItsFullText() {
+        SimulatedBrowser browser = advisor("case=no-san", FlowStep.REQUIREMENTS);
+
+        assertThat(panel(browser)).contains("Configure a cloud witness.");
+        assertThat(browser.press("Details").texts(".open-items li"))
+                .singleElement()
+                .asString()
+                .contains("needs an Azure storage account");
+    }
+
+    private SimulatedBrowser open(String yaml) {
+        return advisor(scenario(yaml), FlowStep.REQUIREMENTS);
+    }
+
+    private static String panel(SimulatedBrowser browser) {
+        return browser.texts(".recommendation").getFirst();
+    }
+}

@@ -1,0 +1,138 @@
+package io.faultline.ui.workshop.summary;
+
+import static io.faultline.ui.advisor.AnswerFixture.scenario;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.assessment.Threshold;
+import io.faultline.report.text.AdviceText;
+import io.faultline.ui.advisor.link.Founding;
+import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.workshop.flow.FlowFixture;
+import io.faultline.ui.workshop.flow.FlowStep;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+
+@NullMarked
+class WhyDialogTest extends FlowFixture {
+
+    private static final Scenario SHORT_OF_MEMORY = scenario("""
+            needs: { unplannedHostFailure: { rto: 10m } }
+            have: { windows: 2016, hosts: 4, hostMemory: 512GB, vmMemory: 1200GB, sharedStorage: yes }
+            policy: { spareHosts: 2 }
+            assessmentDate: 2026-12-01""");
+
+    WhyDialogTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @Test
+    void eachTopicShowsItsEvidence() {
+        SimulatedBrowser browser = why(Founding.PAYROLL.scenario());
+
+        assertThat(topic(browser, "Results"))
+                .contains("RPO 1 min, RTO 20 min", "Set the replication frequency to 30 s");
+        assertThat(topic(browser, "Risks")).contains("Does not protect against");
+        assertThat(topic(browser, "Sizing")).contains("WAN link");
+        assertThat(topic(browser, "CPU and quorum")).contains("Supported", "In compatibility mode", "2 of 3 votes");
+        assertThat(topic(browser, "Assumptions"))
+                .containsSubsequence(
+                        "Assumed", "Number of VMs", "Proposed", "Replication frequency", "Given", "Not simulated");
+        assertThat(topic(browser, "Technologies")).contains("Storage Replica", "Stretch cluster", "Backup");
+        assertThat(browser.press("Trade-off: Live Migration, Host maintenance").texts(".rule-card"))
+                .isNotEmpty();
+    }
+
+    @Test
+    void anOpenDialogReceivesTheSimulationAndTheThresholds() {
+        SimulatedBrowser browser = awaitSimulation(why(Founding.HOST_FAILURE.scenario()));
+
+        assertThat(browser.texts(".why-page").getFirst()).contains("20 simulated runs");
+        List<Threshold> thresholds =
+                state(browser).selection().orElseThrow().thresholds().orElseThrow();
+        assertThat(topic(browser, "Thresholds"))
+                .contains(thresholds.stream().map(AdviceText::condition).toList());
+
+        awaitDesigns(
+                browser.open("/" + browser.attributes(".why-page a", "href").getFirst()));
+        assertThat(state(browser).inputs().given().demands())
+                .isEqualTo(thresholds.getFirst().beyond().demands());
+    }
+
+    @Test
+    void theTraceNamesTheRuleItsInputsAndItsSource() {
+        SimulatedBrowser browser = why(SHORT_OF_MEMORY);
+
+        assertThat(topic(browser, "Risks")).contains("2027-01-12");
+        assertThat(browser.press("Results")
+                        .press("Show trace: Host failure")
+                        .texts(".trace li")
+                        .getFirst())
+                .containsSubsequence("Failed", "DME-002", "Memory available: 1008 GB", "learn.microsoft.com");
+    }
+
+    @Test
+    void aRuleIsDisabledWithAReasonAndEnabledAgain() {
+        SimulatedBrowser browser = why(SHORT_OF_MEMORY)
+                .press("Rules")
+                .press("Rule DME-002: show explanation and source")
+                .press("Disable this rule")
+                .fill("Reason (optional)", "Idle test VMs")
+                .fill("Expiry date (optional)", "2020-01-31")
+                .press("Disable rule");
+        assertThat(state(browser).inputs().given().exemptions()).isEmpty();
+
+        awaitDesigns(browser.fill("Expiry date (optional)", "2099-06-30").press("Disable rule"));
+        assertThat(browser.text())
+                .contains(
+                        "DME-002 is disabled until 2099-06-30. Reason: Idle test VMs",
+                        "Memory: no rule confirmed this",
+                        "1 rule disabled");
+
+        assertThat(state(browser.press("Enable rule DME-002")).inputs().given().exemptions())
+                .isEmpty();
+    }
+
+    @Test
+    void aParticipantReadsTheRulesButChangesNothing() {
+        SimulatedBrowser facilitator =
+                workshop(Founding.HOST_FAILURE.scenario().withOff(List.of("FC-014")), FlowStep.REQUIREMENTS);
+        SimulatedBrowser browser = openWhy(participant(facilitator, "Ines", FlowStep.REQUIREMENTS));
+
+        assertThat(topic(browser, "Rules")).contains("FC-014 is disabled", "decided by DQU-002");
+        browser.press("Rule FC-040: show explanation and source")
+                .press(browser.texts(".summary-count button").getFirst());
+        assertThat(browser.texts("button")).doesNotContain("Enable", "Disable this rule", "Answer");
+    }
+
+    @Test
+    void workloadsWithOneResultShareARowBelowTheWorst() {
+        String workloads = IntStream.range(0, 30)
+                .mapToObj(number -> "{name: app" + number + ", memory: 4GB}, ")
+                .collect(Collectors.joining());
+        SimulatedBrowser browser = why(scenario("needs: {unplannedHostFailure: {rto: 10m}}\n"
+                + "have: {hosts: 3, sharedStorage: yes, spareMemoryForOneHost: yes}\n" + "workloads: [" + workloads
+                + "{name: strict, needs: {unplannedHostFailure: {rto: 1s}}}]"));
+
+        assertThat(browser.texts(".why-page tbody tr"))
+                .satisfiesExactly(
+                        row -> assertThat(row).contains("Host failure: strict", "Not met"),
+                        row -> assertThat(row).contains("app4 and 25 more"));
+    }
+
+    private SimulatedBrowser why(Scenario given) {
+        return openWhy(advisor(given, FlowStep.REQUIREMENTS));
+    }
+
+    private static SimulatedBrowser openWhy(SimulatedBrowser browser) {
+        return browser.press(browser.texts(".recommendation .btn").getFirst());
+    }
+
+    private static String topic(SimulatedBrowser browser, String title) {
+        return browser.press(title).texts(".why-page").getFirst();
+    }
+}
