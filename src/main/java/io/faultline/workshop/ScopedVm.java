@@ -1,10 +1,6 @@
 package io.faultline.workshop;
 
 import io.faultline.environment.Environment;
-/// A running or powered-off VM of the selected cluster, with its scope, group and guest support.
-///
-/// @param group empty if the workshop has no groups
-/// @param readiness empty unless the VM is in scope and must be converted from VMware
 import io.faultline.environment.ListedVm;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
@@ -17,6 +13,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+/// A running or powered-off VM of the selected cluster, with its scope, group and guest support.
+///
+/// @param group empty if the workshop has no groups
+/// @param readiness empty unless the VM is in scope and must be converted from VMware
 public record ScopedVm(ListedVm listed, boolean inScope, String group, Optional<VmReadiness> readiness) {
 
     /// Returns the VMs ordered by name; none without an environment.

@@ -79,7 +79,7 @@ public final class RandomInventories {
         return environment(seed).scenario();
     }
 
-    static Environment environment(long seed) {
+    public static Environment environment(long seed) {
         String answers = RandomScenarios.small(seed)
                 .replace("format: faultline/scenario/1\n", "")
                 .replaceAll("name: Workload (\\d)", "$0, match: ['*$1*', '*a']");

@@ -15,9 +15,12 @@ import java.util.stream.Collectors;
 
 /// The hosts with their VMs, and the capacity, with all hosts up or with one down.
 ///
-/// @param hosts the failed one last; empty if their number is unknown
+/// @param hosts empty if their number is unknown
 /// @param note what the picture or the bars assume; may be empty
 public record CapacitySnapshot(List<HostLoad> hosts, List<CapacityBar> bars, String note) {
+
+    /// Up to this many hosts keep their order. In a larger cluster, the failed host is the last.
+    public static final int MOST_IN_ORDER = 5;
 
     /// What is known about the VMs of a host.
     public enum HostCondition {
@@ -50,7 +53,7 @@ public record CapacitySnapshot(List<HostLoad> hosts, List<CapacityBar> bars, Str
         if (worst.isPresent()) {
             applyOutcomes(facts, worst.get(), counts);
             offline = (int) worst.get().notReturning() + facts.unstarted().size();
-            known = worst.get().notSimulated() == 0;
+            known = true;
         } else if (facts.imported.isEmpty() && HostFailureFindings.allVmsRestart(facts)) {
             spread(counts, facts.vmCount().orElse(0));
             offline = 0;
@@ -61,6 +64,9 @@ public record CapacitySnapshot(List<HostLoad> hosts, List<CapacityBar> bars, Str
                 failed,
                 known ? HostCondition.FAILED : HostCondition.FAILED_OUTCOME_UNKNOWN,
                 Optional.of(offline).filter(_ -> facts.vmCount().isPresent())));
+        if (hosts.size() <= MOST_IN_ORDER) {
+            hosts.add(facts.hosts.stream().map(DesignHost::name).toList().indexOf(failed), hosts.removeLast());
+        }
         CapacitySnapshot snapshot = create(facts, hosts, true);
         return worst.filter(WorstHostFailure::needsOperator).isEmpty()
                 ? snapshot

@@ -11,7 +11,6 @@ import io.faultline.assessment.figures.DesignFigures;
 import io.faultline.design.DesignVm;
 import io.faultline.environment.analysis.MigrationMatrix;
 import io.faultline.environment.analysis.MigrationMatrix.Compatibility;
-/// Words what the stated replication, processors and guests mean for availability.
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
 import io.faultline.environment.overview.EnvironmentFinding.Severity;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// Words what the stated replication, processors and guests mean for availability.
 record ConfigurationFindings(EnvironmentFacts facts) {
 
     List<EnvironmentFinding> findings() {
@@ -86,6 +86,10 @@ record ConfigurationFindings(EnvironmentFacts facts) {
             return Optional.of(siteSeverity()
                     .finding("No VM uses Hyper-V Replica", "If the storage or the site fails, " + recovery));
         }
+        if (facts.have.told(COPIED_DISKS) == Told.NO && facts.have.secondSite() != Told.NO) {
+            return Optional.of(Severity.CAUTION.finding(
+                    "Volumes are not replicated off-site", "If the storage or the site fails, " + recovery));
+        }
         return Optional.of(siteSeverity()
                         .finding(
                                 "There is no second site",
@@ -99,7 +103,7 @@ record ConfigurationFindings(EnvironmentFacts facts) {
                 : Severity.CAUTION;
     }
 
-    private Optional<EnvironmentFinding> processorLoad() {
+    Optional<EnvironmentFinding> processorLoad() {
         boolean oneDown = facts.failover() != Told.NO;
         CpuCapacity cpu = oneDown
                 ? DesignFigures.cpuWithOneHostDown(facts.context)
@@ -110,10 +114,10 @@ record ConfigurationFindings(EnvironmentFacts facts) {
                     "CPU load reaches " + Math.round(cpu.loadPercent()) + "%",
                     cpu.description() + ", it exceeds the planning limit of " + limit + "%."));
         }
-        return Optional.of(Severity.CAUTION.finding(
+        return Optional.of(Severity.PROBLEM.finding(
                         "CPUs are oversubscribed",
                         cpu.description() + ", " + Plural.grouped(cpu.vcpus(), "vCPU") + " share "
-                                + Plural.grouped(cpu.cores(), "core") + ": more than "
+                                + Plural.grouped(cpu.cores(), "core") + ". The planning limit is "
                                 + Units.number(facts.context.vcpusPerCore()) + " per core."))
                 .filter(_ -> cpu.vcpusStated() && cpu.vcpusPerCore() > facts.context.vcpusPerCore());
     }

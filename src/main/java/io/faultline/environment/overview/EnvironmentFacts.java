@@ -97,7 +97,9 @@ public final class EnvironmentFacts {
 
     Optional<Integer> vmCount() {
         boolean counted = imported.isPresent() || design.groups().stream().allMatch(VmGroup::countStated);
-        return have.get(VM_COUNT).or(() -> counted ? Optional.of(design.vms().size()) : Optional.empty());
+        return have.get(VM_COUNT)
+                .filter(_ -> imported.isEmpty())
+                .or(() -> counted ? Optional.of(design.vms().size()) : Optional.empty());
     }
 
     boolean isPlacementKnown() {

@@ -1,5 +1,6 @@
 package io.faultline.environment.overview;
 
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.design.DesignVm;
@@ -38,7 +39,7 @@ record HostFailureFindings(EnvironmentFacts facts, Optional<FailureResult> worst
         if (facts.shortage(facts.memoryAllUp) > 0) {
             return when + "memory is " + shortage(facts.memoryAllUp) + " even with all hosts up.";
         }
-        if (!offline().isEmpty()) {
+        if (isOutageCertain()) {
             return when + "one host failure leaves "
                     + (facts.isPlacementKnown() || facts.hosts.size() == 1 ? "" : "about ")
                     + Units.count(offline().size()) + " of " + all + " offline.";
@@ -49,21 +50,31 @@ record HostFailureFindings(EnvironmentFacts facts, Optional<FailureResult> worst
         if (facts.shortage(facts.memoryOneDown) > 0) {
             return when + "memory is " + shortage(facts.memoryOneDown) + " when one host fails.";
         }
-        if (lacksWitness() && facts.isQuorumAtRisk()) {
+        if (facts.clustered() == Told.YES && lacksWitness() && facts.isQuorumAtRisk()) {
             return when + "one host failure can stop the cluster.";
         }
+        String processors = new ConfigurationFindings(facts).processorLoad().isPresent() ? ", but CPU is short." : ".";
         if (allVmsRestart(facts)
                 && worst.map(result -> result.notReturning() == 0 && !WorstHostFailure.needsOperator(result))
                         .orElse(facts.imported.isEmpty())) {
-            return when + "the cluster recovers every VM after one host failure.";
+            return when + "the cluster recovers every VM after one host failure" + processors;
         }
         Told spare =
                 facts.isMemoryKnown() ? hasSpareMemory(facts) ? Told.YES : Told.NO : facts.have.spareMemoryForOneHost();
         return switch (spare) {
-            case YES -> when + "there is enough memory for one host failure.";
+            case YES -> when + "there is enough memory for one host failure" + processors;
             case NO -> when + "some VMs may not fit when one host fails.";
             case UNKNOWN -> "Add " + missingFigure() + " to see what a host failure does.";
         };
+    }
+
+    /// With enough memory in total, an outage may only follow from where the simulation has placed the VMs.
+    private boolean isOutageCertain() {
+        return !offline().isEmpty()
+                && (facts.isPlacementKnown()
+                        || facts.failover() == Told.NO
+                        || facts.shortage(facts.memoryOneDown) > 0
+                        || facts.memoryOneDown.unplacedVms() == 0);
     }
 
     private String missingFigure() {
@@ -81,15 +92,17 @@ record HostFailureFindings(EnvironmentFacts facts, Optional<FailureResult> worst
         Map<String, String> vms = new HashMap<>();
         worst.ifPresent(result -> {
             WorstHostFailure.lost(result)
-                    .forEach(vm ->
-                            vms.put(vm.vm(), "Offline if " + result.failure().component() + " fails. " + vm.reason()));
+                    .forEach(vm -> vms.put(
+                            vm.vm(),
+                            (facts.isPlacementKnown() ? "Offline if " : "With the assumed placement, offline if ")
+                                    + result.failure().component() + " fails. " + vm.reason()));
             facts.unstarted().forEach(vm -> vms.put(vm.name(), "Fits on no host, even with all hosts up."));
         });
         return vms;
     }
 
     private boolean lacksWitness() {
-        return facts.clustered() == Told.YES && facts.hosts.size() != 1 && facts.witness() == Told.NO;
+        return facts.hosts.size() != 1 && facts.witness() == Told.NO;
     }
 
     List<EnvironmentFinding> findings() {
@@ -123,12 +136,12 @@ record HostFailureFindings(EnvironmentFacts facts, Optional<FailureResult> worst
         if (lacksWitness()) {
             found.add(
                     facts.isQuorumAtRisk()
-                            ? problem("There is no quorum witness", "The failure of one node can stop the cluster.")
+                            ? problem("There is no quorum witness", "One failure can stop a two-node cluster.")
                             : Severity.CAUTION.finding(
                                     "There is no quorum witness",
-                                    "The cluster can stop if half of its voting nodes fail at once."));
+                                    "A cluster can stop if half of its voting nodes fail at once."));
         }
-        if (!offline().isEmpty() && found.stream().noneMatch(finding -> finding.severity() == Severity.PROBLEM)) {
+        if (isOutageCertain() && found.stream().noneMatch(finding -> finding.severity() == Severity.PROBLEM)) {
             found.add(problem("Not every VM restarts", "A simulated host failure leaves VMs offline."));
         }
         return found;
@@ -138,20 +151,25 @@ record HostFailureFindings(EnvironmentFacts facts, Optional<FailureResult> worst
         MemoryCapacity memory = facts.memoryOneDown;
         if (facts.shortage(memory) > 0) {
             return Optional.of(problem(
-                    "Memory is " + shortage(memory),
+                    (facts.shortage(facts.memoryAllUp) > 0 ? "N+1 memory is " : "Memory is ") + shortage(memory),
                     Plural.grouped(facts.hosts.size() - 1L, "host")
                             + " cannot run every VM, so patching a host also means downtime."));
         }
         if (!facts.isMemoryKnown()) {
-            return Optional.of(problem(
-                            "There is no spare memory", "The other hosts cannot run every VM while one is down."))
-                    .filter(_ -> facts.have.spareMemoryForOneHost() == Told.NO);
+            return facts.have
+                    .get(ScenarioField.SPARE_MEMORY_FOR_ONE_HOST)
+                    .map(spare -> spare
+                            ? Severity.GOOD.finding(
+                                    "Memory covers one host failure", "As entered. Add the sizes to check it.")
+                            : problem(
+                                    "There is no spare memory",
+                                    "The other hosts cannot run every VM while one is down."));
         }
         if (memory.unplacedVms() > 0) {
             return Optional.of(new EnvironmentFinding(
-                    offline().isEmpty() ? Severity.CAUTION : Severity.PROBLEM,
-                    "Free memory is fragmented",
-                    "With one host down the total is enough, but some VMs may fit on no single host.",
+                    isOutageCertain() ? Severity.PROBLEM : Severity.CAUTION,
+                    "Large VMs may not restart",
+                    "With one host down the total memory is enough, but each VM needs its share free on a single host.",
                     offline()));
         }
 

@@ -1,7 +1,6 @@
 package io.faultline.environment.overview;
 
 import io.faultline.advisor.Told;
-/// Selects the simulated host failure that leaves the most VMs offline, as the decision record does.
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.environment.analysis.VmOutcome;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// Selects the simulated host failure that leaves the most VMs offline.
 final class WorstHostFailure {
 
     private WorstHostFailure() {}
@@ -31,16 +31,14 @@ final class WorstHostFailure {
             return Optional.empty();
         }
         return ofHosts.stream()
-                .max(Comparator.comparingLong(
-                                (FailureResult result) -> lost(result).count())
-                        .thenComparingLong(FailureResult::notReturning)
+                .max(Comparator.comparingLong(FailureResult::notReturning)
                         .thenComparingInt(result -> result.notReturning() > 0
                                 ? 0
                                 : result.interrupted().size()));
     }
 
     static Stream<VmOutcome> lost(FailureResult result) {
-        return result.interrupted().stream().filter(VmOutcome::isLost);
+        return result.interrupted().stream().filter(vm -> vm.recovery().isEmpty());
     }
 
     /// The first command is the fault itself.

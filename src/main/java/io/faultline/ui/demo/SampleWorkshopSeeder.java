@@ -5,6 +5,7 @@ import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.inventory.InventoryVolume;
 import io.faultline.workshop.BrowserToken;
 import io.faultline.workshop.Facilitation;
 import io.faultline.workshop.Participation;
@@ -80,7 +81,8 @@ final class SampleWorkshopSeeder {
                 vms.add(group.createVm(number, hosts.get(vms.size() % hosts.size())));
             }
         }
-        return new Inventory(InventorySource.TABLE, List.of(), hosts, vms, List.of(), List.of());
+        var volume = new InventoryVolume("Volume1", CLUSTER, 12 * 1024 * GIB, null);
+        return new Inventory(InventorySource.COLLECTOR, List.of(), hosts, vms, List.of(volume), List.of());
     }
 
     private record VmGroup(String role, int count, int memoryGib, int processors, int diskGib, int writeKibPerSecond) {

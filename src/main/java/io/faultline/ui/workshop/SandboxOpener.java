@@ -1,9 +1,15 @@
 package io.faultline.ui.workshop;
 
 import com.vaadin.flow.component.UI;
+import io.faultline.environment.analysis.AnalysisSubject;
+import io.faultline.environment.analysis.FailureResult;
+import io.faultline.kernel.SimTime;
 import io.faultline.source.ProblemException;
 import io.faultline.ui.shell.Later;
+import io.faultline.workbench.Prepared;
 import io.faultline.workbench.model.AttemptId;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -36,5 +42,18 @@ public final class SandboxOpener {
     private static void refuse(ActionStatus status, ProblemException refused) {
         status.fail(
                 "The sandbox was not opened. " + refused.problems().getFirst().message());
+    }
+
+    /// Returns a sandbox that stands just after the fault, so that the recovery is left to the user.
+    public static Prepared prepare(AnalysisSubject subject, Optional<FailureResult> failure) {
+        List<Prepared.Line> fault = failure.stream()
+                .flatMap(result -> result.commands().stream().limit(1))
+                .map(command -> new Prepared.Line(command.at(), command.text()))
+                .toList();
+        return new Prepared(
+                subject.title(),
+                subject.blueprint(),
+                fault,
+                fault.isEmpty() ? SimTime.ZERO : fault.getFirst().at());
     }
 }

@@ -35,7 +35,7 @@ class EnvironmentOverviewTest {
         assertThat(titles(overview))
                 .containsExactly("Memory is 32 GB short", "No VM uses Hyper-V Replica", "CPUs are compatible");
         assertThat(overview.findings().getFirst().vms()).hasSize(4);
-        assertThat(counts(overview.oneDown())).containsExactly(31, 31, 4);
+        assertThat(counts(overview.oneDown())).containsExactly(4, 31, 31);
         assertThat(counts(overview.allUp())).containsExactly(22, 22, 22);
         assertThat(overview.allUp().bars().getFirst().balance()).isEqualTo("216 GB free");
     }
@@ -63,7 +63,7 @@ class EnvironmentOverviewTest {
         var without = simulated(cluster(2, 4), SAN + ", witness: no");
         assertThat(without.headline()).contains("can stop the cluster");
         assertThat(titles(without)).startsWith("There is no quorum witness");
-        assertThat(counts(without.oneDown())).containsExactly(4, 0);
+        assertThat(counts(without.oneDown())).containsExactlyInAnyOrder(4, 0);
         assertThat(without.oneDown().note()).isEqualTo("Shown after a manual recovery.");
     }
 

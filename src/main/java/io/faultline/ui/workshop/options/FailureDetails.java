@@ -6,10 +6,7 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeDetails;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.SimulatedResult;
-import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.SingleFailure;
-import io.faultline.kernel.SimTime;
 import io.faultline.proof.Breaker;
 import io.faultline.proof.DesignProof;
 import io.faultline.report.summary.RequirementSummary;
@@ -26,7 +23,6 @@ import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.SegmentedControl;
-import io.faultline.workbench.Prepared;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +119,10 @@ final class FailureDetails extends Div {
                 facilitator.map(context -> (subject, failure) -> SandboxOpener.open(
                         status,
                         () -> context.facilitation()
-                                .openSandbox(context.id(), designs.inputs().revision(), prepare(subject, failure)))),
+                                .openSandbox(
+                                        context.id(),
+                                        designs.inputs().revision(),
+                                        SandboxOpener.prepare(subject, failure)))),
                 facilitator.map(_ -> this::play));
     }
 
@@ -131,19 +130,6 @@ final class FailureDetails extends Div {
         state.change(context -> context.facilitation().inject(context.id(), Optional.of(failure)))
                 .ifPresentOrElse(
                         status::fail, () -> findAncestor(FlowDialog.class).close());
-    }
-
-    /// Returns a sandbox that stands just after the fault, so that the recovery is left to the user.
-    private static Prepared prepare(AnalysisSubject subject, Optional<FailureResult> failure) {
-        List<Prepared.Line> fault = failure.stream()
-                .flatMap(result -> result.commands().stream().limit(1))
-                .map(command -> new Prepared.Line(command.at(), command.text()))
-                .toList();
-        return new Prepared(
-                subject.title(),
-                subject.blueprint(),
-                fault,
-                fault.isEmpty() ? SimTime.ZERO : fault.getFirst().at());
     }
 
     private Component runs(DesignSelection selection) {

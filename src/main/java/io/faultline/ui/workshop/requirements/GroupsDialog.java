@@ -23,7 +23,7 @@ import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.today.VmTable;
+import io.faultline.ui.workshop.today.ScopeTable;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import io.faultline.workshop.edit.GroupProperties;
@@ -52,7 +52,7 @@ public final class GroupsDialog {
     }
 
     private void show() {
-        NativeButton assign = Controls.button("Assign VMs", "", () -> VmTable.open(state));
+        NativeButton assign = Controls.button("Assign VMs", "", () -> ScopeTable.open(state));
         assign.setVisible(state.inputs().environment().isPresent());
         Div actions = Pieces.div("flow-row", add, assign, status);
         actions.setVisible(state.canEdit());

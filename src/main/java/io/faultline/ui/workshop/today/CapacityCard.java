@@ -8,7 +8,6 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.overview.CapacityBar;
 import io.faultline.environment.overview.CapacitySnapshot;
 import io.faultline.environment.overview.CapacitySnapshot.HostCondition;
-/// Draws the hosts with their VMs and the capacity bars, with all hosts up or with one down.
 import io.faultline.environment.overview.CapacitySnapshot.HostLoad;
 import io.faultline.environment.overview.EnvironmentOverview;
 import io.faultline.ui.advisor.element.Pieces;
@@ -24,9 +23,9 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
+/// Draws the hosts with their VMs and the capacity bars, with all hosts up or with one down.
 final class CapacityCard extends FlowCard {
 
-    private static final int MOST_TILES = 5;
     private static final int MOST_LARGE_SQUARES = 12;
     private static final int MOST_SQUARES = 36;
 
@@ -89,7 +88,7 @@ final class CapacityCard extends FlowCard {
         int most = hosts.stream().mapToInt(host -> host.vms().orElse(0)).max().orElse(0);
         int vmsPerSquare = Math.max(1, Math.ceilDiv(most, MOST_SQUARES));
         tiles.setClassName("dense", most > MOST_LARGE_SQUARES);
-        int single = hosts.size() > MOST_TILES ? MOST_TILES - 3 : hosts.size() - 1;
+        int single = hosts.size() > CapacitySnapshot.MOST_IN_ORDER ? 2 : hosts.size() - 1;
         hosts.subList(0, single).forEach(host -> tiles.add(tile(host, vmsPerSquare)));
         List<HostLoad> others = hosts.subList(single, hosts.size() - 1);
         if (!others.isEmpty()) {

@@ -1,7 +1,6 @@
 package io.faultline.ui.workshop.today;
 
 import com.vaadin.flow.component.UI;
-/// Follows the simulated failures of the imported environment while it is attached, and shows their progress.
 import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
@@ -12,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
+/// Follows the simulated failures of the imported environment while it is attached, and shows their progress.
 final class CurrentFailures extends Span {
 
     private final FlowState state;
@@ -26,7 +26,7 @@ final class CurrentFailures extends Span {
         addDetachListener(_ -> follow(Optional.empty()));
     }
 
-    /// Returns the results so far, and none that belong to earlier inputs.
+    /// Returns the results once all exist, and none that belong to earlier inputs.
     Collection<FailureResult> update() {
         Optional<AnalysisSubject> current = state.designs()
                 .filter(_ -> !state.isOutdated())
@@ -36,7 +36,9 @@ final class CurrentFailures extends Span {
         }
         Optional<SweepProgress> progress = follower.map(one -> one.progress().getFirst());
         setText(progress.map(CurrentFailures::describe).orElse(""));
-        return progress.map(known -> known.results().values()).orElse(List.of());
+        return progress.filter(SweepProgress::isFinished)
+                .map(known -> known.results().values())
+                .orElse(List.of());
     }
 
     private void follow(Optional<AnalysisSubject> next) {

@@ -5,9 +5,11 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.migration.MigrationPlan;
+import io.faultline.environment.migration.MigrationTask;
 import io.faultline.environment.overview.EnvironmentFinding;
 import io.faultline.environment.overview.EnvironmentOverview;
 import io.faultline.ui.advisor.element.Pieces;
@@ -31,16 +33,17 @@ final class FindingsCard extends FlowCard {
     private final NativeButton conversion;
     private final Span unknown = Pieces.span("dim", "");
     private final Div unknownLine = StatusIcon.UNCHECKED.line(unknown);
-    private final Paragraph none = Controls.hint("No findings from the values so far.");
+    private final Div none = Pieces.div("today-empty", Controls.hint("No findings from the values so far."));
     private List<EnvironmentFinding> findings = List.of();
 
     FindingsCard(FlowState state) {
         this.state = state;
         conversion = Controls.link(
                 "Conversion work",
-                () -> state.inputs().environment().flatMap(MigrationPlan::of).ifPresent(ScopeDialogs::openConversion));
+                () -> state.inputs().environment().flatMap(MigrationPlan::of).ifPresent(FindingsCard::openConversion));
         Div values = Pieces.div("today-unknown", unknownLine);
         if (state.canEdit()) {
+            none.add(Controls.button("Add values", "", () -> InventoryActions.editValues(state)));
             values.add(Controls.link("Edit values", () -> InventoryActions.editValues(state)));
         }
         add(
@@ -89,7 +92,7 @@ final class FindingsCard extends FlowCard {
         Div title = Pieces.div("flow-heading", new H3(finding.title()));
         if (!finding.vms().isEmpty()) {
             title.add(Controls.link(
-                    "Show " + Plural.grouped(finding.vms().size(), "VM"), () -> VmTable.open(state, finding)));
+                    "Show " + Plural.grouped(finding.vms().size(), "VM"), () -> ScopeTable.open(state, finding)));
         }
         Span icon = switch (finding.severity()) {
             case PROBLEM -> StatusIcon.FAILED.create();
@@ -98,5 +101,19 @@ final class FindingsCard extends FlowCard {
         };
         icon.getElement().setAttribute("aria-label", finding.severity().name().toLowerCase(Locale.ROOT));
         return Pieces.div("flow-line", icon, new Div(title, Controls.hint(finding.detail())));
+    }
+
+    private static void openConversion(MigrationPlan plan) {
+        var dialog = new FlowDialog("Conversion work", new Paragraph(plan.summary()));
+        for (MigrationTask task : plan.work()) {
+            Div item = Pieces.div("workshop-block", new H3(task.title()), Controls.hint(task.detail()));
+            if (!task.vms().isEmpty()) {
+                item.add(new NativeDetails(
+                        Plural.grouped(task.vms().size(), "VM"), new Paragraph(String.join(", ", task.vms()))));
+            }
+            dialog.add(item);
+        }
+        dialog.add(Controls.hint(MigrationPlan.NOTICE));
+        dialog.open();
     }
 }

@@ -10,7 +10,6 @@ import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.MigrationMatrix;
 import io.faultline.environment.analysis.SizingFigure;
-import io.faultline.kernel.SimTime;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
@@ -19,7 +18,6 @@ import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.StatusIcon;
-import io.faultline.workbench.Prepared;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
 import java.util.Optional;
@@ -84,17 +82,10 @@ final class SizingDialog extends FlowDialog {
         WorkshopContext context = state.context().orElseThrow();
         WorkshopDesigns designs = state.designs().orElseThrow();
         AnalysisSubject current = designs.subjects().getFirst();
-        List<Prepared.Line> fault = failure.stream()
-                .flatMap(result -> result.commands().stream().limit(1))
-                .map(command -> new Prepared.Line(command.at(), command.text()))
-                .toList();
-        SimTime until = fault.isEmpty() ? SimTime.ZERO : fault.getFirst().at();
         SandboxOpener.open(
                 status,
                 () -> context.facilitation()
                         .openSandbox(
-                                context.id(),
-                                designs.inputs().revision(),
-                                new Prepared(current.title(), current.blueprint(), fault, until)));
+                                context.id(), designs.inputs().revision(), SandboxOpener.prepare(current, failure)));
     }
 }

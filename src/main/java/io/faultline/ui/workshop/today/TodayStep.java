@@ -62,6 +62,9 @@ public final class TodayStep extends StepPane {
             showScope(inputs);
         }
         Collection<FailureResult> simulated = failures.update();
+        if (!changed("overview", inputs.revision(), simulated.size(), state.section())) {
+            return;
+        }
         Optional<EnvironmentOverview> overview = facts.map(known -> EnvironmentOverview.of(known, simulated))
                 .filter(known ->
                         !known.description().isEmpty() || !known.findings().isEmpty());
@@ -151,7 +154,7 @@ public final class TodayStep extends StepPane {
 
     private void openScope() {
         if (state.inputs().inventory().isPresent()) {
-            VmTable.open(state);
+            ScopeTable.open(state);
         } else {
             inventory.openImport();
         }

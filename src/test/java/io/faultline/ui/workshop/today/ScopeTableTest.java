@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
-class VmTableTest extends TodayFixture {
+class ScopeTableTest extends TodayFixture {
 
     private static final String VMS = """
         VM,Powerstate,Template,CPUs,Memory,Provisioned MiB,Cluster,Host,Firmware,OS according to the VMware Tools
@@ -23,7 +23,7 @@ class VmTableTest extends TodayFixture {
         NSX-Manager-0,poweredOn,False,6,24576,102400,Prod,esx2,bios,Ubuntu Linux (64-bit)
         """;
 
-    VmTableTest(ApplicationContext beans) {
+    ScopeTableTest(ApplicationContext beans) {
         super(beans);
     }
 

@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The table of a cluster's VMs, in which the facilitator sets their scope and group.
 @StyleSheet("flow-today.css")
-public final class VmTable extends Div {
+public final class ScopeTable extends Div {
 
     private static final int PAGE_SIZE = 25;
     private static final String UNKNOWN = "Unknown";
 
     private final FlowState state;
     private final TextField filter = new TextField("Filter VMs");
-    private final VmActions actions;
+    private final ScopeActions actions;
     private final Div rows = Pieces.div("today-vm-rows");
     private final Span range = new Span();
     private final NativeButton previous = Controls.button("Previous", "small", () -> turn(-1));
@@ -52,10 +52,10 @@ public final class VmTable extends Div {
     private int revision = -1;
     private int page;
 
-    private VmTable(FlowState state, Map<String, String> reasons) {
+    private ScopeTable(FlowState state, Map<String, String> reasons) {
         this.state = state;
         this.reasons = reasons;
-        actions = new VmActions(state, reasons.isEmpty(), this::clearSelection);
+        actions = new ScopeActions(state, reasons.isEmpty(), this::clearSelection);
         addClassName("today-details");
         filter.setHelperText(
                 "Part of a name, host, operating system or group, a pattern such as SQL*, or a status such as Powered off");
@@ -73,13 +73,13 @@ public final class VmTable extends Div {
 
     /// Opens the table of all VMs.
     public static void open(FlowState state) {
-        new FlowDialog("VMs and scope", new ScopeSettings(state), new VmTable(state, Map.of()))
-                .wide()
-                .open();
+        var dialog = new FlowDialog("VMs and scope", new ScopeSettings(state), new ScopeTable(state, Map.of()));
+        dialog.setHeight("100%"); // keeps the filter in place while the rows change
+        dialog.wide().open();
     }
 
     static void open(FlowState state, EnvironmentFinding finding) {
-        new FlowDialog(finding.title(), new VmTable(state, finding.vms()))
+        new FlowDialog(finding.title(), new ScopeTable(state, finding.vms()))
                 .wide()
                 .open();
     }
@@ -151,7 +151,7 @@ public final class VmTable extends Div {
         columns.put("Memory", vm -> size(vm.listed().source().memoryBytes()));
         columns.put("Disks", vm -> size(vm.listed().source().disks().provisionedBytes()));
         if (reasons.values().stream().allMatch(String::isEmpty)) {
-            columns.put("Operating system", VmTable::operatingSystem);
+            columns.put("Operating system", ScopeTable::operatingSystem);
         } else {
             columns.put("Reason", vm -> reasons.getOrDefault(vm.name(), ""));
         }

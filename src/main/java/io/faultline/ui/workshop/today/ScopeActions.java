@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Leaves out, includes or assigns the selected VMs, or without a selection those that match the filter.
-final class VmActions extends Div {
+final class ScopeActions extends Div {
 
     private final FlowState state;
     private final boolean wholeCluster;
@@ -37,11 +37,11 @@ final class VmActions extends Div {
     /// Creates the buttons.
     ///
     /// @param wholeCluster whether the filter applies to all VMs, so that it can become a rule
-    VmActions(FlowState state, boolean wholeCluster, Runnable finished) {
+    ScopeActions(FlowState state, boolean wholeCluster, Runnable finished) {
         this.state = state;
         this.wholeCluster = wholeCluster;
         this.finished = finished;
-        addClassName("flow-row");
+        addClassNames("flow-row", "today-vm-actions");
         group.setAriaLabel("Group");
         status.getElement().setAttribute("tabindex", "-1");
         add(leaveOut, include, group, assign, Controls.link("Edit groups", () -> GroupsDialog.open(state)), status);
