@@ -86,8 +86,9 @@ public final class OpenQuestions {
 
     private OpenQuestions() {}
 
-    /// Returns the missing values that can change the recommendation, the most decisive first: those that leave its
-    /// verdict open, those that it holds under, those that leave an alternative open, and those of skipped checks.
+    /// Returns the missing values that can change the recommendation, the most decisive first: whether what it buys
+    /// exists already, what leaves its verdict open, what it holds under, what leaves an alternative open, and what
+    /// skipped checks need.
     ///
     /// @param designs the recommended one first
     public static List<ScenarioField<?>> ranked(List<AssessedDesign> designs, Scenario assessed) {
@@ -95,7 +96,14 @@ public final class OpenQuestions {
             return List.of();
         }
         AssessedDesign first = designs.getFirst();
+        // A design on new hosts buys a site or an array without asking whether there is one.
+        Stream<ScenarioField<?>> bought = Stream.of(SECOND_SITE, SHARED_STORAGE)
+                .filter(field -> !assessed.have().has(field)
+                        && first.design().values().isProposed(field)
+                        && first.design().values().isYes(field))
+                .map(field -> field);
         return Stream.of(
+                        bought,
                         missing(first.questions(), first, assessed),
                         missing(first.limits(), first, assessed),
                         designs.stream()

@@ -1,4 +1,4 @@
-/// The scenario form.
+/// Opens and saves scenario files.
 @NullMarked
 package io.faultline.ui.advisor.form;
 

@@ -2,7 +2,6 @@ package io.faultline.ui.advisor.text;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
-import io.faultline.advisor.Need;
 import io.faultline.advisor.Told;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,17 +11,6 @@ import java.util.List;
 public final class Wording {
 
     private Wording() {}
-
-    public static String question(Need need) {
-        return switch (need) {
-            case PLANNED_HOST_MAINTENANCE -> "VMs keep running while hosts are patched and restarted";
-            case UNPLANNED_HOST_FAILURE -> "VMs run again after a host fails";
-            case SITE_DISASTER -> "VMs recover at another site or in Azure after the primary site is lost";
-            case NO_EXTERNAL_SAN -> "Highly available storage without a storage array";
-            case STORAGE_MOVE_WITHOUT_DOWNTIME -> "Virtual disks move to other storage while the VMs keep running";
-            case PLANNED_SITE_MOVE -> "All VMs move to the second site at a planned time, without data loss";
-        };
-    }
 
     /// The line below a need: what was asked of it.
     public static String asked(Demand demand) {

@@ -102,7 +102,7 @@ final class AutosaveField<T> extends TextField {
         if (isInvalid()) {
             String message = getAriaLabel().orElseGet(this::getLabel) + ": " + getErrorMessage();
             UI ui = detach.getUI();
-            ui.beforeClientResponse(ui, _ -> Notification.show(message, 10_000, Notification.Position.TOP_CENTER));
+            ui.beforeClientResponse(ui, _ -> Notification.show(message, 10_000, Notification.Position.BOTTOM_CENTER));
         }
     }
 

@@ -15,7 +15,7 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.text.QuantityFormat;
 import io.faultline.ui.advisor.text.Spoken;
 import io.faultline.ui.advisor.text.Wording;
-import io.faultline.ui.field.SuggestionField;
+import io.faultline.ui.field.SuggestionList;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.SegmentedControl;
 import io.faultline.workshop.edit.ScenarioProperty;
@@ -174,7 +174,7 @@ public final class ScenarioBinder {
         field.setId(id);
         field.setReadOnly(!state.canEdit());
         if (!suggestions.isEmpty()) {
-            SuggestionField.suggest(field, suggestions);
+            SuggestionList.attach(field, suggestions);
         }
         field.addAttachListener(_ -> attached.add(field));
         field.addDetachListener(_ -> attached.remove(field));

@@ -136,6 +136,15 @@ class RequirementsStepTest extends RequirementsFixture {
     }
 
     @Test
+    void aDesignThatBuysASecondSiteFirstAsksWhetherThereIsOne() {
+        String yaml = "needs: { siteDisaster: { rpo: 15m } }\ntarget: replace\nhave: { vmMemory: 200GB, azure: no";
+        assertThat(open(yaml + " }").attributes(".key-questions .flow-segments", "id"))
+                .contains("secondSite");
+        assertThat(open(yaml + ", secondSite: no }").attributes(".key-questions .flow-segments", "id"))
+                .doesNotContain("secondSite");
+    }
+
+    @Test
     void drivesAloneShowTheirCapacity() {
         assertThat(open("target: { hosts: 4, capacityDrives: 4, capacityDriveSize: 3.84TB }")
                         .text())
