@@ -84,21 +84,28 @@ class SignedRecordIT extends Journey {
 
     @Test
     void pricesKeepTheSelectedDesignAndReachItsRecord() throws IOException {
-        open("/advisor?d=best-recovery&s=" + ScenarioLink.of(AnswerFixture.scenario("""
+        open("/advisor?step=decision&d=best-recovery&s=" + ScenarioLink.of(AnswerFixture.scenario("""
                 needs: { unplannedHostFailure: { rpo: 0s }, siteDisaster: { rpo: 15m, rto: 1h } }
                 have: { windows: 2025, datacenterEdition: yes, hosts: 2, hostCores: 16, hostMemory: 256GB, vmCount: 8,
                   vmMemory: 200GB, vmStorage: 2TB, writes: 5MB/s, sharedStorage: yes, witness: yes, clusterNetworks: 1,
                   secondSite: no, azure: yes, toAzure: 1Gbit/s, betweenSites: 1Gbit/s, roundTrip: 1ms }""")));
-        Locator bill = page.locator(".bill");
-        assertThat(bill).containsText("No total", patiently());
-        page.getByLabel("Second site, per site").fill("-5");
-        JoinIT.button(page, "Save prices").press("Enter");
+        Locator bill = page.locator(".purchases");
+        assertThat(bill).containsText("not priced", patiently());
+        Locator site = page.getByLabel("Unit price: Second site");
+        site.fill("-5");
+        site.press("Enter");
         assertThat(bill).containsText("is less than 0");
-        page.getByLabel("Second site, per site").fill("12,500.50");
+        picture("bill-invalid");
+        site.fill("12,500.50");
         page.getByLabel("Currency").fill("EUR");
-        JoinIT.button(page, "Save prices").press("Enter");
-        assertThat(bill).containsText("12,500.50 EUR per billing period");
-        assertThat(bill).isFocused();
+        page.keyboard().press("Tab");
+        page.keyboard().type("7001");
+        page.keyboard().press("Tab");
+        page.keyboard().type("9");
+        assertThat(bill.locator("tbody tr").first().locator("td").last()).not().hasText("–");
+        assertThat(bill.locator("td input").nth(1)).isFocused();
+        assertThat(bill.locator("td input").nth(1)).hasValue("9");
+        assertThat(bill).containsText("12,500.50 EUR");
         assertThat(page).hasURL(Pattern.compile("d=best-recovery"));
         for (int width : List.of(390, 1_440)) {
             page.setViewportSize(width, 900);
@@ -107,7 +114,20 @@ class SignedRecordIT extends Journey {
         }
         assertEquals(List.of(), Axe.serious(page, "bill of materials"));
 
+        JoinIT.button(page, "Preview PDF").click();
+        assertThat(page.locator(".signed-part")).containsText("12,500.50 EUR per billing period", patiently());
+        picture("record-preview");
+        assertTwoPages(page, "record-preview");
         page.getByText("Record the decision").click();
+        page.getByLabel("Rationale").fill("Nobody is there at night.");
+        assertThat(page.locator(".signed-part")).containsText("Nobody is there at night.");
+        page.evaluate("() => { window.print = () => document.body.dataset.printed = 'yes'; }");
+        JoinIT.button(page, "Print or save as PDF").click();
+        assertThat(page.locator("body")).hasAttribute("data-printed", "yes");
+        JoinIT.button(page, "Share").click();
+        page.navigate(page.getByLabel("Link to this record").inputValue());
+        assertThat(page.locator(".since")).containsText("the decision is unchanged.", patiently());
+        assertThat(page.getByLabel("Rationale")).hasValue("Nobody is there at night.");
         assertThat(page.locator(".signed-part")).containsText("charges: 12,500.50 EUR per billing period");
         Path saved = page.waitForDownload(
                         () -> page.getByText("Save bill of materials").click())

@@ -64,7 +64,7 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
             return title + ": " + item.specification();
         }
         if (isCapacity(item)) {
-            return title;
+            return title + ", per " + item.unit();
         }
         return title
                 + SIZE.matcher(item.specification().replaceAll(" sockets? ×", " ×"))
@@ -78,6 +78,15 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
 
     private static boolean isCapacity(BillOfMaterials.Item item) {
         return List.of("GB", "TB").contains(item.unit());
+    }
+
+    /// Returns the full specifications that the name does not already give.
+    public String specification() {
+        return items.stream()
+                .map(BillOfMaterials.Item::specification)
+                .filter(text -> !name.contains(text))
+                .distinct()
+                .collect(Collectors.joining("; "));
     }
 
     public boolean isRecurring() {

@@ -56,7 +56,7 @@ record PageContent(Element root) {
                         element.getProperty("label"),
                         element.getProperty("accessibleName"),
                         element.getAttribute("aria-label"))
-                .filter(Objects::nonNull)
+                .filter(text -> text != null && !text.isEmpty())
                 .findFirst()
                 .or(() -> select("label").stream()
                         .filter(label -> label.equals(element.getParent())

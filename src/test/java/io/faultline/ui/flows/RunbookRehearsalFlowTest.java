@@ -76,7 +76,7 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
     }
 
     private String runbookCard(SimulatedBrowser page) {
-        page.open("/workshops/" + workshop.value() + "/decision")
+        page.follow("/workshops/" + workshop.value() + "/decision")
                 .await(() -> assertThat(page.text()).contains("Passed in simulation"));
         return page.texts(".runbook-card").getFirst();
     }

@@ -29,7 +29,7 @@ public final class DecisionForm extends Div {
     public DecisionForm(DecisionNotes before, int longest, Consumer<DecisionNotes> told) {
         why = new LinesField(ROWS, longest);
         dissent = new LinesField(ROWS, longest);
-        addClassName("decision-form");
+        addClassNames("decision-form", "decision-notes");
         by.setMaxLength(LONGEST_NAME);
         by.setValueChangeMode(ValueChangeMode.LAZY);
         why.setValue(before.reason());
@@ -38,8 +38,8 @@ public final class DecisionForm extends Div {
         review.show(before.review());
         add(
                 lines("why", "Rationale", "Why you chose this design.", why),
-                by,
                 lines("dissent", "Objections", "Who disagrees, and why.", dissent),
+                by,
                 review);
         why.addValueChangeListener(_ -> told.accept(notes(before.date())));
         by.addValueChangeListener(_ -> told.accept(notes(before.date())));

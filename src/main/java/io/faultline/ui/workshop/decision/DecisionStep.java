@@ -16,7 +16,9 @@ import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.StatusIcon;
 import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.ui.workshop.options.ArchitectureDiagram;
 import io.faultline.ui.workshop.summary.ConditionsButton;
+import io.faultline.ui.workshop.summary.ResultIcons;
 import io.faultline.ui.workshop.summary.UncheckedButton;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
@@ -33,6 +35,7 @@ public final class DecisionStep extends StepPane {
     private final Div conditions = Pieces.div("decision-lines flow-result");
     private final Component conditionDetails =
             Controls.link("Full text", () -> ConditionsButton.openDialog(state, state.selectedIndex()));
+    private final FlowCard diagram = new FlowCard();
     private final Div overview = Pieces.div("decision-overview");
     private final Div document = Pieces.div("decision-document");
     private final List<Component> aboutDesign;
@@ -43,6 +46,8 @@ public final class DecisionStep extends StepPane {
         FlowCard open = FlowCard.titled("Conditions", conditionDetails, new UncheckedButton(state));
         open.add(conditions);
         var purchases = new PurchasesCard(state);
+        diagram.addClassNames("decision-diagram", "flow-result");
+        purchases.add(diagram);
         var runbook = new RunbookCard(state, this::showDocument);
         var change = Controls.link(
                 state.canEdit() ? "Change design" : "Compare the designs", () -> state.goTo(FlowStep.OPTIONS));
@@ -79,7 +84,15 @@ public final class DecisionStep extends StepPane {
         status.setClassName("flow-badge");
         status.setClassName("down", design.state() == VerdictState.NOT_MET);
         status.setClassName("isolated", design.state() == VerdictState.UNKNOWN);
-        figures.setText(design.requirements().stream()
+        status.addComponentAsFirst(ResultIcons.of(design.state()).create());
+        diagram.removeAll();
+        diagram.add(new ArchitectureDiagram(design.assessed().design()));
+        diagram.setVisible(design.isBuilt());
+        String cluster = state.inputs().clusters().size() > 1
+                ? "Cluster: " + state.inputs().cluster() + ". "
+                : "";
+        figures.setText(cluster
+                + design.requirements().stream()
                         .filter(one -> one.rpo().isPresent())
                         .map(one -> one.title() + ": " + one.figure() + ". ")
                         .collect(Collectors.joining())
@@ -87,9 +100,13 @@ public final class DecisionStep extends StepPane {
         conditions.removeAll();
         design.failed()
                 .forEach(one -> conditions.add(StatusIcon.FAILED.line(one.title() + " is not met. " + one.problem())));
+        design.requirements().stream()
+                .filter(one -> one.state() == VerdictState.UNKNOWN)
+                .forEach(one ->
+                        conditions.add(StatusIcon.UNCHECKED.line(one.title() + " depends on an open question.")));
         design.conditions().forEach(one -> conditions.add(StatusIcon.CONDITION.line(one.text())));
         if (conditions.getComponentCount() == 0) {
-            conditions.add(Controls.hint(design.questions().isEmpty() ? "None." : "The open questions may add some."));
+            conditions.add(Controls.hint("None."));
         }
         conditionDetails.setVisible(!design.conditions().isEmpty());
     }

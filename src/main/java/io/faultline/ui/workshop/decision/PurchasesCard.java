@@ -31,6 +31,7 @@ import java.util.Optional;
 /// The bill of the selected design. A row stays in place while its price applies, so its field keeps the focus.
 final class PurchasesCard extends Div {
 
+    private static final int SHORT_BILL = 4;
     private static final NumberRange PRICE = new NumberRange(0, 999_999_999_999L, 4, "");
 
     private record Row(NativeTableRow element, Div name, Span quantity, TextField price, Span amount) {}
@@ -99,6 +100,7 @@ final class PurchasesCard extends Div {
                     .add(
                             new Span(line.name()),
                             Pieces.span("dim", (line.isRecurring() ? " recurring " : " ") + line.omission()));
+            row.name().add(Controls.hint(lines.size() <= SHORT_BILL ? line.specification() : ""));
             row.quantity().setText(line.quantity());
             row.price().setAriaLabel("Unit price: " + line.name());
             row.price()
@@ -112,7 +114,7 @@ final class PurchasesCard extends Div {
         totals.removeAll();
         if (lines.isEmpty()) {
             totals.add(new H3(bill.reservation().isEmpty() ? "Nothing to buy" : "No purchases so far"));
-            totals.add(Controls.hint("This design uses the hardware and licenses that you have."));
+            totals.add(Controls.hint(bill.reservation().isEmpty() ? "This design uses what you have." : ""));
         }
         addTotal("One-time total", bill.oneTime());
         addTotal("Recurring, per billing period", bill.recurring());

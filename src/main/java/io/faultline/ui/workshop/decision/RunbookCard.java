@@ -104,7 +104,7 @@ final class RunbookCard extends Div {
         links.add(all, RunbookArticle.download(runbook, "Download"));
         status.show("");
         rows.removeAll();
-        for (RunbookProcedure procedure : runbook.mainProcedures(state.context().isPresent() ? 3 : 4)) {
+        for (RunbookProcedure procedure : runbook.mainProcedures(4)) {
             Div row = Pieces.div("decision-row", new Span(procedure.title()));
             row.add(controls.of(procedure));
             rows.add(row);

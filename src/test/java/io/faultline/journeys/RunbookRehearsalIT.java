@@ -9,35 +9,36 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Media;
+import io.faultline.ui.advisor.AnswerFixture;
+import io.faultline.ui.advisor.link.ScenarioLink;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/// From an inventory of two sites to new hardware, the record and a rehearsed runbook.
-class WorkshopRehearsalIT extends Journey {
+/// From the Advisor's Decision step to a printed and rehearsed runbook.
+class RunbookRehearsalIT extends Journey {
 
     private static final String REHEARSE = "Rehearse: Failover to the second site";
     private static final LocatorAssertions.ContainsTextOptions SIMULATED =
             new LocatorAssertions.ContainsTextOptions().setTimeout(90_000);
 
     @Test
-    void aTwoSiteInventoryLeadsToNewHardwareARecordAndARehearsal(@TempDir Path folder) throws IOException {
-        open("/workshops");
+    void aProcedureIsReadPrintedAndRehearsed() throws IOException {
+        open("/advisor?step=decision&s=" + ScenarioLink.of(AnswerFixture.scenario("""
+                name: Two sites
+                needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m } }
+                have: { windows: 2025, hosts: 2, hostMemory: 64GB, vmCount: 3, vmMemory: 20GB, vmStorage: 30GB,
+                  writes: 1MB/s, sharedStorage: yes, secondSite: yes, betweenSites: 1Gbit/s, azure: no }""")));
+        Locator card = page.locator(".runbook-card");
+        assertThat(card).containsText("Passed in simulation", SIMULATED);
+        JoinIT.button(page, REHEARSE).click();
         JoinIT.button(page, "Continue as a guest").click();
-        page.getByLabel("Workshop name").fill("Two sites");
         JoinIT.button(page, "Create workshop").click();
-        page.waitForURL(Pattern.compile("/workshops/\\d+$"));
-        String workshop = page.url();
-        importBothSites(folder);
-        requireSiteRecovery();
-        replaceTheHosts();
-        recordTheDecision();
-
-        page.navigate(workshop + "/runbook");
+        page.waitForURL(Pattern.compile("/workshops/\\d+/runbook$"));
+        assertThat(card).containsText("Passed in simulation", SIMULATED);
+        card.getByText(Pattern.compile("\\d+ procedures")).press("Enter");
         assertThat(page.locator(".runbook")).containsText("It has not run on real hosts", SIMULATED);
         assertThat(page.locator(".runbook")).containsText("Failback to the primary site");
         assertThat(page.locator(".runbook-failure")).hasCount(0);
@@ -49,64 +50,7 @@ class WorkshopRehearsalIT extends Journey {
         rehearse();
 
         link("Back to the workshop").press("Enter");
-        assertThat(page).hasURL(workshop + "/runbook");
-        assertThat(page.locator(".runbook")).containsText("Failback to the primary site", SIMULATED);
-    }
-
-    private void importBothSites(Path folder) throws IOException {
-        Path vms = Files.writeString(folder.resolve("vInfo.csv"), """
-                VM,Powerstate,CPUs,Memory,Total disk capacity MiB,Cluster,Host
-                Payroll ‘EU’,poweredOn,2,8192,10240,Prod,esx1
-                Payroll US,poweredOn,2,8192,10240,Prod,esx2
-                Intranet,poweredOn,2,4096,10240,Prod,esx2
-                Monitoring,poweredOn,2,4096,10240,DR,dr1
-                """);
-        Path hosts = Files.writeString(folder.resolve("vHost.csv"), """
-                Host,Datacenter,Cluster,CPU Model,# CPU,# Cores,# Memory
-                esx1,North,Prod,Intel(R) Xeon(R) Gold 6226R CPU @ 2.90GHz,1,16,65536
-                esx2,North,Prod,Intel(R) Xeon(R) Gold 6226R CPU @ 2.90GHz,1,16,65536
-                dr1,South,DR,Intel(R) Xeon(R) Gold 6226R CPU @ 2.90GHz,1,16,98304
-                dr2,South,DR,Intel(R) Xeon(R) Gold 6226R CPU @ 2.90GHz,1,16,98304
-                """);
-        page.waitForFileChooser(() -> JoinIT.button(page, "Upload inventory").click())
-                .setFiles(new Path[] {vms, hosts});
-        choose(select("Imported second site"), "^DR$");
-        assertThat(page.locator("main")).containsText("DR is taken to be at a second site");
-        page.getByLabel("Peak write rate of all VMs").fill("1 MB/s");
-        JoinIT.button(page, "Save values").click();
-        assertThat(page.locator("main")).containsText("an equal share of what the stated total leaves");
-    }
-
-    private void requireSiteRecovery() {
-        link("Requirements").click();
-        JoinIT.button(page, "Add tier").click();
-        page.getByLabel("Tier name").fill("Gold");
-        page.getByLabel("Host failure RTO").fill("10 min");
-        page.getByLabel("Site failure RPO").fill("15 min");
-        JoinIT.button(page, "Save tier").click();
-        page.getByLabel("Filter VMs", new Page.GetByLabelOptions().setExact(true))
-                .fill("payroll");
-        JoinIT.button(page, "Assign 2 matching VMs").click();
-        assertThat(page.getByText("Assigned 2 VMs to Gold.")).isVisible();
-    }
-
-    private void replaceTheHosts() {
-        link("Target").click();
-        choose(page.locator("#target-strategy"), "Replace or build new");
-        page.getByLabel("Cores per host", new Page.GetByLabelOptions().setExact(true))
-                .fill("24");
-        JoinIT.button(page, "Size and assess").click();
-        assertThat(page.locator(".target-cards")).containsText("2 × 12 cores", SIMULATED);
-    }
-
-    private void recordTheDecision() {
-        link("Decision").click();
-        page.getByRole(AriaRole.RADIO).first().check();
-        page.getByLabel("Reason for the decision").fill("The second site is large enough.");
-        JoinIT.button(page, "Record decision").click();
-        assertThat(page.locator(".signed-part")).containsText("96 GB of memory each", SIMULATED);
-        assertThat(page.locator(".signed-part")).containsText("2 sockets × 12 cores");
-        SignedRecordIT.assertTwoPages(page, "two-site-record");
+        assertThat(card).containsText("Rehearsal passed", SIMULATED);
     }
 
     private Locator failover() {
@@ -178,17 +122,6 @@ class WorkshopRehearsalIT extends Journey {
         }
         assertThat(status).containsText(result);
         assertThat(status).isInViewport();
-    }
-
-    private Locator select(String label) {
-        return page.locator("vaadin-select").filter(new Locator.FilterOptions().setHasText(label));
-    }
-
-    private void choose(Locator select, String option) {
-        select.click();
-        page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName(Pattern.compile(option)))
-                .first()
-                .click();
     }
 
     private Locator link(String name) {
