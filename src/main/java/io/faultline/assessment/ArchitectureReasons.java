@@ -6,6 +6,7 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.ArchitecturePlanner.Outline;
 import io.faultline.assessment.ArchitecturePlanner.Proposal;
+import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.architecture.ArchitectureChoice.BestDesign;
 import io.faultline.assessment.architecture.ArchitectureChoice.OtherArchitecture;
 import io.faultline.assessment.architecture.ArchitectureRating;
@@ -31,7 +32,7 @@ record ArchitectureReasons(ArchitecturePlanner planner, List<Proposal> proposals
         Optional<Check> unsuitable = rating(first).unsuitable();
         String reservation = unsuitable.map(check -> " " + check.text()).orElse("");
         if (planner.isNamed(first.outline())) {
-            return statement(CheckOutcome.PASSED, "The scenario names this architecture." + reservation);
+            return statement(CheckOutcome.PASSED, ArchitectureChoice.NAMED + reservation);
         }
         String ignored = planner.scenario
                 .target()

@@ -14,6 +14,14 @@ import java.util.Optional;
 /// @param trace what the architecture rules report about the design
 /// @param others for the recommendation, the architectures that have no design in the assessment; otherwise empty
 public record ArchitectureChoice(String label, Check reason, List<Check> trace, List<OtherArchitecture> others) {
+    /// How the reason begins if the user chose the architecture.
+    public static final String NAMED = "The scenario names this architecture.";
+
+    /// Returns whether the user chose the architecture. The scenario of a sized design no longer says so.
+    public boolean isNamed() {
+        return reason.text().startsWith(NAMED);
+    }
+
     /// An architecture that lost.
     ///
     /// @param best its best design; empty if it does not fit the scenario

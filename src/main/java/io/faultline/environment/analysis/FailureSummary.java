@@ -17,6 +17,11 @@ public final class FailureSummary {
 
     /// Returns what happens to the VMs as short phrases, the worst first, such as `3 VMs do not return`.
     public static List<String> phrases(FailureResult result) {
+        return phrases(result, true);
+    }
+
+    /// Returns the same phrases, with or without the recovery time and the data loss.
+    public static List<String> phrases(FailureResult result, boolean withTimes) {
         List<VmOutcome> vms = result.interrupted();
         if (vms.isEmpty()) {
             return List.of("No VM is interrupted");
@@ -35,10 +40,11 @@ public final class FailureSummary {
         if (!recovered.isEmpty()) {
             Duration time = longest(recovered.stream().flatMap(vm -> vm.recovery().stream()));
             Duration loss = longest(recovered.stream().map(VmOutcome::dataLoss));
-            phrases.add(Plural.grouped(recovered.size(), "VM") + (recovered.size() == 1 ? " returns" : " return")
-                    + " within "
-                    + time(time)
-                    + (loss.isZero() ? "" : " with up to " + time(loss) + " of data loss"));
+            String times =
+                    " within " + time(time) + (loss.isZero() ? "" : " with up to " + time(loss) + " of data loss");
+            phrases.add(Plural.grouped(recovered.size(), "VM")
+                    + (recovered.size() == 1 ? " returns" : " return")
+                    + (withTimes ? times : ""));
         }
         return phrases;
     }

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 /// Decides which designs of an assessment are compared side by side. All lists hold indexes, in ascending order.
 ///
 /// @param cards at most three, always with the first and the selected design
-/// @param lines the designs for which there is no room
+/// @param lines the designs that fail more requirements than the first, or for which there is no room
 /// @param otherSizes the designs that differ from an earlier one only in size, except the selected one
 public record ComparedDesigns(List<Integer> cards, List<Integer> lines, List<Integer> otherSizes) {
 
@@ -29,10 +29,15 @@ public record ComparedDesigns(List<Integer> cards, List<Integer> lines, List<Int
                 .filter(index -> withSizes || !sizes.contains(index))
                 .boxed()
                 .toList();
+        int failed = designs.getFirst().failed().size();
+        List<Integer> cards = offered.stream()
+                .filter(index ->
+                        index == selected || designs.get(index).failed().size() <= failed)
+                .limit(MOST_CARDS)
+                .sorted()
+                .toList();
         return new ComparedDesigns(
-                offered.stream().limit(MOST_CARDS).sorted().toList(),
-                offered.stream().skip(MOST_CARDS).toList(),
-                sizes);
+                cards, offered.stream().filter(index -> !cards.contains(index)).toList(), sizes);
     }
 
     /// A size with another verdict is a different answer, and so is the design without purchases.

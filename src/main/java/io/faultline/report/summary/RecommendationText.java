@@ -1,7 +1,6 @@
 package io.faultline.report.summary;
 
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.check.Check;
 /// Words the recommendation. The reason is that of the deciding architecture rule, unless a requirement fails.
@@ -126,13 +125,10 @@ record RecommendationText(List<DesignSummary> designs) {
     }
 
     private boolean isNamed() {
-        AssessedDesign first = designs.getFirst().assessed();
-        return first.design()
-                .scenario()
-                .target()
-                .architecture()
-                .filter(type ->
-                        type == first.architecture().type() || first.label().startsWith(type.title()))
+        return designs.getFirst()
+                .assessed()
+                .choice()
+                .filter(ArchitectureChoice::isNamed)
                 .isPresent();
     }
 

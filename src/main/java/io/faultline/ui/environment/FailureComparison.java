@@ -71,9 +71,7 @@ public final class FailureComparison extends Section {
                         new H2("Simulated failures"),
                         Pieces.div("simulation-status", status, bar, action)),
                 Pieces.in(
-                        new Paragraph(
-                                "One component fails and is not repaired. Each result is one run; the cards show the worst of"
-                                        + " all runs and the calculation. Select a result to see its VMs."),
+                        new Paragraph("One component fails and is not repaired. Select a result to see its VMs."),
                         "explanation"),
                 Tables.scrolling("Results by failure and design", table),
                 hostsToggle);

@@ -7,8 +7,10 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.FailureSummary;
+import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.ui.advisor.element.Pieces;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /// What one failure does to one subject, as a button that opens the details.
@@ -31,11 +33,16 @@ final class ResultCell extends NativeTableCell {
             return;
         }
         ResultTone tone = ResultTone.of(result);
-        List<String> phrases = FailureSummary.phrases(result);
+        boolean uncovered = !result.interrupted().isEmpty()
+                && result.interrupted().stream().allMatch(vm -> vm.simulated() && vm.target() == VmOutcome.Target.NONE);
+        // A design's card has the worst case of each requirement, with which the times of one run would compete.
+        List<String> phrases = FailureSummary.phrases(
+                result, uncovered || subject.assessed().design().isCurrent());
         Span lines = Pieces.span("result-lines", "");
         lines.add(Pieces.span("subject-title", phrases.getFirst()));
         phrases.stream().skip(1).forEach(phrase -> lines.add(new Span(phrase)));
         FailureSummary.targets(result)
+                .or(() -> Optional.of("not covered by a requirement").filter(_ -> uncovered))
                 .ifPresent(targets ->
                         lines.add(new Span(Character.toUpperCase(targets.charAt(0)) + targets.substring(1))));
         if (named) {

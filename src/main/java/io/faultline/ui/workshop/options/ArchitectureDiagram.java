@@ -3,8 +3,10 @@ package io.faultline.ui.workshop.options;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.assessment.AssessedDesign;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
@@ -14,6 +16,7 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// A compact picture of a design: its sites, hosts, storage and replication, optionally with one failed part.
 @StyleSheet("architecture-diagram.css")
@@ -25,15 +28,15 @@ public final class ArchitectureDiagram extends Div {
     private final Div picture = Pieces.div("diagram-picture");
     private final List<String> description = new ArrayList<>();
 
-    public ArchitectureDiagram(InfrastructureDesign design) {
+    public ArchitectureDiagram(AssessedDesign design) {
         this(design, FailedPart.NONE, false);
     }
 
     /// Draws the design after a failure.
     ///
     /// @param failedOver whether VMs run at the second site or in Azure afterwards
-    ArchitectureDiagram(InfrastructureDesign design, FailedPart part, boolean failedOver) {
-        this.design = design;
+    ArchitectureDiagram(AssessedDesign assessed, FailedPart part, boolean failedOver) {
+        design = assessed.design();
         failed = part.existsIn(design) ? part : FailedPart.NONE;
         Topology topology = design.topology();
         String site = design.layout().primary().name();
@@ -46,7 +49,7 @@ public final class ArchitectureDiagram extends Div {
         design.witness().ifPresent(_ -> facts.add("Witness"));
         description.add(site + ": " + String.join(", ", facts));
         picture.add(drawing(SiteDrawing.site(topology.primaryHosts(), topology.storage(), failed, true)));
-        addRecoverySites(failedOver);
+        addRecoverySites(transport(assessed), failedOver);
         if (picture.getComponentCount() == 1) {
             picture.add(Pieces.div("diagram-facts", facts.stream().map(Div::new).toArray(Div[]::new)));
         }
@@ -64,7 +67,20 @@ public final class ArchitectureDiagram extends Div {
         add(names, picture);
     }
 
-    private void addRecoverySites(boolean failedOver) {
+    /// Names the replication to the second site. That of volumes is synchronous if it is expected to lose nothing.
+    private static String transport(AssessedDesign assessed) {
+        Set<Technology> volumes =
+                Set.of(Technology.STRETCHED_CLUSTER, Technology.CAMPUS_CLUSTER, Technology.STORAGE_REPLICA);
+        return assessed.requirements().stream()
+                .filter(verdict -> verdict.need() == Need.SITE_DISASTER
+                        && verdict.technology().filter(volumes::contains).isPresent())
+                .flatMap(verdict -> verdict.expected().stream())
+                .map(expected -> expected.rpo().isZero() ? "Sync" : "Async")
+                .findFirst()
+                .orElse(assessed.design().replicatesTo(ReplicaTarget.SECONDARY_SITE) ? "Async" : "WAN");
+    }
+
+    private void addRecoverySites(String transport, boolean failedOver) {
         Topology topology = design.topology();
         int hosts = topology.secondaryHosts();
         if (hosts > 0) {
@@ -76,10 +92,12 @@ public final class ArchitectureDiagram extends Div {
             }
             addSite(
                     caption(site, hosts),
-                    design.replicatesTo(ReplicaTarget.SECONDARY_SITE) ? "Async" : "WAN",
+                    transport,
                     SiteDrawing.site(
                             hosts,
-                            stretched ? topology.storage() : StorageLayout.Kind.LOCAL_DISKS,
+                            stretched || design.technologies().contains(Technology.STORAGE_REPLICA)
+                                    ? topology.storage()
+                                    : StorageLayout.Kind.LOCAL_DISKS,
                             FailedPart.NONE,
                             stretched
                                     ? failed != FailedPart.WAN_LINK && (failedOver || failed != FailedPart.SITE)

@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.impact.FailedPart;
 import io.faultline.report.impact.FailureEffect;
+import io.faultline.report.summary.DesignCondition;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
 import io.faultline.report.summary.TopicSummary;
@@ -35,11 +36,12 @@ final class OptionCard extends Article {
     private final Div diagram = new Div();
     private final Div recovery = new Div();
     private final Span group = Pieces.span("faint", "");
-    private final Div platform = Pieces.div("option-platform");
+    private final Div platform = new Div();
     private final Div purchases = new Div();
     private final Div drawback = new Div();
     private final Div notCovered = new Div();
-    private final Span condition = new Span();
+    private final NativeButton conditions;
+    private final Span noConditions = new Span("None");
     private final Div verdict = new Div();
     private final Div total = Pieces.div("option-total");
     private final Div totalRow = row("Total", total);
@@ -49,6 +51,7 @@ final class OptionCard extends Article {
         this.state = state;
         this.index = index;
         select = Controls.button("Select", "", () -> state.select(index));
+        conditions = Controls.link("", () -> ConditionsButton.openDialog(state, index));
         addClassName("option-card");
         add(
                 Pieces.div("option-name", name, badge),
@@ -59,7 +62,7 @@ final class OptionCard extends Article {
                 row("Purchases", purchases),
                 row("Drawback", drawback),
                 row("Not covered", notCovered),
-                row("Conditions", new Div(condition, new ConditionsButton(state, index))),
+                row("Conditions", new Div(conditions, noConditions)),
                 totalRow,
                 row("Result", Pieces.div("option-result", verdict, select)));
     }
@@ -73,8 +76,9 @@ final class OptionCard extends Article {
         badge.setVisible(recommended);
         Stream.of(platform, verdict, total).forEach(Div::removeAll);
         for (TopicSummary topic : List.of(design.cpu(), design.quorum())) {
-            platform.add(
-                    topic.state() == VerdictState.NOT_MET ? Pieces.span("down", topic.text()) : new Span(topic.text()));
+            String text =
+                    platform.getComponentCount() == 0 ? topic.text() + "; " : StringUtils.uncapitalize(topic.text());
+            platform.add(topic.state() == VerdictState.NOT_MET ? Pieces.span("down", text) : new Span(text));
         }
         purchases.setText(design.purchases());
         drawback.setText(design.isBuilt() ? design.drawback() : "No protection");
@@ -82,10 +86,7 @@ final class OptionCard extends Article {
                 design.notCovered().isEmpty()
                         ? "Multiple failures at once"
                         : StringUtils.capitalize(String.join(", ", design.notCovered())));
-        condition.setText(design.conditions().stream()
-                .findFirst()
-                .map(first -> first.text() + " ")
-                .orElse("None"));
+        showConditions(design.conditions());
         showVerdict(design);
         totalRow.setVisible(priced);
         design.total(state.inputs().given().prices())
@@ -97,7 +98,18 @@ final class OptionCard extends Article {
         setClassName("selected", selected);
         select.setText(selected ? "Selected" : "Select");
         select.setAriaLabel(select.getText() + ": " + design.name());
+        if (selected) {
+            select.addComponentAsFirst(StatusIcon.MET.create());
+        }
         select.getElement().setAttribute("aria-pressed", String.valueOf(selected));
+    }
+
+    private void showConditions(List<DesignCondition> all) {
+        noConditions.setVisible(all.isEmpty());
+        conditions.setVisible(!all.isEmpty());
+        if (!all.isEmpty()) {
+            conditions.setText(all.getFirst().text() + (all.size() > 1 ? " +" + (all.size() - 1) + "\u00a0more" : ""));
+        }
     }
 
     private void showVerdict(DesignSummary design) {
@@ -114,7 +126,7 @@ final class OptionCard extends Article {
     Set<RecoveryBars.Basis> showFailure(DesignSummary design, FailedPart part) {
         FailureEffect effect = FailureEffect.of(design, part);
         diagram.removeAll();
-        diagram.add(new ArchitectureDiagram(design.assessed().design(), part, effect.failedOver()));
+        diagram.add(new ArchitectureDiagram(design.assessed(), part, effect.failedOver()));
         group.setText(effect.requirement()
                 .filter(result -> !result.title().equals(ScenarioTerms.title(result.need())))
                 .map(RequirementSummary::title)

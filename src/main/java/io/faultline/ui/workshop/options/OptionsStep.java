@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
-import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.report.impact.ComparedDesigns;
 import io.faultline.report.impact.FailedPart;
 import io.faultline.report.summary.AssessmentSummary;
@@ -30,6 +30,9 @@ import java.util.stream.Stream;
 /// Compares up to three designs under one selected failure.
 @StyleSheet("flow-options.css")
 public final class OptionsStep extends StepPane {
+
+    /// The characters that fit on one line at the full font size.
+    private static final int HEADLINE_LENGTH = 80;
 
     private final H1 headline = new H1();
     private final SegmentedControl<FailedPart> selector;
@@ -102,6 +105,7 @@ public final class OptionsStep extends StepPane {
             return;
         }
         headline.setText(summary.headline());
+        headline.setClassName("is-long", summary.headline().length() > HEADLINE_LENGTH);
         ComparedDesigns compared = ComparedDesigns.of(summary.designs(), state.selectedIndex(), withSizes);
         sizes.setVisible(!compared.otherSizes().isEmpty());
         sizes.setText(withSizes ? "Hide other sizes" : "Show other sizes");
@@ -127,12 +131,11 @@ public final class OptionsStep extends StepPane {
         for (int index = 0; index < cards.size(); index++) {
             cards.get(index).setVisible(compared.cards().contains(index));
         }
-        AssessedDesign first = designs.getFirst().assessed();
-        boolean named = first.design()
-                .scenario()
-                .target()
-                .architecture()
-                .equals(Optional.of(first.architecture().type()));
+        boolean named = designs.getFirst()
+                .assessed()
+                .choice()
+                .filter(ArchitectureChoice::isNamed)
+                .isPresent();
         boolean priced = designs.stream()
                 .anyMatch(
                         design -> design.total(state.inputs().given().prices()).isPresent());
@@ -145,8 +148,11 @@ public final class OptionsStep extends StepPane {
                 new OtherOptionsList(state, compared.lines(), compared.cards().size() == ComparedDesigns.MOST_CARDS);
         if (changed("others", compared.lines(), lines.getElement().getTextRecursively())) {
             otherLines.removeAll();
-            otherLines.add(lines);
-            others.setVisible(lines.getChildren().findAny().isPresent());
+            otherLines.add(
+                    lines.getChildren().findAny().isPresent()
+                            ? lines
+                            : Controls.hint(
+                                    "No other architecture is a candidate for these requirements and this hardware."));
         }
     }
 

@@ -7,8 +7,10 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.assessment.architecture.ArchitectureChoice;
+import io.faultline.assessment.check.Phrases;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.summary.RequirementSummary;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
@@ -27,12 +29,16 @@ final class OtherOptionsList extends UnorderedList {
         AssessmentSummary summary = state.summary();
         for (int index : designs) {
             DesignSummary design = summary.designs().get(index);
-            String reason = design.assessed()
-                    .choice()
-                    .filter(_ -> design.failed().isEmpty())
-                    .map(choice -> choice.reason().text())
-                    .orElse(design.status() + ".");
-            addLine(design.name(), reason, brief).add(link("Select", design.name(), () -> state.select(index)));
+            String reason = design.failed().isEmpty()
+                    ? design.assessed()
+                            .choice()
+                            .map(choice -> choice.reason().text())
+                            .orElse(design.status() + ".")
+                    : Phrases.list(design.failed().stream()
+                                    .map(RequirementSummary::title)
+                                    .toList()) + " not met.";
+            addLine(design.name(), reason, brief && design.failed().isEmpty())
+                    .add(link("Select", design.name(), () -> state.select(index)));
         }
         for (var other : summary.designs()
                 .getFirst()

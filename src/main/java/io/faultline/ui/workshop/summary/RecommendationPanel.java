@@ -98,8 +98,7 @@ public final class RecommendationPanel extends Aside {
                 .forEach(warning -> content.add(StatusIcon.CONDITION.line(warning)));
         content.add(requirements);
         if (design.isBuilt()) {
-            content.add(
-                    new ArchitectureDiagram(design.assessed().design()), Pieces.span("subject", design.purchases()));
+            content.add(new ArchitectureDiagram(design.assessed()), Pieces.span("subject", design.purchases()));
         }
         if (!design.conditions().isEmpty()) {
             int more = design.conditions().size() - 1;

@@ -57,7 +57,7 @@ class OptionsStepTest extends FlowFixture {
 
         awaitDesigns(browser.press("Assess: Stretch cluster"));
         assertThat(browser.texts(".selected h2")).containsExactly("Stretch cluster");
-        assertThat(browser.texts(".selected .flow-badge")).doesNotContain("Recommended");
+        assertThat(browser.text()).contains("your choice").doesNotContain("Recommended");
 
         awaitDesigns(browser.press("Return to the recommendation"));
         assertThat(browser.texts(".selected h2")).isEqualTo(recommended);
@@ -66,7 +66,7 @@ class OptionsStepTest extends FlowFixture {
     @Test
     void participantsFollowTheFailureAndItsPlaybackOnNewHosts() {
         SimulatedBrowser facilitator = workshop(TestInventories.cluster(3, 6), FlowStep.OPTIONS);
-        assertThat(facilitator.texts(".option-card")).isEmpty();
+
         awaitDesigns(act(facilitator, state -> state.edit(_ -> newHosts())));
         SimulatedBrowser participant = participant(facilitator, "Ines", FlowStep.OPTIONS);
 
@@ -101,6 +101,14 @@ class OptionsStepTest extends FlowFixture {
                 .contains("RTO");
         assertThat(browser.press("Simulated runs").texts(".runs tbody tr")).hasSize(20);
         assertThat(browser.press("Replay run 11 in the sandbox").path()).contains("bench/");
+    }
+
+    @Test
+    void withoutRequirementsThereAreNoCards() {
+        SimulatedBrowser browser = advisor(TestInventories.NO_ANSWERS, FlowStep.OPTIONS);
+
+        assertThat(browser.texts(".option-card")).isEmpty();
+        assertThat(state(browser.press("Go to Requirements")).section()).isEqualTo("requirements");
     }
 
     private static Scenario newHosts() {
