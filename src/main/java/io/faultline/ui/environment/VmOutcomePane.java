@@ -54,10 +54,10 @@ final class VmOutcomePane extends Div {
     }
 
     private final FailureResult result;
-    private final TextField search = new TextField("VM, tier or host");
+    private final TextField search = new TextField("VM, group or host");
     private final Map<OutcomeFilter, NativeButton> outcomeButtons = new EnumMap<>(OutcomeFilter.class);
     private final NativeTable table = Tables.table(
-            "vm-outcomes", List.of("VM", "Tier", "Returns after", "On host", "Data loss", "Target", "Reason"));
+            "vm-outcomes", List.of("VM", "Group", "Returns after", "On host", "Data loss", "Target", "Reason"));
     private final Span position = new Span();
     private final NativeButton previous = Tables.button("Previous", () -> turn(-1));
     private final NativeButton next = Tables.button("Next", () -> turn(1));

@@ -52,8 +52,8 @@ final class InjectedFailurePane extends Div implements LivePart {
         Div frame = Pieces.div(
                 "injected-failure",
                 new FailurePlayback(subjects, injected.failure(), injected.at(), services.clock(), services.sweeps()));
-        frame.add(Pieces.div(
-                "workshop-row",
+        frame.addComponentAsFirst(Pieces.div(
+                "playback-action",
                 context.facilitating()
                         ? Controls.button(
                                 "End for everyone",

@@ -86,7 +86,7 @@ public final class DecisionStep extends StepPane {
         status.setClassName("isolated", design.state() == VerdictState.UNKNOWN);
         status.addComponentAsFirst(ResultIcons.of(design.state()).create());
         diagram.removeAll();
-        diagram.add(new ArchitectureDiagram(design.assessed().design()));
+        diagram.add(new ArchitectureDiagram(design.assessed()));
         diagram.setVisible(design.isBuilt());
         String cluster = state.inputs().clusters().size() > 1
                 ? "Cluster: " + state.inputs().cluster() + ". "

@@ -104,6 +104,12 @@ final class OptionCard extends Article {
         select.getElement().setAttribute("aria-pressed", String.valueOf(selected));
     }
 
+    /// Selects the design from its line, which disappears together with the focus.
+    void selectAndFocus() {
+        state.select(index);
+        select.focus();
+    }
+
     private void showConditions(List<DesignCondition> all) {
         noConditions.setVisible(all.isEmpty());
         conditions.setVisible(!all.isEmpty());
@@ -114,7 +120,9 @@ final class OptionCard extends Article {
 
     private void showVerdict(DesignSummary design) {
         StatusIcon icon = ResultIcons.of(design.state());
-        if (design.failed().isEmpty()) {
+        if (design.state() == VerdictState.UNKNOWN && index == state.selectedIndex()) {
+            verdict.add(icon.line("Unknown: " + design.questions().getFirst().text()));
+        } else if (design.failed().isEmpty()) {
             verdict.add(icon.line(design.status()));
         }
         design.failed()

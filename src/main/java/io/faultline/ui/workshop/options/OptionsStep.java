@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class OptionsStep extends StepPane {
 
     /// The characters that fit on one line at the full font size.
-    private static final int HEADLINE_LENGTH = 80;
+    private static final int HEADLINE_LENGTH = 82;
 
     private final H1 headline = new H1();
     private final SegmentedControl<FailedPart> selector;
@@ -144,8 +144,11 @@ public final class OptionsStep extends StepPane {
                         .show(designs.get(index), index == 0 && !named && summary.hasRecommendation(), priced));
         grid.getElement()
                 .setAttribute("data-cards", String.valueOf(compared.cards().size()));
-        var lines =
-                new OtherOptionsList(state, compared.lines(), compared.cards().size() == ComparedDesigns.MOST_CARDS);
+        var lines = new OtherOptionsList(
+                state,
+                compared.lines(),
+                compared.cards().size() == ComparedDesigns.MOST_CARDS,
+                index -> cards.get(index).selectAndFocus());
         if (changed("others", compared.lines(), lines.getElement().getTextRecursively())) {
             otherLines.removeAll();
             otherLines.add(

@@ -17,6 +17,7 @@ import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /// The designs and architectures that have no card, each with the reason why it is not recommended.
 final class OtherOptionsList extends UnorderedList {
@@ -25,7 +26,7 @@ final class OtherOptionsList extends UnorderedList {
     ///
     /// @param designs the indexes of the designs without a card
     /// @param brief whether to shorten a reason such as `More complex: …` to its lead
-    OtherOptionsList(FlowState state, List<Integer> designs, boolean brief) {
+    OtherOptionsList(FlowState state, List<Integer> designs, boolean brief, IntConsumer select) {
         AssessmentSummary summary = state.summary();
         for (int index : designs) {
             DesignSummary design = summary.designs().get(index);
@@ -38,7 +39,7 @@ final class OtherOptionsList extends UnorderedList {
                                     .map(RequirementSummary::title)
                                     .toList()) + " not met.";
             addLine(design.name(), reason, brief && design.failed().isEmpty())
-                    .add(link("Select", design.name(), () -> state.select(index)));
+                    .add(link("Select", design.name(), () -> select.accept(index)));
         }
         for (var other : summary.designs()
                 .getFirst()

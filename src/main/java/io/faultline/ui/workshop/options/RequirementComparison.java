@@ -7,9 +7,8 @@ import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.TraceButton;
-import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.element.VerdictBadge;
 import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.summary.ResultIcons;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.Comparator;
 import java.util.List;
@@ -47,15 +46,13 @@ final class RequirementComparison extends Div {
                 .filter(result -> result.title().equals(title))
                 .max(Comparator.comparing(RequirementSummary::state))
                 .map(result -> new Div(
-                        Pieces.div(
-                                "flow-row",
-                                new VerdictBadge(result.state(), result.state().title()),
-                                new TraceButton(result.verdicts().getFirst(), explained)),
+                        ResultIcons.of(result.state()).line(result.state().title()),
                         new Div(
                                 result.rto().isPresent()
                                                 && !design.assessed().design().isCurrent()
                                         ? result.figure()
-                                        : "")))
+                                        : ""),
+                        new TraceButton(result.verdicts().getFirst(), explained)))
                 .orElseGet(() -> new Div("Not assessed"));
     }
 }
