@@ -118,7 +118,7 @@ public final class PurchaseNotes {
                 && design.storage().kind() != StorageLayout.Kind.POOL
                 && !demand.hasNewArray()) {
             add(
-                    "Check the free space on the shared storage.",
+                    "Check shared storage capacity.",
                     "Check that the existing shared storage provides " + Units.size(total)
                             + " for the volumes, including their free space.");
         }
@@ -141,7 +141,7 @@ public final class PurchaseNotes {
                 .forEach((size, hosts) -> amounts.add(size + " on " + storage.names(hosts)));
         if (!amounts.isEmpty()) {
             add(
-                    "Check the free space on local storage.",
+                    "Check local storage capacity.",
                     "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space.");
         }
     }

@@ -50,15 +50,6 @@ public record AssessmentSummary(List<DesignSummary> designs) {
                 : "Select a requirement to get a recommendation.";
     }
 
-    public List<OtherOption> otherArchitectures() {
-        return designs.stream()
-                .flatMap(design -> design.assessed().choice().stream())
-                .flatMap(choice -> choice.others().stream())
-                .map(other -> new OtherOption(
-                        other.name().type(), other.name().text(), other.reason().text()))
-                .toList();
-    }
-
     public boolean hasRequirements() {
         return !designs.isEmpty() && !designs.getFirst().byWorkload().isEmpty();
     }

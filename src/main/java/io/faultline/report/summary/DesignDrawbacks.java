@@ -3,7 +3,6 @@ package io.faultline.report.summary;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.advisor.Times;
 /// Names the main weakness of a design and the failures that it does not protect against. It decides no verdict.
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
@@ -32,14 +31,13 @@ public record DesignDrawbacks(AssessedDesign assessed) {
             return "";
         }
         return switch (assessed.architecture().type()) {
-            case STRETCH_CLUSTER ->
-                manualFailover().orElse("Complex; depends on a low-latency link between the sites.");
+            case STRETCH_CLUSTER -> manualFailover().orElse("Complex; needs a low-latency link.");
             case CAMPUS_CLUSTER -> "One disaster can reach both rooms.";
-            case SITE_RECOVERY -> "Failover is manual, and Azure charges monthly.";
-            case STORAGE_REPLICA -> "Failover is manual and moves whole volumes.";
+            case SITE_RECOVERY -> "Manual failover; monthly charges.";
+            case STORAGE_REPLICA -> "Manual failover of whole volumes.";
             case APPLICATION_REPLICATION -> "Each application needs its own second instance.";
             case CLUSTER_WITH_REPLICA, REPLICA_PAIR -> manualFailover().orElse("Failover to a replica is manual.");
-            case STANDALONE -> "VMs do not restart automatically after a host failure.";
+            case STANDALONE -> "No automatic failover.";
             case SHARED_STORAGE_CLUSTER, S2D_CLUSTER -> localClusterDrawback();
         };
     }
@@ -52,7 +50,7 @@ public record DesignDrawbacks(AssessedDesign assessed) {
             return "All VMs depend on one " + arrayName() + ".";
         }
         return assessed.design().storage().kind() == StorageLayout.Kind.POOL
-                ? "Storage must resynchronize after each host restart."
+                ? "Each host restart needs a storage resync."
                 : "All VMs depend on one site.";
     }
 
@@ -63,9 +61,7 @@ public record DesignDrawbacks(AssessedDesign assessed) {
                 .flatMap(verdict -> verdict.expected().stream()
                         .flatMap(expected -> expected.phases().stream())
                         .filter(part -> part.phase() == RecoveryEstimate.Phase.FAILOVER_DECISION)
-                        .map(part -> (verdict.need() == Need.SITE_DISASTER ? "Site" : "Host")
-                                + " failover is manual; the RTO includes " + Times.words(part.length())
-                                + " to decide."))
+                        .map(_ -> (verdict.need() == Need.SITE_DISASTER ? "Site" : "Host") + " failover is manual."))
                 .findFirst();
     }
 

@@ -86,7 +86,7 @@ public record DesignSummary(
         String some = affected == results.size() ? all : affected + " of " + all;
         return switch (worst) {
             case MET -> results.isEmpty() ? "No requirements" : all + " met";
-            case MET_IF -> all + " met with " + (conditions().isEmpty() ? "purchases" : "conditions");
+            case MET_IF -> all + " met with " + (dependsOnlyOnPurchases() ? "purchases" : "conditions");
             case UNKNOWN -> some + " unknown";
             case NOT_MET -> some + " not met";
         };
@@ -156,5 +156,23 @@ public record DesignSummary(
                 .filter(statement -> !statement.rule().isEmpty())
                 .forEach(statement -> byRule.putIfAbsent(statement.rule(), statement));
         return List.copyOf(byRule.values());
+    }
+
+    /// Returns what must be bought for a requirement although the user did not ask for it, such as `memory`.
+    public List<String> additionalPurchases(RequirementSummary result) {
+        return result.verdicts().stream()
+                .flatMap(verdict -> verdict.conditions().stream())
+                .filter(change -> change.isPurchase()
+                        && !DesignCondition.isRequested(
+                                change, assessed.design().scenario()))
+                .map(change -> change.piece().title())
+                .distinct()
+                .toList();
+    }
+
+    private boolean dependsOnlyOnPurchases() {
+        return assessed.limits().isEmpty()
+                && assessed.changes().stream()
+                        .allMatch(change -> DesignCondition.of(change).isEmpty());
     }
 }

@@ -80,8 +80,10 @@ record RecommendationText(List<DesignSummary> designs) {
     }
 
     private String reservation(DesignSummary design) {
-        boolean ignored = !isNamed()
-                && design.assessed().design().scenario().target().architecture().isPresent();
+        boolean ignored = design.assessed()
+                .choice()
+                .filter(choice -> choice.reason().text().startsWith("The named architecture"))
+                .isPresent();
         return design.assessed().choice().stream()
                 .flatMap(choice -> choice.trace().stream())
                 .filter(check -> check.result() == CheckOutcome.FAILED)

@@ -44,7 +44,8 @@ public record TopicSummary(VerdictState state, String text) {
     static TopicSummary ofQuorum(AssessedDesign design) {
         VerdictState state = design.quorum().state().orElse(VerdictState.MET);
         String votes = findFact(design, QuorumVotes.class)
-                .map(quorum -> quorum.requiredVotes() + " of " + quorum.totalVotes() + " votes required")
+                .map(quorum -> quorum.requiredVotes() + " of " + quorum.totalVotes()
+                        + (quorum.hasWitness() == Told.NO ? " votes, no witness" : " votes required"))
                 .orElse("No cluster quorum");
         boolean newCluster = design.design().scenario().target().is(TargetHardware.Strategy.REPLACE);
         return switch (state) {

@@ -10,6 +10,7 @@ import io.faultline.assessment.check.VerdictState;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.environment.analysis.VmOutcome;
+import io.faultline.report.text.ArchitectureText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,10 +61,31 @@ class AssessmentSummaryTest {
         AssessmentSummary replaced = summarize(HOST_FAILURE + SHORT_OF_MEMORY + "target: {strategy: replace}");
 
         assertThat(upgraded.state()).isEqualTo(VerdictState.MET_IF);
+        assertThat(upgraded.status()).isEqualTo("1 requirement met with purchases");
+        assertThat(upgraded.additionalPurchases(upgraded.requirements().getFirst()))
+                .containsExactly("memory");
         assertThat(replaced.designs().getFirst().status()).isEqualTo("1 requirement met");
         assertThat(replaced.designs().getFirst().conditions())
                 .noneMatch(condition -> condition.text().contains("Order"));
         assertThat(replaced.designs()).extracting(DesignSummary::name).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aNamedArchitectureIsNotPresentedAsAdvice() {
+        String replace = HOST_FAILURE + SHORT_OF_MEMORY + "target: {strategy: replace, architecture: ";
+
+        assertThat(summarize(replace + "s2dCluster}").headline()).startsWith("S2D cluster: your choice");
+        assertThat(summarize(replace + "siteRecovery}").headline())
+                .endsWith("the architecture that you chose does not apply.");
+    }
+
+    @Test
+    void onlyShippedReasonsAreShortened() {
+        assertThat(ArchitectureText.alternatives(
+                        assess("needs: {siteDisaster: {rpo: 15m, rto: 1h}}\nhave: {secondSite: yes, azure: yes}")))
+                .extracting(other -> AlternativeReasons.summarize(other.reason().text()))
+                .contains("Restore time untested.");
+        assertThat(AlternativeReasons.summarize("Contoso: no Replica.")).isEqualTo("Contoso: no Replica.");
     }
 
     @Test

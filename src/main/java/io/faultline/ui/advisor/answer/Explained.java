@@ -85,7 +85,7 @@ public final class Explained {
     private static Component card(RuleCard card) {
         return Pieces.div(
                 "rule-card",
-                Pieces.div("head", Pieces.span("tag led", card.id()), Pieces.span("dim", card.title())),
+                Pieces.div("head", Pieces.span("num", card.id()), Pieces.span("dim", card.title())),
                 part("Summary", card.synopsis()),
                 part("Reason", card.why()),
                 part("Resolution", card.recommendation()),

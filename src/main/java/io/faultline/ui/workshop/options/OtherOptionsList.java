@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.check.Phrases;
+import io.faultline.report.summary.AlternativeReasons;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
@@ -25,7 +26,7 @@ final class OtherOptionsList extends UnorderedList {
     /// Creates the list.
     ///
     /// @param designs the indexes of the designs without a card
-    /// @param brief whether to shorten a reason such as `More complex: …` to its lead
+    /// @param brief whether to give the reasons in a few words
     OtherOptionsList(FlowState state, List<Integer> designs, boolean brief, IntConsumer select) {
         AssessmentSummary summary = state.summary();
         for (int index : designs) {
@@ -67,7 +68,7 @@ final class OtherOptionsList extends UnorderedList {
     private ListItem addLine(String name, String reason, boolean brief) {
         var line = new ListItem(
                 Pieces.span("other-option-name", name + ": "),
-                new Span((brief ? reason.replaceFirst(": .*", ".") : reason) + " "));
+                new Span((brief ? AlternativeReasons.summarize(reason) : reason) + " "));
         add(line);
         return line;
     }

@@ -6,13 +6,17 @@ import com.vaadin.flow.component.html.Aside;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.glossary.TermMarker;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.StatusIcon;
@@ -34,6 +38,7 @@ public final class RecommendationPanel extends Aside {
     private final Paragraph selected = Controls.hint("");
 
     private final DesignContent results;
+    private final NativeButton warnings;
 
     public RecommendationPanel(FlowState state) {
         this.state = state;
@@ -43,11 +48,15 @@ public final class RecommendationPanel extends Aside {
         answer.getElement().setAttribute("role", "status");
         results = new DesignContent(state, () -> 0, this::render);
         results.addClassName("flow-result");
+        warnings = Controls.link("", () -> new WhyDialog(state, () -> 0).openAtRisks());
         add(
                 new Div(Pieces.div("flow-heading", label, freshness), answer),
                 results,
                 selected,
-                Pieces.div("flow-heading", new UncheckedButton(state, () -> 0), new WhyButton(state, () -> 0)));
+                Pieces.div(
+                        "flow-heading",
+                        Pieces.div("recommendation-counts", new UncheckedButton(state, () -> 0), warnings),
+                        new WhyButton(state, () -> 0)));
         state.observe(this, this::refresh);
     }
 
@@ -57,9 +66,25 @@ public final class RecommendationPanel extends Aside {
         boolean outdated = answered && state.isOutdated();
         freshness.setText(outdated ? "Outdated" : state.canEdit() ? "Updates as you type" : "");
         freshness.setClassName(outdated ? "subject isolated" : "dim");
-        label.setText(summary.hasRecommendation() ? "Recommended" : "Result");
+        boolean named = answered
+                && summary.designs()
+                        .getFirst()
+                        .assessed()
+                        .choice()
+                        .filter(ArchitectureChoice::isNamed)
+                        .isPresent();
+        label.setText(named ? "Chosen architecture" : summary.hasRecommendation() ? "Recommended" : "Result");
         label.setClassName("up", summary.hasRecommendation() && !outdated);
         results.setVisible(answered);
+        int warningCount = answered
+                ? summary.designs()
+                        .getFirst()
+                        .assessed()
+                        .checks(CheckOutcome.WARNING)
+                        .size()
+                : 0;
+        warnings.setText(Plural.of(warningCount, "warning"));
+        warnings.setVisible(warningCount > 0);
 
         selected.setVisible(answered && state.selectedIndex() > 0);
         if (answered) {
@@ -81,11 +106,13 @@ public final class RecommendationPanel extends Aside {
     private Component render(DesignSummary design) {
         UnorderedList requirements = Pieces.in(new UnorderedList(), "recommendation-results");
         Set<String> problems = new HashSet<>();
+        var terms = new TermMarker();
         for (RequirementSummary result : design.requirements()) {
-            Div text = Pieces.div("flow-heading", Pieces.span("subject", result.title()), new Span(result.figure()));
+            Div text = Pieces.div(
+                    "flow-heading", Pieces.span("subject", result.title()), new Span(terms.markText(result.figure())));
             boolean explain = !result.problem().isEmpty() && problems.add(result.problem());
             requirements.add(new ListItem(ResultIcons.of(result.state())
-                    .line(text, Controls.hint(explain ? result.problem() : result.technology()))));
+                    .line(text, Controls.hint(explain ? result.problem() : means(design, result)))));
         }
         var content = new Div();
         WhyDialog.contradictions(state)
@@ -98,7 +125,11 @@ public final class RecommendationPanel extends Aside {
                 .forEach(warning -> content.add(StatusIcon.CONDITION.line(warning)));
         content.add(requirements);
         if (design.isBuilt()) {
-            content.add(new ArchitectureDiagram(design.assessed()), Pieces.span("subject", design.purchases()));
+            String purchases = design.purchases();
+            content.add(
+                    new ArchitectureDiagram(design.assessed()),
+                    Pieces.span(
+                            "subject", purchases.startsWith("No purchases") ? purchases : "Purchases: " + purchases));
         }
         if (!design.conditions().isEmpty()) {
             int more = design.conditions().size() - 1;
@@ -113,5 +144,13 @@ public final class RecommendationPanel extends Aside {
             content.add(StatusIcon.UNCHECKED.line(Plural.of(disabled.size(), "rule") + " disabled"));
         }
         return content;
+    }
+
+    private static String means(DesignSummary design, RequirementSummary result) {
+        List<String> purchases = design.additionalPurchases(result);
+        return result.technology()
+                + (purchases.isEmpty()
+                        ? ""
+                        : "; needs " + (purchases.size() == 1 ? purchases.getFirst() : "purchases"));
     }
 }

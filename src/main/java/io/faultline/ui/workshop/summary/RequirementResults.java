@@ -5,12 +5,14 @@ import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
+import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
 import io.faultline.ui.advisor.answer.CitedList;
@@ -30,7 +32,12 @@ final class RequirementResults extends Div {
 
     private static final int MAX_ROWS = 200;
 
-    RequirementResults(DesignSummary design, Explained rules) {
+    RequirementResults(DesignSummary design, List<AssessedDesign> all, Explained rules) {
+        var alternatives = new CitedList(rules);
+        ArchitectureText.alternatives(all).stream()
+                .filter(other -> !other.name().equals(design.name()))
+                .forEach(other -> alternatives.addStatement(
+                        other.name() + ": " + other.reason().text(), List.of(other.reason())));
         var changes = new CitedList(rules);
         design.assessed()
                 .changes()
@@ -45,7 +52,8 @@ final class RequirementResults extends Div {
                 DesignContent.section("Architecture", CitedList.of(choice, rules)),
                 results(design, rules),
                 DesignContent.section("Not met because", CitedList.of(failures, rules)),
-                DesignContent.section("Required changes", changes));
+                DesignContent.section("Required changes", changes),
+                DesignContent.section("Alternatives to the recommendation", alternatives));
     }
 
     /// Workloads with the same result share a row, and the worst results come first.

@@ -11,12 +11,14 @@ import io.faultline.advisor.Cell;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
+import io.faultline.advisor.Technology;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.element.Verdict;
 import io.faultline.ui.workshop.Controls;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Rates every technology against every requirement. Each rating opens the rules behind it.
@@ -48,15 +50,28 @@ final class TechnologyComparison extends Div {
     }
 
     private static NativeTableCell rating(Cell cell, Advice advice, Explained rules) {
-        boolean insufficient =
-                cell.kind() == Line.Kind.ANSWERS && advice.design().unmet().contains(cell.need());
-        Verdict verdict = insufficient ? Verdict.STOP : Verdict.of(cell.kind());
-        String word = insufficient ? "Not sufficient" : verdict.word();
+        Optional<String> reservation = cell.kind() == Line.Kind.ANSWERS ? reservation(cell, advice) : Optional.empty();
+        Verdict verdict = reservation.isPresent() ? Verdict.COST : Verdict.of(cell.kind());
+        String word = reservation.orElse(verdict.word());
         NativeButton button = Controls.link(verdict == Verdict.NOT_ITS_JOB ? "" : word, () -> rules.open(cell));
         button.addComponentAsFirst(verdict.sign());
         button.addClassName("rating");
         button.setAriaLabel(
                 word + ": " + cell.option().technology().displayName() + ", " + ScenarioTerms.title(cell.need()));
         return new NativeTableCell(button);
+    }
+
+    /// Returns why a technology that is made for a need does not meet it here.
+    private static Optional<String> reservation(Cell cell, Advice advice) {
+        Technology technology = cell.option().technology();
+        if (technology == Technology.QUICK_MIGRATION || technology == Technology.COLD_MOVE) {
+            return Optional.of("With downtime");
+        }
+        if (advice.design().unmet().contains(cell.need())) {
+            return Optional.of("Not sufficient");
+        }
+        boolean lacking = cell.option().fit() == Option.Fit.LACKING
+                && !advice.design().core().contains(cell.option());
+        return lacking ? Optional.of("Needs changes") : Optional.empty();
     }
 }

@@ -4,13 +4,15 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.ListItem;
-import com.vaadin.flow.component.html.UnorderedList;
+import com.vaadin.flow.component.html.NativeTable;
+import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.Threshold;
+import io.faultline.assessment.check.Phrases;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.AdviceText;
+import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.AdvisorView;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.element.Pieces;
@@ -68,6 +70,11 @@ final class WhyDialog extends FlowDialog {
                         + (state.isOutdated() ? " (outdated)" : "")));
     }
 
+    void openAtRisks() {
+        show(Topic.RISKS);
+        open();
+    }
+
     private void show(Topic topic) {
         topics.setValue(topic);
         page.getElement().setAttribute("aria-label", topic.title);
@@ -82,7 +89,8 @@ final class WhyDialog extends FlowDialog {
         var rules = new Explained(state.designs().orElseThrow().library(), disable);
         var evidence = new DesignEvidence(design.assessed(), rules);
         return switch (topic) {
-            case RESULTS -> new RequirementResults(design, rules);
+            case RESULTS ->
+                new RequirementResults(design, state.designs().orElseThrow().all(), rules);
             case RISKS -> evidence.risks(contradictions(state));
             case SIZING -> evidence.sizing();
             case CPU_AND_QUORUM -> evidence.cpuAndQuorum();
@@ -106,11 +114,13 @@ final class WhyDialog extends FlowDialog {
     }
 
     private Component thresholds(DesignSelection selection) {
-        UnorderedList list = Pieces.in(new UnorderedList(), "open-items");
+        NativeTable table = Controls.table("Limit", "Not met beyond it");
+        table.setVisible(!selection.thresholds().orElse(List.of()).isEmpty());
         for (Threshold threshold : selection.thresholds().orElse(List.of())) {
-            var item = new ListItem(new Div(
-                    Pieces.span("subject", AdviceText.condition(threshold)),
-                    Controls.hint(AdviceText.consequence(threshold))));
+            Div item = Pieces.div(
+                    "flow-heading",
+                    new Span(Phrases.list(
+                            threshold.lost().stream().map(ScenarioTerms::title).toList())));
             Scenario beyond = selection.withGivenDate(threshold.beyond());
             // A link holds no inventory, and it would take a workshop's answers outside its access rules.
             if (state.workshop().isEmpty() && ScenarioLink.sizeError(beyond).isEmpty()) {
@@ -119,7 +129,7 @@ final class WhyDialog extends FlowDialog {
                 link.setAriaLabel("Show that case in a new tab, beyond " + AdviceText.condition(threshold));
                 item.add(link);
             }
-            list.add(item);
+            Controls.addRow(table, AdviceText.condition(threshold), item);
         }
         String status = selection
                 .thresholds()
@@ -127,6 +137,7 @@ final class WhyDialog extends FlowDialog {
                         ? "None of the values you entered limits this design."
                         : "The limits of this design, changing one value at a time.")
                 .orElse("The limits appear when the simulation reaches this design.");
-        return DesignContent.section("What would change this result", Controls.hint(status), list);
+        return DesignContent.section(
+                "What would change this result", Controls.hint(status), Controls.scrolling("Limits", table));
     }
 }

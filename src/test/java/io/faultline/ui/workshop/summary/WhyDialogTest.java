@@ -65,9 +65,10 @@ class WhyDialogTest extends FlowFixture {
 
     @Test
     void theTraceNamesTheRuleItsInputsAndItsSource() {
-        SimulatedBrowser browser = why(SHORT_OF_MEMORY);
+        SimulatedBrowser browser = advisor(SHORT_OF_MEMORY, FlowStep.REQUIREMENTS);
 
-        assertThat(topic(browser, "Risks")).contains("2027-01-12");
+        browser.press(browser.texts(".recommendation-counts button").getLast());
+        assertThat(browser.texts(".why-page").getLast()).contains("2027-01-12");
         assertThat(browser.press("Results")
                         .press("Show trace: Host failure")
                         .texts(".trace li")
