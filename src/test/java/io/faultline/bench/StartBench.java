@@ -87,7 +87,7 @@ final class StartBench {
                 Learner.join(URI.create(server.url()), classCode, "Ada", LAB).type("Get-ClusterNode");
                 seconds[1] = since(start);
                 start = System.nanoTime();
-                PageVisit.await(URI.create(server.url()), "advisor", "case=host-failure", "Failover Clustering");
+                PageVisit.await(URI.create(server.url()), "advisor", "case=host-failure", "Recommended");
                 seconds[2] = since(start);
             }
         } finally {

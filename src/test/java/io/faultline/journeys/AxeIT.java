@@ -35,11 +35,11 @@ class AxeIT extends Journey {
             check(route);
         }
         open("/advisor");
-        page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("Unattended host failure"))
-                .click();
-        page.getByText("Simulation finished.").waitFor();
+        var flow = new DesignFlowPage(page);
+        flow.openExample("Unattended host failure");
+        flow.awaitSimulation();
         check("/advisor with an answer");
-        JoinIT.button(page, "Worst of 20 runs. Show the runs for Host failure").click();
+        JoinIT.button(page, "Failure details").click();
         page.getByText("Sign in to replay").waitFor();
         check("the simulated runs");
         assertThat(found).isEmpty();
@@ -47,23 +47,34 @@ class AxeIT extends Journey {
 
     @Test
     void noPartOfAnAnswerHasASeriousFault() {
-        open("/advisor?edit");
-        page.getByText("Get recommendation").waitFor();
-        check("the form");
+        var flow = new DesignFlowPage(page);
+        open("/advisor");
+        flow.button("Examples").click();
+        flow.link("New scenario").waitFor();
+        check("the examples");
         open("/advisor?case=payroll");
-        page.getByText("Live migration between processors").waitFor();
+        flow.awaitSimulation();
         check("an answer with its verdicts");
-        page.locator("aside.rec li").getByRole(AriaRole.BUTTON).first().click();
+        flow.openWhy("Rules");
+        page.getByRole(AriaRole.REGION, new GetByRoleOptions().setName("Rules"))
+                .getByText("FC-001")
+                .first()
+                .click();
         page.getByText("Disable this rule").waitFor();
         check("a rule over an answer");
         page.getByText("Disable this rule").click();
         JoinIT.button(page, "Disable rule").click();
-        page.getByText("Disabled rules").waitFor();
+        page.getByLabel("Enable rule FC-001").waitFor();
+        page.reload();
+        flow.awaitSimulation();
+        flow.button("Menu").click();
         JoinIT.button(page, "Projector mode").click();
+        assertThat(page.locator("html").getAttribute("data-scale")).isEqualTo("projector");
+        picture("advisor-projector");
         check("an answer without a rule, for a room");
         JoinIT.button(page, "Projector mode").click();
         JoinIT.button(page, "Share").click();
-        page.getByLabel("Link to this recommendation").waitFor();
+        page.getByLabel("Link to this scenario").waitFor();
         check("a link to share");
         open("/advisor/record?case=payroll");
         page.locator(".signed-part").waitFor();
@@ -92,6 +103,11 @@ class AxeIT extends Journey {
         JoinIT.button(page, "Check configuration").click();
         page.getByText("Open this environment in the advisor").waitFor();
         check("a fabric reviewed");
+        page.waitForPopup(() ->
+                        page.getByText("Open this environment in the advisor").click())
+                .locator(".option-card")
+                .first()
+                .waitFor();
         assertThat(found).isEmpty();
     }
 

@@ -75,11 +75,10 @@ class DemoIT extends Journey {
 
         Page workshop = page.context().newPage();
         workshop.navigate(link("Workshop"));
-        assertThat(workshop.locator("main")).containsText("SAMPLE-HV01");
-        workshop.locator("a[href$='/designs']").first().click();
-        assertThat(workshop.locator("main")).containsText("Site failure: Databases");
-        assertThat(workshop.locator("main")).containsText("Upgrade each host to 384 GB of memory");
-        checkPage(workshop, "workshop");
+        assertThat(workshop.locator("main")).containsText("28 VMs");
+        new DesignFlowPage(workshop).checkAllSteps("demo");
+        assertThat(workshop.locator("h1")).hasText("Cluster with Replica");
+        assertThat(workshop.locator(".bar").getByText("Sample data")).isInViewport();
         workshop.close();
 
         // The second link has not ended the session of the first tab.

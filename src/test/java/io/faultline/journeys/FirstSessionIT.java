@@ -3,8 +3,6 @@ package io.faultline.journeys;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.microsoft.playwright.Page.GetByRoleOptions;
-import com.microsoft.playwright.options.AriaRole;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -25,9 +23,8 @@ class FirstSessionIT extends Journey {
         completeALab();
 
         open("/advisor");
-        page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("Unattended host failure"))
-                .click();
-        assertThat(page.locator("main")).containsText("Use Failover Clustering");
+        new DesignFlowPage(page).openExample("Unattended host failure");
+        assertThat(page.locator("h1")).containsText(Pattern.compile("^Use .*cluster"));
     }
 
     private void completeALab() {

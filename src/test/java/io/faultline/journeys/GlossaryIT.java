@@ -51,9 +51,11 @@ class GlossaryIT extends Journey {
     private static Locator openRecommendation(Page visitor) {
         visitor.navigate(server().url() + "/advisor?case=host-failure");
         // The results replace parts of the page, and with them any open definition.
-        assertThat(visitor.locator(".simulation-status"))
-                .containsText("Simulation finished.", new LocatorAssertions.ContainsTextOptions().setTimeout(90_000));
-        return visitor.locator("glossary-term:visible");
+        var flow = new DesignFlowPage(visitor);
+        flow.awaitSimulation();
+        flow.openWhy("CPU and quorum");
+        assertThat(flow.button("CPU and quorum")).hasAttribute("aria-pressed", "true");
+        return visitor.locator("vaadin-dialog glossary-term:visible");
     }
 
     private static void assertHoverAndFocus(Locator term) {
