@@ -37,8 +37,8 @@ class InnerPackagesTest {
         "assessment, check purchase figures remedy sizing architecture .",
         "proof, . rehearse runbook",
         "ui.fabric, view . pool text",
-        "workshop, . analysis",
-        "ui.advisor, element text link form simulation answer . record",
+        "workshop, . analysis link",
+        "ui.advisor, element text form simulation answer . record",
         "ui.shell, . signin start"
     })
     void noNewReferencePointsToAHigherLayer(String subject, String order) throws IOException {

@@ -2,7 +2,7 @@ package io.faultline.cli;
 
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.inventory.reader.SampleFiles;
-import io.faultline.ui.advisor.link.Founding;
+import io.faultline.workshop.link.Founding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -36,7 +36,7 @@ class DesignFlowIT extends Journey {
         keys.fill(flow.field("Host failure RTO"), "10");
         keys.fill(flow.field("Hosts at the primary site"), "3");
         keys.act(flow.button("Yes").first());
-        assertThat(page.locator(".flow:not(.outdated)")).containsText("Failover Clustering");
+        assertThat(page.locator(".flow:not(.outdated)")).containsText("Cluster on shared storage");
         keys.act(page.locator(".flow-footer .primary"));
         flow.assertStep("Options");
         keys.act(flow.button("Storage"));

@@ -27,8 +27,7 @@ record DesignFlowPage(Page page) {
     }
 
     Locator field(String label) {
-        return page.getByRole(AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName(label))
-                .first();
+        return page.getByLabel(label).and(page.locator("input, textarea")).first();
     }
 
     Locator checkbox(String label) {

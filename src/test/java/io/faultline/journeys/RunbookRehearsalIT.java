@@ -10,7 +10,7 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Media;
 import io.faultline.ui.advisor.AnswerFixture;
-import io.faultline.ui.advisor.link.ScenarioLink;
+import io.faultline.workshop.link.ScenarioLink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

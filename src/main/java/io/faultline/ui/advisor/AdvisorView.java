@@ -15,7 +15,6 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.advisor.Scenario;
 import io.faultline.source.Problem;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.link.Asking;
 import io.faultline.ui.exam.ScenarioExamBanners;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.workshop.WorkshopServices;
@@ -23,6 +22,7 @@ import io.faultline.ui.workshop.flow.CreateWorkshopDialog;
 import io.faultline.ui.workshop.flow.FlowFrame;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.LinkFlowState;
+import io.faultline.workshop.link.Asking;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,7 +49,7 @@ public class AdvisorView extends FlowFrame implements BeforeEnterObserver, After
             show(query.getSingleParameter(Asking.STEP), FlowStep.REQUIREMENTS);
             return;
         }
-        switch (Asking.of(query)) {
+        switch (Asking.of(query.getParameters())) {
             case Asking.Start() -> openForm(Asking.blank(), query);
             case Asking.Form(Scenario scenario) -> openForm(scenario, query);
             case Asking.Answered asked ->

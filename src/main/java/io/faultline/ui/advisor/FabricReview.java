@@ -12,9 +12,9 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.FindingList;
-import io.faultline.ui.advisor.link.Asking;
 import io.faultline.ui.advisor.simulation.Breaking;
 import io.faultline.units.Plural;
+import io.faultline.workshop.link.Asking;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,9 +42,7 @@ public final class FabricReview extends Dialog {
     }
 
     private static Anchor ask(Scenario scenario, String about) {
-        var ask = new Anchor(
-                AdvisorView.ROUTE + "?" + Asking.address(scenario, false).getQueryString(),
-                "Open " + about + " in the advisor");
+        var ask = new Anchor(AdvisorView.ROUTE + "?" + Asking.address(scenario), "Open " + about + " in the advisor");
         ask.addClassNames("btn", "primary");
         ask.setTarget("_blank");
         return ask;

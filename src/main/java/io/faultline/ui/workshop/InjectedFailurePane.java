@@ -4,42 +4,33 @@ import com.vaadin.flow.component.html.Div;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.environment.FailurePlayback;
+import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.Workshop.InjectedFailure;
-import io.faultline.workshop.WorkshopInputs;
-import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
 import java.util.Optional;
 
 /// Shows the facilitator's injected failure above whichever page a viewer has open.
-final class InjectedFailurePane extends Div implements LivePart {
+final class InjectedFailurePane extends Div {
 
     private final WorkshopContext context;
     private Optional<InjectedFailure> failure = Optional.empty();
     private List<AnalysisSubject> subjects = List.of();
 
-    InjectedFailurePane(WorkshopContext context) {
-        this.context = context;
-    }
-
-    @Override
-    public void show(Workshop workshop) {
-        if (!workshop.failure().equals(failure)) {
-            failure = workshop.failure();
-            draw(true);
-        }
-    }
-
-    @Override
-    public void show(WorkshopInputs inputs) {
-        subjects = List.of();
-        removeAll();
-    }
-
-    @Override
-    public void show(WorkshopDesigns designs) {
-        subjects = designs.subjects();
-        draw(false);
+    InjectedFailurePane(FlowState state) {
+        context = state.context().orElseThrow();
+        state.observe(this, () -> {
+            Optional<InjectedFailure> injected = state.workshop().flatMap(Workshop::failure);
+            boolean changed = !injected.equals(failure);
+            boolean waiting = subjects.isEmpty();
+            failure = injected;
+            subjects = state.isOutdated()
+                    ? List.of()
+                    : state.designs().orElseThrow().subjects();
+            if (changed || waiting != subjects.isEmpty()) {
+                draw(changed);
+            }
+        });
     }
 
     private void draw(boolean scroll) {

@@ -14,6 +14,7 @@ import io.faultline.report.Report;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.report.ReportPane;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.workshop.BrowserToken;
 import io.faultline.workshop.WorkshopId;
 import java.util.Optional;
@@ -49,7 +50,7 @@ public class WorkshopRecordView extends Div implements BeforeEnterObserver {
             return;
         }
         WorkshopId id = found.orElseThrow();
-        var back = new Anchor("/" + WorkshopTab.DECISION.path(id), "‹ Back to the workshop");
+        var back = new Anchor("/" + FlowStep.DECISION.path(id), "‹ Back to the workshop");
         add(Pieces.div("workshop-back", back, Pieces.span("tag", "Version " + version)), new ReportPane(report.get()));
         Pieces.scrollToTop(this);
         SerializableRunnable check = () -> {
@@ -70,7 +71,7 @@ public class WorkshopRecordView extends Div implements BeforeEnterObserver {
                 .map(id -> new Div(
                         new H1("This record does not exist"),
                         new Paragraph("Records are deleted together with the inventory."),
-                        new Anchor("/" + WorkshopTab.DECISION.path(id), "Back to the workshop")))
+                        new Anchor("/" + FlowStep.DECISION.path(id), "Back to the workshop")))
                 .orElseGet(WorkshopView::noAccess);
         add(Pieces.div("workshop-page", message));
     }

@@ -52,8 +52,7 @@ class WorkshopView extends FlowFrame implements BeforeEnterObserver, AfterNaviga
                 || !state().flatMap(FlowState::workshop).map(Workshop::id).equals(Optional.of(workshop.id()))) {
             stored = new StoredFlowState(services, workshop, browser, this::showNoAccess);
             open(stored);
-            addComponentAsFirst(
-                    stored.follow(new InjectedFailurePane(stored.context().orElseThrow())));
+            addComponentAsFirst(new InjectedFailurePane(stored));
         }
         show(event.getRouteParameters().get("tab"), workshop.facilitating() ? FlowStep.TODAY : FlowStep.DECISION);
         stored.reload();

@@ -9,7 +9,7 @@ import io.faultline.report.impact.FailureEffect.Status;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.ui.advisor.AnswerFixture;
-import io.faultline.ui.advisor.link.Founding;
+import io.faultline.workshop.link.Founding;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -11,14 +11,14 @@ import io.faultline.assessment.DesignAim;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.ReportMarkdown;
 import io.faultline.testing.Screens;
-import io.faultline.ui.advisor.link.Asking;
-import io.faultline.ui.advisor.link.Decision;
-import io.faultline.ui.advisor.link.Decision.Worst;
-import io.faultline.ui.advisor.link.DesignSelection;
-import io.faultline.ui.advisor.link.Founding;
-import io.faultline.ui.advisor.link.Packed;
 import io.faultline.ui.advisor.record.Revisited;
 import io.faultline.workshop.analysis.DesignKey;
+import io.faultline.workshop.link.Asking;
+import io.faultline.workshop.link.Decision;
+import io.faultline.workshop.link.Decision.Worst;
+import io.faultline.workshop.link.DesignSelection;
+import io.faultline.workshop.link.Founding;
+import io.faultline.workshop.link.Packed;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -147,7 +147,8 @@ class RecordTest extends BrowserlessTest {
     @Test
     void aLinkSelectsByItsKeyAndWithoutOneByItsAim() {
         var other = selection.select(1);
-        var link = (Asking.Answered) Asking.of(QueryParameters.fromString(Asking.query(other)));
+        var link = (Asking.Answered)
+                Asking.of(QueryParameters.fromString(Asking.query(other)).getParameters());
         var otherAim = new Asking.Answered(link.scenario(), link.shared(), Optional.of("least-cost"), link.key());
         var released = new Asking.Answered(link.scenario(), link.shared(), Optional.of("best-recovery"));
 

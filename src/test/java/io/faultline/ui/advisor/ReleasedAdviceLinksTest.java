@@ -8,13 +8,13 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.source.ProblemException;
 import io.faultline.testing.Screens;
-import io.faultline.ui.advisor.link.Asking;
-import io.faultline.ui.advisor.link.Decision;
-import io.faultline.ui.advisor.link.DesignSelection;
-import io.faultline.ui.advisor.link.Founding;
-import io.faultline.ui.advisor.link.Since;
+import io.faultline.ui.advisor.element.Since;
 import io.faultline.ui.advisor.record.Revisited;
 import io.faultline.workshop.analysis.DesignKey;
+import io.faultline.workshop.link.Asking;
+import io.faultline.workshop.link.Decision;
+import io.faultline.workshop.link.DesignSelection;
+import io.faultline.workshop.link.Founding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,8 @@ class ReleasedAdviceLinksTest extends BrowserlessTest {
                 .toList();
         assertThat(links).hasSizeGreaterThan(5);
         for (var link : links) {
-            var asking = Asking.of(QueryParameters.fromString(link.substring(link.indexOf('?') + 1)));
+            var asking = Asking.of(QueryParameters.fromString(link.substring(link.indexOf('?') + 1))
+                    .getParameters());
             if (link.endsWith("&edit")) {
                 assertThat(asking).as(link).isInstanceOf(Asking.Form.class);
             } else {
@@ -53,7 +54,7 @@ class ReleasedAdviceLinksTest extends BrowserlessTest {
     @CsvSource({"0, FAILOVER_CLUSTERING+HYPER_V_REPLICA+LIVE_MIGRATION+STORAGE_SPACES_DIRECT", "1, FAILOVER_CLUSTERING"
     })
     void aReleasedAnswerOpensOnTheSameDesign(int line, String technologies) throws IOException {
-        var asked = (Asking.Answered) Asking.of(releasedQuery(line));
+        var asked = (Asking.Answered) Asking.of(releasedQuery(line).getParameters());
         var selection = DesignSelection.of(fixture.open(asked.scenario()).analysis(), asked);
         assertThat(String.join("+", DesignKey.of(selection.design()).technologies()))
                 .isEqualTo(technologies);
@@ -65,7 +66,7 @@ class ReleasedAdviceLinksTest extends BrowserlessTest {
     void aReleasedRecordOpensOnTheSameDesignAsAnUnchangedDecision() throws IOException {
         var query = releasedQuery(2);
         var page = fixture.showRecord(
-                (Asking.Answered) Asking.of(query),
+                (Asking.Answered) Asking.of(query.getParameters()),
                 query.getSingleParameter("n").flatMap(Decision::read),
                 LocalDate.of(2027, 3, 1));
         fixture.simulate();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.advisor.Advisor;
 import io.faultline.assessment.Assessment;
 import io.faultline.assessment.PlanningProgress;
-import io.faultline.ui.advisor.link.Founding;
+import io.faultline.workshop.link.Founding;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

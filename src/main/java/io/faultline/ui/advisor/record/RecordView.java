@@ -8,9 +8,6 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.course.Assignments;
 import io.faultline.ui.advisor.AdvisorView;
-import io.faultline.ui.advisor.link.Asking;
-import io.faultline.ui.advisor.link.Decision;
-import io.faultline.ui.advisor.link.DesignSelection;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.exam.ScenarioExamBanners;
 import io.faultline.ui.shell.LocalTimes;
@@ -19,6 +16,9 @@ import io.faultline.ui.shell.Visitor;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
 import io.faultline.workshop.analysis.AnalysisQueue;
+import io.faultline.workshop.link.Asking;
+import io.faultline.workshop.link.Decision;
+import io.faultline.workshop.link.DesignSelection;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
@@ -76,7 +76,7 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         var query = event.getLocation().getQueryParameters();
-        if (Asking.of(query) instanceof Asking.Answered asked) {
+        if (Asking.of(query.getParameters()) instanceof Asking.Answered asked) {
             Optional<Decision> decision = query.getSingleParameter(SAID).flatMap(Decision::read);
             show(asked, decision, false);
         } else {

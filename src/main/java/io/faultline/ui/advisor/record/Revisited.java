@@ -9,7 +9,7 @@ import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.text.ScenarioTerms;
-import io.faultline.ui.advisor.link.Decision;
+import io.faultline.workshop.link.Decision;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,8 +5,8 @@ import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
-import io.faultline.ui.advisor.link.Asking;
-import io.faultline.ui.advisor.link.ScenarioLink;
+import io.faultline.workshop.link.Asking;
+import io.faultline.workshop.link.ScenarioLink;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -39,7 +39,7 @@ final class RecordLink {
 
     /// Returns the scenario in the link; empty if there is no link or it is damaged.
     static Optional<Scenario> scenario(String answer) {
-        return Asking.of(query(answer)) instanceof Asking.Answered asked
+        return Asking.of(query(answer).getParameters()) instanceof Asking.Answered asked
                 ? Optional.of(asked.scenario())
                 : Optional.empty();
     }

@@ -4,15 +4,13 @@ import com.vaadin.flow.component.Component;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.report.summary.AssessmentSummary;
-import io.faultline.ui.advisor.link.DesignSelection;
-import io.faultline.ui.workshop.LivePart;
 import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.WorkshopInputs;
 import io.faultline.workshop.analysis.WorkshopDesigns;
+import io.faultline.workshop.link.DesignSelection;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -99,21 +97,4 @@ public interface FlowState {
 
     /// Calls a listener when its owner is attached, and after every change until it is detached.
     void observe(Component owner, Runnable listener);
-
-    /// Keeps a part up to date while it is attached, and returns it.
-    default <T extends Component & LivePart> T follow(T part) {
-        var inputsShown = new AtomicInteger();
-        var designsShown = new AtomicInteger();
-        observe(part, () -> {
-            int revision = inputs().revision();
-            workshop().ifPresent(part::show);
-            if (inputsShown.getAndSet(revision) != revision) {
-                part.show(inputs());
-            }
-            if (!isOutdated() && designsShown.getAndSet(revision) != revision) {
-                designs().ifPresent(part::show);
-            }
-        });
-        return part;
-    }
 }

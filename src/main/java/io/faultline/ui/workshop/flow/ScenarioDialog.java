@@ -1,6 +1,5 @@
 package io.faultline.ui.workshop.flow;
 
-import com.vaadin.flow.component.Svg;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Article;
@@ -13,13 +12,13 @@ import io.faultline.advisor.Scenario;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.form.OpenScenarioFile;
 import io.faultline.ui.advisor.form.SaveScenarioLink;
-import io.faultline.ui.advisor.link.Asking;
-import io.faultline.ui.advisor.link.Founding;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.units.Plural;
 import io.faultline.workshop.Facilitation;
+import io.faultline.workshop.link.Asking;
+import io.faultline.workshop.link.Founding;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -89,9 +88,7 @@ final class ScenarioDialog extends FlowDialog {
 
     private static Article card(Founding example) {
         var link = new Anchor("/advisor?" + Asking.CASE + "=" + example.key(), example.title());
-        var picture = new Svg(example.svg());
-        picture.addClassName("picture");
-        picture.getElement().setAttribute("aria-hidden", "true");
+        var picture = new ExamplePicture(example);
         return Pieces.in(new Article(), "founding flow-card", picture, new H3(link), new Paragraph(example.story()));
     }
 }

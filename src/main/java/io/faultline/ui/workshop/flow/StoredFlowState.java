@@ -138,6 +138,6 @@ public final class StoredFlowState extends AbstractFlowState {
 
     @Override
     public void invite() {
-        new FlowDialog("People", follow(new PeoplePane(context))).open();
+        new PeopleDialog(this).open();
     }
 }

@@ -7,7 +7,7 @@ import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
-import io.faultline.ui.advisor.link.Founding;
+import io.faultline.workshop.link.Founding;
 import org.junit.jupiter.api.Test;
 
 @ViewPackages(classes = SimulationStatusTest.class)

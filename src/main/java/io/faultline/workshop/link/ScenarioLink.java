@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.link;
+package io.faultline.workshop.link;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioText;

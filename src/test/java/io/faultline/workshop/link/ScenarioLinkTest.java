@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.link;
+package io.faultline.workshop.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -47,16 +47,17 @@ class ScenarioLinkTest {
     @ParameterizedTest
     @EnumSource(Founding.class)
     void aFoundingScenarioHasAShortAddress(Founding founding) {
-        var address = Asking.address(founding.scenario(), false);
+        var address = QueryParameters.fromString(Asking.address(founding.scenario()));
         assertThat(address.getQueryString()).isEqualTo("case=" + founding.key());
-        assertThat(Asking.of(address)).isEqualTo(AnswerFixture.answered(founding.scenario()));
-        assertThat(Asking.of(Asking.address(founding.scenario(), true)))
+        assertThat(Asking.of(address.getParameters())).isEqualTo(AnswerFixture.answered(founding.scenario()));
+        assertThat(Asking.of(QueryParameters.fromString(Asking.address(founding.scenario()) + "&edit")
+                        .getParameters()))
                 .isEqualTo(new Asking.Form(founding.scenario()));
     }
 
     @Test
     void anUnknownNameInTheAddressOffersTheNearest() {
-        var asking = Asking.of(QueryParameters.fromString("case=host-failur"));
+        var asking = Asking.of(QueryParameters.fromString("case=host-failur").getParameters());
         assertThat(asking)
                 .isInstanceOfSatisfying(
                         Asking.Unreadable.class,

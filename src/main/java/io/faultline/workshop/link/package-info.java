@@ -1,5 +1,7 @@
 /// Encodes a scenario, the selected design and a decision in a URL.
 @NullMarked
-package io.faultline.ui.advisor.link;
+@NamedInterface("link")
+package io.faultline.workshop.link;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

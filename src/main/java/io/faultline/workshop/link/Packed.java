@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.link;
+package io.faultline.workshop.link;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.link;
+package io.faultline.ui.advisor.element;
 
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Advice;
+import io.faultline.workshop.link.Seal;
 import java.util.List;
 
 /// What has changed since a link was shared: it is judged anew by the rules of today. Nothing is said where both the

@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.link;
+package io.faultline.workshop.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Option.Fit;
 import io.faultline.advisor.Technology;
 import io.faultline.testing.Screens;
+import io.faultline.ui.advisor.element.Since;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

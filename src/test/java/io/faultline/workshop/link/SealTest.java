@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.link;
+package io.faultline.workshop.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +36,7 @@ class SealTest {
     @EnumSource(Founding.class)
     void theAddressOfAnAnswerCarriesScenarioAndRevision(Founding founding) {
         var selection = AnswerFixture.calculated(founding.scenario());
-        assertThat(Asking.of(QueryParameters.fromString(Asking.query(selection))))
+        assertThat(Asking.of(QueryParameters.fromString(Asking.query(selection)).getParameters()))
                 .isEqualTo(new Asking.Answered(
                         founding.scenario(),
                         Optional.of(Seal.of(selection.advice())),
@@ -49,7 +49,7 @@ class SealTest {
     void aDamagedSealIsForgottenAndTheScenarioIsStillJudged(String text) {
         assertThat(Seal.read(text)).isEmpty();
         var query = QueryParameters.fromString("case=payroll&r=" + text);
-        assertThat(Asking.of(query)).isEqualTo(AnswerFixture.answered(Founding.PAYROLL.scenario()));
+        assertThat(Asking.of(query.getParameters())).isEqualTo(AnswerFixture.answered(Founding.PAYROLL.scenario()));
     }
 
     @Test

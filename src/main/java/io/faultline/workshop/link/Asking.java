@@ -1,6 +1,5 @@
-package io.faultline.ui.advisor.link;
+package io.faultline.workshop.link;
 
-import com.vaadin.flow.router.QueryParameters;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
 import io.faultline.source.Problem;
@@ -9,7 +8,6 @@ import io.faultline.workshop.analysis.DesignKey;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,8 +43,8 @@ public sealed interface Asking {
 
     record Unreadable(List<Problem> problems) implements Asking {}
 
-    static Asking of(QueryParameters query) {
-        boolean edit = query.getParameters().containsKey(EDIT);
+    static Asking of(Map<String, List<String>> query) {
+        boolean edit = query.containsKey(EDIT);
         try {
             Optional<Scenario> scenario = scenario(query);
             if (edit) {
@@ -55,8 +53,8 @@ public sealed interface Asking {
             return scenario.<Asking>map(one -> new Answered(
                             one,
                             seal(query),
-                            query.getSingleParameter(AIM),
-                            query.getSingleParameter(KEY).map(DesignKey::parse)))
+                            first(query, AIM),
+                            first(query, KEY).map(DesignKey::parse)))
                     .orElseGet(Start::new);
         } catch (ProblemException unreadable) {
             return new Unreadable(unreadable.problems());
@@ -64,20 +62,12 @@ public sealed interface Asking {
     }
 
     /// The address of a scenario; the short one where it is a founding scenario as it stands.
-    static QueryParameters address(Scenario scenario, boolean edit) {
-        Map<String, List<String>> parameters = new HashMap<>();
-        var founding = Arrays.stream(Founding.values())
+    static String address(Scenario scenario) {
+        return Arrays.stream(Founding.values())
                 .filter(one -> one.scenario().equals(scenario))
-                .findFirst();
-        if (founding.isPresent()) {
-            parameters.put(CASE, List.of(founding.get().key()));
-        } else {
-            parameters.put(SCENARIO, List.of(ScenarioLink.of(scenario)));
-        }
-        if (edit) {
-            parameters.put(EDIT, List.of(""));
-        }
-        return new QueryParameters(parameters);
+                .findFirst()
+                .map(example -> CASE + "=" + example.key())
+                .orElseGet(() -> SCENARIO + "=" + ScenarioLink.of(scenario));
     }
 
     /// What the address of an answer asks for, to be shared: with the design that was chosen.
@@ -95,7 +85,7 @@ public sealed interface Asking {
     }
 
     static String query(Answered asked) {
-        return address(asked.scenario(), false).getQueryString()
+        return address(asked.scenario())
                 + asked.shared().map(seal -> "&" + SEAL + "=" + seal.text()).orElse("")
                 + parameter(AIM, asked.design())
                 + parameter(KEY, asked.key().map(DesignKey::text));
@@ -106,18 +96,18 @@ public sealed interface Asking {
                 .orElse("");
     }
 
-    private static Optional<Seal> seal(QueryParameters query) {
-        return query.getSingleParameter(SEAL).flatMap(Seal::read);
+    private static Optional<Seal> seal(Map<String, List<String>> query) {
+        return first(query, SEAL).flatMap(Seal::read);
     }
 
-    private static Optional<Scenario> scenario(QueryParameters query) {
-        var founding = query.getSingleParameter(CASE);
+    private static Optional<Scenario> scenario(Map<String, List<String>> query) {
+        var founding = first(query, CASE);
         if (founding.isPresent()) {
             return Optional.of(Founding.of(founding.get())
                     .orElseThrow(() -> unknown(founding.get()))
                     .scenario());
         }
-        return query.getSingleParameter(SCENARIO).map(ScenarioLink::read);
+        return first(query, SCENARIO).map(ScenarioLink::read);
     }
 
     static Scenario blank() {
@@ -128,5 +118,9 @@ public sealed interface Asking {
     private static ProblemException unknown(String key) {
         var known = Arrays.stream(Founding.values()).map(Founding::key).toList();
         return ProblemException.of(Problem.unknown("the address", 0, "The scenario", key, known));
+    }
+
+    private static Optional<String> first(Map<String, List<String>> query, String name) {
+        return query.getOrDefault(name, List.of()).stream().findFirst();
     }
 }

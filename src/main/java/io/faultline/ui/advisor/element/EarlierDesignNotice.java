@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.link;
+package io.faultline.ui.advisor.element;
 
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;

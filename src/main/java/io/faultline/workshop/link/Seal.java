@@ -1,4 +1,4 @@
-package io.faultline.ui.advisor.link;
+package io.faultline.workshop.link;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Option;

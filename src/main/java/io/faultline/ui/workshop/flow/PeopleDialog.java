@@ -12,7 +12,6 @@ import io.faultline.ui.course.WayIn;
 import io.faultline.ui.shell.CopyButton;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
-import io.faultline.ui.workshop.LivePart;
 import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.Workshop.Participant;
@@ -22,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The invitation, who has joined, and the facilitator's control over access.
-final class PeoplePane extends Div implements LivePart {
+final class PeopleDialog extends FlowDialog {
 
     private final WorkshopContext context;
     private final Div invitation = new Div();
@@ -31,16 +30,17 @@ final class PeoplePane extends Div implements LivePart {
     private Optional<String> secret = Optional.of("");
     private @Nullable List<Participant> shown;
 
-    PeoplePane(WorkshopContext context) {
-        this.context = context;
+    PeopleDialog(FlowState state) {
+        super("People");
+        context = state.context().orElseThrow();
+        state.observe(this, () -> state.workshop().ifPresent(this::show));
         if (context.facilitating()) {
             add(Controls.section("Invitation", invitation));
         }
         add(Controls.section("Participants", participants));
     }
 
-    @Override
-    public void show(Workshop workshop) {
+    private void show(Workshop workshop) {
 
         if (context.facilitating() && !workshop.invitation().equals(secret)) {
             secret = workshop.invitation();
