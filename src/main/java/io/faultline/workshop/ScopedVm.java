@@ -1,16 +1,21 @@
 package io.faultline.workshop;
 
+import io.faultline.design.DesignVm;
 import io.faultline.environment.Environment;
 import io.faultline.environment.ListedVm;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
 import io.faultline.environment.migration.VmScope;
+import io.faultline.units.Plural;
+import io.faultline.units.Units;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A running or powered-off VM of the selected cluster, with its scope, group and guest support.
@@ -37,6 +42,16 @@ public record ScopedVm(ListedVm listed, boolean inScope, String group, Optional<
                             vm, member.inScope(), groups.apply(vm), Optional.ofNullable(readiness.get(vm.name())));
                 })
                 .toList();
+    }
+
+    /// Returns the scope in one line. VMs that are off and need only disk space are counted separately.
+    public static String summarize(Environment environment) {
+        Set<String> sized = environment.vms().stream().map(DesignVm::name).collect(Collectors.toSet());
+        List<VmScope.Member> inScope = VmScope.of(environment).inScope();
+        long included = inScope.stream().filter(vm -> sized.contains(vm.name())).count();
+        return (included == sized.size() ? "" : Units.count(included) + " of ") + Plural.grouped(sized.size(), "VM")
+                + " in scope"
+                + (included == inScope.size() ? "" : ", plus " + Units.count(inScope.size() - included) + " off");
     }
 
     public String name() {

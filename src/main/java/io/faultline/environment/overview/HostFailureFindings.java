@@ -53,7 +53,8 @@ record HostFailureFindings(EnvironmentFacts facts, Optional<FailureResult> worst
         if (facts.clustered() == Told.YES && lacksWitness() && facts.isQuorumAtRisk()) {
             return when + "one host failure can stop the cluster.";
         }
-        String processors = new ConfigurationFindings(facts).processorLoad().isPresent() ? ", but CPU is short." : ".";
+        boolean cpuShort = new ConfigurationFindings(facts).processorLoad().isPresent();
+        String processors = cpuShort ? ", but CPU is short." : ".";
         if (allVmsRestart(facts)
                 && worst.map(result -> result.notReturning() == 0 && !WorstHostFailure.needsOperator(result))
                         .orElse(facts.imported.isEmpty())) {
@@ -63,7 +64,7 @@ record HostFailureFindings(EnvironmentFacts facts, Optional<FailureResult> worst
                 facts.isMemoryKnown() ? hasSpareMemory(facts) ? Told.YES : Told.NO : facts.have.spareMemoryForOneHost();
         return switch (spare) {
             case YES -> when + "there is enough memory for one host failure" + processors;
-            case NO -> when + "some VMs may not fit when one host fails.";
+            case NO -> when + (cpuShort ? "CPU is short and " : "") + "some VMs may not fit when one host fails.";
             case UNKNOWN -> "Add " + missingFigure() + " to see what a host failure does.";
         };
     }
@@ -169,7 +170,7 @@ record HostFailureFindings(EnvironmentFacts facts, Optional<FailureResult> worst
             return Optional.of(new EnvironmentFinding(
                     isOutageCertain() ? Severity.PROBLEM : Severity.CAUTION,
                     "Large VMs may not restart",
-                    "With one host down the total memory is enough, but each VM needs its share free on a single host.",
+                    "With one host down the total memory is enough, but each VM needs room on a single host.",
                     offline()));
         }
 

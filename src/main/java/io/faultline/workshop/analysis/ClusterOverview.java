@@ -5,6 +5,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.environment.Environment;
 import io.faultline.report.ReportBlock;
+import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.text.VerdictText;
 import io.faultline.units.Units;
 import io.faultline.workshop.WorkshopInputs;
@@ -79,7 +80,9 @@ public record ClusterOverview(List<List<String>> rows, Map<String, String> warni
                         .map(current -> VerdictText.counts(current.requirements()))
                         .orElse("Not assessed"),
                 designs.recommended()
-                        .map(design -> design.title() + ": " + VerdictText.counts(design.requirements()))
+                        .map(design ->
+                                AssessmentSummary.of(List.of(design)).designs().getFirst())
+                        .map(design -> design.name() + ": " + design.status())
                         .orElse(inputs.problem().isEmpty() ? "Not assessed" : inputs.problem()),
                 designs.recommended()
                         .map(design -> Units.count(design.questions().size()))

@@ -100,7 +100,7 @@ final class ReplacementPane extends Div {
                 new H3("Changed verdicts (calculated)"),
                 calculation,
                 verdicts,
-                Pieces.div("workshop-row", confirm, cancel));
+                Pieces.div("flow-row today-confirm", confirm, cancel));
         review.removeAll();
         review.add(section);
         DesignCalculator calculator = state.services().calculator();

@@ -60,6 +60,7 @@ public final class ScopeTable extends Div {
         filter.setHelperText(
                 "Part of a name, host, operating system or group, a pattern such as SQL*, or a status such as Powered off");
         filter.setWidthFull();
+        filter.setVisible(reasons.isEmpty() || reasons.size() > PAGE_SIZE);
         filter.setMaxLength(TierRule.LONGEST_FILTER);
         filter.setValueChangeMode(ValueChangeMode.LAZY);
         filter.addValueChangeListener(_ -> {

@@ -9,17 +9,14 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.environment.InventoryClusters;
 import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.migration.VmScope;
 import io.faultline.environment.overview.EnvironmentFacts;
 import io.faultline.environment.overview.EnvironmentOverview;
-import io.faultline.inventory.InventoryVm;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.StepPane;
-import io.faultline.units.Plural;
-import io.faultline.units.Units;
+import io.faultline.workshop.ScopedVm;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.Collection;
 import java.util.Optional;
@@ -138,18 +135,7 @@ public final class TodayStep extends StepPane {
         boolean imported = inputs.inventory().isPresent();
         scopeAction.setVisible(imported || state.canEdit());
         scopeAction.setText(!imported ? "Import inventory" : state.canEdit() ? "Edit VMs and scope" : "Show VMs");
-        scope.setText(
-                inputs.environment().map(VmScope::of).map(TodayStep::describe).orElse("No inventory"));
-    }
-
-    private static String describe(VmScope vms) {
-        int included = vms.inScope().size();
-        long off = vms.inScope().stream()
-                .filter(vm -> vm.source().status() == InventoryVm.Status.POWERED_OFF)
-                .count();
-        return (included == vms.members().size() ? "" : Units.count(included) + " of ")
-                + Plural.grouped(vms.members().size(), "VM") + " in scope"
-                + (off == 0 ? "" : ", " + Units.count(off) + " off");
+        scope.setText(inputs.environment().map(ScopedVm::summarize).orElse("No inventory"));
     }
 
     private void openScope() {

@@ -36,15 +36,16 @@ class ScopeTableTest extends TodayFixture {
 
         owner.press("Edit VMs and scope").press("Leave out 2 appliances");
         owner.fill("Filter VMs", "not supported").press("Leave out 1 matching VM");
-        awaitText(ann, "2 of 5 VMs in scope", "Out of scope");
+        awaitText(ann, "2 of 4 VMs in scope", "Out of scope");
         assertThat(ann.press("Close").press("Conversion work").text()).contains("convert 2 VMs with 200 GB");
 
         assertThat(owner.fill("Filter VMs", "*")
                         .press("Leave out 2 matching VMs")
                         .text())
                 .contains("At least one VM must stay in scope.");
-        assertThat(check(owner, "Fax").press("Include 1 selected VM").text()).contains("3 of 5 VMs in scope, 1 off");
-        assertThat(check(owner, "Size powered-off VMs as running").text()).contains("2 VMware hosts, 5 VMs");
+        assertThat(check(owner, "Fax").press("Include 1 selected VM").text())
+                .contains("2 of 4 VMs in scope, plus 1 off");
+        assertThat(check(owner, "Size powered-off VMs as running").text()).contains("3 of 5 VMs in scope");
     }
 
     @Test
@@ -74,6 +75,6 @@ class ScopeTableTest extends TodayFixture {
                         .isEmpty());
         assertThat(owner.text()).contains("cannot be assessed");
         assertThat(owner.press("Edit VMs and scope").press("Include all VMs").text())
-                .contains("5 VMs in scope");
+                .contains("4 VMs in scope, plus 1 off");
     }
 }
