@@ -2,6 +2,7 @@ package io.faultline.ui.environment;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.analysis.AnalysisSubject;
@@ -33,7 +34,7 @@ final class PlaybackPanel extends Div {
                 "playback-result",
                 Pieces.div("signed subject-title", ResultTone.of(result).sign(), new Span(result.summary())));
         if (!result.note().isEmpty()) {
-            conclusion.add(Pieces.in(new Paragraph(result.note()), "explanation"));
+            conclusion.add(new NativeDetails("Notes", Pieces.in(new Paragraph(result.note()), "explanation")));
         }
         Div announced = new Div(conclusion);
         announced.getElement().setAttribute("role", "status");

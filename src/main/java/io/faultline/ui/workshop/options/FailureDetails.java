@@ -96,6 +96,11 @@ final class FailureDetails extends Div {
         if (!next.equals(shown)) {
             shown = next;
             content.removeAll();
+            if (view == View.DOUBLE) {
+                content.add(
+                        Controls.hint(
+                                "This test also applies your targets to failures that no requirement covers. It changes no result."));
+            }
             content.add(
                     switch (view) {
                         case SINGLE -> singleFailures(designs);

@@ -87,7 +87,10 @@ final class OptionCard extends Article {
                         ? "Multiple failures at once"
                         : StringUtils.capitalize(String.join(", ", design.notCovered())));
         showConditions(design.conditions());
-        showVerdict(design);
+        if (design.failed().isEmpty()) {
+            verdict.add(ResultIcons.of(design.state()).line(design.status()));
+        }
+        design.failed().forEach(failed -> verdict.add(StatusIcon.FAILED.line(failed.title() + " not met")));
         totalRow.setVisible(priced);
         design.total(state.inputs().given().prices())
                 .ifPresentOrElse(
@@ -116,18 +119,6 @@ final class OptionCard extends Article {
         if (!all.isEmpty()) {
             conditions.setText(all.getFirst().text() + (all.size() > 1 ? " +" + (all.size() - 1) + "\u00a0more" : ""));
         }
-    }
-
-    private void showVerdict(DesignSummary design) {
-        StatusIcon icon = ResultIcons.of(design.state());
-        if (design.state() == VerdictState.UNKNOWN && index == state.selectedIndex()) {
-            verdict.add(icon.line("Unknown: " + design.questions().getFirst().text()));
-        } else if (design.failed().isEmpty()) {
-            verdict.add(icon.line(design.status()));
-        }
-        design.failed()
-                .forEach(failed -> verdict.add(icon.line(failed.title() + " not met"
-                        + (index == state.selectedIndex() ? ". " + failed.problem() : ""))));
     }
 
     /// Shows the effect of a failure, and returns the kinds of bars that it needed.

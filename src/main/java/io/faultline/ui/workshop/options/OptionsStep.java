@@ -11,16 +11,19 @@ import io.faultline.report.impact.ComparedDesigns;
 import io.faultline.report.impact.FailedPart;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.summary.RequirementSummary;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.SegmentedControl;
 import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.ui.workshop.summary.ResultIcons;
 import io.faultline.ui.workshop.summary.UncheckedButton;
 import io.faultline.ui.workshop.summary.WhyButton;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +41,7 @@ public final class OptionsStep extends StepPane {
     private final SegmentedControl<FailedPart> selector;
     private final Div legend = Pieces.div("recovery-legend");
     private final Div toolbar;
+    private final Div problem = Pieces.div("options-problem flow-result");
     private final Div grid = Pieces.div("option-cards flow-result");
     private final Div otherLines = new Div();
     private final Section others = Pieces.section("other-options", new H2("Other options"), otherLines);
@@ -61,7 +65,7 @@ public final class OptionsStep extends StepPane {
         requirements = Controls.link("Go to Requirements", () -> state.goTo(FlowStep.REQUIREMENTS));
         headline.addClassName("flow-result");
         grid.add(others);
-        add(Pieces.div("flow-heading", headline, new WhyButton(state)), requirements, toolbar, grid);
+        add(Pieces.div("flow-heading", headline, new WhyButton(state)), problem, requirements, toolbar, grid);
         footerStart().add(new UncheckedButton(state));
         footerEnd().add(reset, sizes);
         nextButton().setText("Review decision");
@@ -90,6 +94,7 @@ public final class OptionsStep extends StepPane {
         boolean answered = summary.hasRequirements();
         toolbar.setVisible(answered);
         grid.setVisible(answered);
+        problem.setVisible(answered);
         requirements.setVisible(!answered && !state.isOutdated());
         reset.setVisible(state.canEdit()
                 && state.inputs().given().target().architecture().isPresent());
@@ -124,6 +129,13 @@ public final class OptionsStep extends StepPane {
 
     private void showCards(AssessmentSummary summary, ComparedDesigns compared) {
         List<DesignSummary> designs = summary.designs();
+        DesignSummary selected = designs.get(state.selectedIndex());
+        problem.removeAll();
+        selected.requirements().stream()
+                .filter(result -> !result.problem().isEmpty())
+                .max(Comparator.comparing(RequirementSummary::state))
+                .ifPresent(worst -> problem.add(ResultIcons.of(worst.state())
+                        .line((state.selectedIndex() == 0 ? "" : selected.name() + ". ") + worst.problem())));
         for (int index = cards.size(); index < designs.size(); index++) {
             cards.add(new OptionCard(state, index));
             grid.addComponentAtIndex(index, cards.getLast());

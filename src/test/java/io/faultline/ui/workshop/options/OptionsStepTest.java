@@ -48,6 +48,7 @@ class OptionsStepTest extends FlowFixture {
 
         assertThat(browser.texts(".option-card")).isNotEmpty().allMatch(text -> text.contains("Site failure not met"));
         assertThat(diagrams(browser).getFirst()).contains("12 hosts");
+        assertThat(browser.texts(".options-problem").getFirst()).contains("the RPO is 0 s");
     }
 
     @Test
