@@ -12,6 +12,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.architecture.ArchitectureChoice;
+import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
@@ -49,6 +50,7 @@ public final class RecommendationPanel extends Aside {
         results = new DesignContent(state, () -> 0, this::render);
         results.addClassName("flow-result");
         warnings = Controls.link("", () -> new WhyDialog(state, () -> 0).openAtRisks());
+        warnings.addClassName("summary-count");
         add(
                 new Div(Pieces.div("flow-heading", label, freshness), answer),
                 results,
@@ -84,6 +86,8 @@ public final class RecommendationPanel extends Aside {
                         .size()
                 : 0;
         warnings.setText(Plural.of(warningCount, "warning"));
+        warnings.setAriaLabel(warnings.getText());
+        warnings.addComponentAsFirst(StatusIcon.CONDITION.create());
         warnings.setVisible(warningCount > 0);
 
         selected.setVisible(answered && state.selectedIndex() > 0);
@@ -112,7 +116,7 @@ public final class RecommendationPanel extends Aside {
                     "flow-heading", Pieces.span("subject", result.title()), new Span(terms.markText(result.figure())));
             boolean explain = !result.problem().isEmpty() && problems.add(result.problem());
             requirements.add(new ListItem(ResultIcons.of(result.state())
-                    .line(text, Controls.hint(explain ? result.problem() : means(design, result)))));
+                    .line(text, Controls.hint(explain ? problem(result) : means(design, result)))));
         }
         var content = new Div();
         WhyDialog.contradictions(state)
@@ -152,5 +156,12 @@ public final class RecommendationPanel extends Aside {
                 + (purchases.isEmpty()
                         ? ""
                         : "; needs " + (purchases.size() == 1 ? purchases.getFirst() : "purchases"));
+    }
+
+    /// The background of a question stands with the unchecked items.
+    private static String problem(RequirementSummary result) {
+        return result.state() == VerdictState.UNKNOWN
+                ? result.technology() + ". " + result.problem().replaceFirst("\\? .*", "?")
+                : result.problem();
     }
 }
