@@ -42,17 +42,16 @@ public final class PurchaseNotes {
 
     /// Returns the notes as sentences. The one on a quote is last, and only there if hosts or an array are bought.
     public static List<String> of(InfrastructureDesign design, List<Change> changes) {
-        return withSummaries(design, changes).stream().map(PurchaseNote::text).toList();
+        return of(design, changes, List.of());
     }
 
     /// Returns the same notes, preceded by one on the media for each initial replication that exceeds its window.
     public static List<String> of(InfrastructureDesign design, List<Change> changes, List<DesignFact> facts) {
-        return withSummaries(design, changes, facts).stream()
-                .map(PurchaseNote::text)
-                .toList();
+        List<PurchaseNote> all = withSummaries(design, changes, facts);
+        return all.stream().map(PurchaseNote::text).toList();
     }
 
-    private static List<PurchaseNote> withSummaries(InfrastructureDesign design, List<Change> changes) {
+    private static List<PurchaseNote> onEquipment(InfrastructureDesign design, List<Change> changes) {
         var result = new PurchaseNotes(design);
         List<HostStorage> storage = design.hostStorage();
         List<SiteHosts> sites = Stream.of(true, false)
@@ -88,7 +87,7 @@ public final class PurchaseNotes {
                         + " TB as drives are sold (decimal). They are not on the bill.")
                 .distinct()
                 .map(text -> new PurchaseNote("Provide encrypted media for seeding.", text));
-        return Stream.concat(media, withSummaries(design, changes).stream()).toList();
+        return Stream.concat(media, onEquipment(design, changes).stream()).toList();
     }
 
     /// Returns whether a note says what a quote adds. The others are conditions of the design.
