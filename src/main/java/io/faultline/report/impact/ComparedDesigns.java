@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /// @param otherSizes the designs that differ from an earlier one only in size, except the selected one
 public record ComparedDesigns(List<Integer> cards, List<Integer> lines, List<Integer> otherSizes) {
 
-    public static final int MOST_CARDS = 3;
+    private static final int MOST_CARDS = 3;
 
     /// Makes the selection.
     ///

@@ -159,7 +159,7 @@ public final class OptionsStep extends StepPane {
         var lines = new OtherOptionsList(
                 state,
                 compared.lines(),
-                compared.cards().size() == ComparedDesigns.MOST_CARDS,
+                compared.cards().size() > 1,
                 index -> cards.get(index).selectAndFocus());
         if (changed("others", compared.lines(), lines.getElement().getTextRecursively())) {
             otherLines.removeAll();
