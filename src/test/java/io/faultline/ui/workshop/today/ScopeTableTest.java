@@ -73,8 +73,8 @@ class ScopeTableTest extends TodayFixture {
                 owner,
                 state -> assertThat(state.edit(scenario -> scenario.withOutOfScope(List.of("*"))))
                         .isEmpty());
-        assertThat(owner.text()).contains("cannot be assessed");
-        assertThat(owner.press("Edit VMs and scope").press("Include all VMs").text())
+        assertThat(owner.text()).contains("0 of 4 VMs in scope");
+        assertThat(owner.press("Edit VMs and scope").press("Include 5 VMs").text())
                 .contains("4 VMs in scope, plus 1 off");
     }
 }

@@ -2,15 +2,17 @@ package io.faultline.ui.workshop.today;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.select.Select;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.environment.TestInventories;
 import io.faultline.inventory.Inventory;
 import io.faultline.testing.Screens;
+import io.faultline.ui.course.Question;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
@@ -60,9 +62,12 @@ class TodayStepTest extends TodayFixture {
                 .contains("0 decision records and 0 sandboxes");
         act(
                 owner,
-                _ -> Screens.click(all(NativeButton.class).stream()
-                        .filter(button -> button.hasClassName("hot"))
-                        .findFirst()
+                _ -> Screens.click(all(Question.class)
+                        .getLast()
+                        .getFooter()
+                        .getElement()
+                        .getChild(1)
+                        .getComponent()
                         .orElseThrow()));
         assertThat(owner.text()).contains("What do you run today?").doesNotContain("Prod");
     }
@@ -98,6 +103,24 @@ class TodayStepTest extends TodayFixture {
         assertThat(owner.press("Replace inventory").text())
                 .contains("3 VMs in scope")
                 .doesNotContain("Cancel import");
+    }
+
+    @Test
+    void aValueThatPreventsTheAssessmentCanBeCorrected() {
+        SimulatedBrowser owner = workshop(
+                TestInventories.of(
+                        IntStream.range(0, 65)
+                                .mapToObj(host -> TestInventories.host("h" + host, "", 64))
+                                .toList(),
+                        List.of(TestInventories.vm("a", "h0", 8))),
+                FlowStep.TODAY);
+        act(
+                owner,
+                state -> assertThat(state.edit(scenario -> scenario.with("oneCluster", "yes")))
+                        .isEmpty());
+        assertThat(owner.text()).contains("cannot be assessed", "at most 64 nodes");
+
+        assertThat(owner.press("Describe environment").press("No").text()).contains("The hosts are standalone");
     }
 
     private static Inventory inventory(String... vms) {
