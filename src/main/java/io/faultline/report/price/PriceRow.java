@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,11 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
 
     /// Returns the rows of a bill, with the recurring ones last.
     public static List<PriceRow> of(BillOfMaterials bill) {
+        List<String> kinds =
+                bill.items().stream().map(BillOfMaterials.Item::title).toList();
         Map<PriceKey, List<BillOfMaterials.Item>> groups = bill.items().stream()
+                .sorted(Comparator.comparing(BillOfMaterials.Item::recurring)
+                        .thenComparingInt(item -> kinds.indexOf(item.title())))
                 .collect(Collectors.groupingBy(PriceKey::of, LinkedHashMap::new, Collectors.toList()));
         List<PriceRow> rows = groups.entrySet().stream()
                 .map(group ->
@@ -111,7 +116,7 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
     public String omission() {
         String more = count(false) > 0 ? " more" : "";
         if (items.stream().anyMatch(item -> item.quantity() == 0)) {
-            return more.isEmpty() ? "Quantity unknown" : "Plus an unknown quantity";
+            return more.isEmpty() ? "quantity unknown" : "plus an unknown quantity";
         }
         return count(true) == 0 ? "" : Units.count(count(true)) + more + " to confirm, not in the total";
     }

@@ -18,7 +18,6 @@ import io.faultline.workbench.library.Advisors;
 import io.faultline.workshop.analysis.AnalysisQueue;
 import io.faultline.workshop.link.Asking;
 import io.faultline.workshop.link.Decision;
-import io.faultline.workshop.link.DesignSelection;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,11 +60,6 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
         this.clock = clock;
         addClassName("advisor");
         addDetachListener(_ -> assessment.stop());
-    }
-
-    /// Of a record that is to be written.
-    public static String address(DesignSelection selection) {
-        return ROUTE + "?" + Asking.query(selection);
     }
 
     /// @param query names the scenario, the design, and the answer on the day of the decision

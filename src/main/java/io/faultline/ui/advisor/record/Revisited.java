@@ -6,10 +6,9 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.DecisionReport;
-import io.faultline.report.text.ScenarioTerms;
 import io.faultline.workshop.link.Decision;
+import io.faultline.workshop.link.DecisionChanges;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,29 +45,13 @@ public final class Revisited extends Section {
     /// @param measured the record as it would be written now; empty until the simulation has finished
     public void show(Decision then, AssessedDesign design, List<String> ruleChanges, Optional<Decision> measured) {
         changes.removeAll();
-        measured.ifPresent(now -> then.verdicts().forEach((need, was) -> {
-            var state = now.verdicts().getOrDefault(need, was);
-            if (state != was) {
-                say(ScenarioTerms.title(need) + " was “" + was.title() + "” and is now “" + state.title() + "”.");
-            }
-        }));
-        if (then.verdicts().isEmpty()) {
-            // A record of an earlier release has no verdicts, but runs for each need that it counted as met.
-            Decision.verdictsOf(design).forEach((need, state) -> {
-                if (state == VerdictState.NOT_MET && then.measured().containsKey(need)) {
-                    say(ScenarioTerms.title(need) + " was recorded as met and is now “" + state.title() + "”.");
-                }
-            });
-        }
+
+        var differences = new DecisionChanges(then, measured);
+        differences.verdicts(design).forEach(this::say);
         ruleChanges.forEach(this::say);
         boolean same = changes.getComponentCount() == 0;
-        measured.ifPresent(now -> now.measured().forEach((need, worst) -> {
-            var was = then.measured().get(need);
-            if (was != null && !was.equals(worst)) {
-                say(ScenarioTerms.title(need) + ": the simulated result changed from “" + was.words() + "” to “"
-                        + worst.words() + "”.");
-            }
-        }));
+        differences.figures().forEach(this::say);
+
         conclude(then, same);
     }
 

@@ -120,7 +120,12 @@ public final class DecisionStep extends StepPane {
         });
         overview.setVisible(false);
         document.removeAll();
-        document.add(back, content);
+        var outdated = StatusIcon.CONDITION.line("The inputs or the design have changed. Open this again.");
+        var opened = List.of(state.inputs().revision(), state.selectedIndex());
+        state.observe(
+                outdated,
+                () -> outdated.setVisible(!opened.equals(List.of(state.inputs().revision(), state.selectedIndex()))));
+        document.add(back, outdated, content);
         back.focus();
     }
 }

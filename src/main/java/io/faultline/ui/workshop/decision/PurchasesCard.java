@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.report.BillOfMaterials;
@@ -78,6 +79,7 @@ final class PurchasesCard extends Div {
                 .filter(TextField::isInvalid)
                 .findFirst();
         invalid.ifPresent(TextField::focus);
+        invalid.ifPresent(_ -> Notification.show("Correct the price that was not saved."));
         return invalid.isEmpty();
     }
 
