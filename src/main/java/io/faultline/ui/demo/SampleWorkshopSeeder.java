@@ -82,7 +82,7 @@ final class SampleWorkshopSeeder {
             }
         }
         var volume = new InventoryVolume("Volume1", CLUSTER, 12 * 1024 * GIB, null);
-        return new Inventory(InventorySource.COLLECTOR, List.of(), hosts, vms, List.of(volume), List.of());
+        return new Inventory(InventorySource.TABLE, List.of(), hosts, vms, List.of(volume), List.of());
     }
 
     private record VmGroup(String role, int count, int memoryGib, int processors, int diskGib, int writeKibPerSecond) {
