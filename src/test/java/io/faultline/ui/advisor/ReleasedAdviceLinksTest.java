@@ -8,7 +8,6 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.source.ProblemException;
 import io.faultline.testing.Screens;
-import io.faultline.ui.advisor.element.Since;
 import io.faultline.ui.advisor.record.Revisited;
 import io.faultline.workshop.analysis.DesignKey;
 import io.faultline.workshop.link.Asking;
@@ -58,8 +57,7 @@ class ReleasedAdviceLinksTest extends BrowserlessTest {
         var selection = DesignSelection.of(fixture.open(asked.scenario()).analysis(), asked);
         assertThat(String.join("+", DesignKey.of(selection.design()).technologies()))
                 .isEqualTo(technologies);
-        assertThat(new Since(asked.shared().orElseThrow(), selection.advice()).isVisible())
-                .isFalse();
+        assertThat(asked.shared()).isEmpty();
     }
 
     @Test

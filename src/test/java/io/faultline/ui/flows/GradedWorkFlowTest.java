@@ -58,20 +58,30 @@ class GradedWorkFlowTest extends BrowserlessFlow {
         start(learner.open("/"));
         String attempt = learner.path();
 
-        for (String path : List.of(
-                "/environments",
-                editor,
-                "/?free",
-                "/?intro",
-                "/?lab=no-san",
-                "/advisor?case=no-san&step=options",
-                "/workshops/1/options")) {
+        for (String path : List.of("/environments", editor, "/?free", "/?intro", "/?lab=no-san")) {
             assertThat(learner.open(path).text()).as(path).contains("Not available right now", "until you submit");
         }
         assertThat(learner.open("/").texts("button")).doesNotContain("Open the sandbox");
 
         submit(learner.open(attempt));
         assertThat(learner.open(editor).texts("button")).contains("Start environment");
+    }
+
+    @Test
+    void anExamThatClosesTheAdvisorClosesEveryStepUntilItIsSubmitted() {
+        AssignmentId exam = assign(Mode.EXAM);
+        var closed = new ExamSettings(Optional.empty(), true, true, true, true);
+        assertThat(asInstructor(beans, () -> beans.getBean(Exams.class).configure(exam, closed)))
+                .isEmpty();
+        SimulatedBrowser learner = newLearner("Ada Closed");
+        start(learner);
+        String attempt = learner.path();
+
+        for (String path : List.of("/advisor", "/advisor?case=no-san&step=decision", "/workshops/1/options")) {
+            assertThat(learner.open(path).text()).as(path).contains("Not available right now");
+        }
+        submit(learner.open(attempt));
+        assertThat(learner.open("/advisor").texts("h1")).containsExactly("Requirements");
     }
 
     private AssignmentId assign(Mode mode) {

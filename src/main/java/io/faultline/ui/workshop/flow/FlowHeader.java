@@ -42,7 +42,9 @@ final class FlowHeader extends Div {
         add(name, stepper, actions);
         state.observe(this, () -> {
             name.setText(state.name().isEmpty() ? "New scenario" : state.name());
-            name.setTitle(name.getText());
+            if (state.inputs().clusters().size() > 1) {
+                name.add(Pieces.span("dim", " · " + state.inputs().cluster()));
+            }
         });
     }
 
