@@ -16,7 +16,7 @@ class ScenarioReferenceTest {
     private static final String INTRODUCTION = """
             These are the keys under `have` in a [scenario file](advisor.md#scenario-file). Each is optional and accepts `unknown`.
             A design can propose another value than the default. Without a default, it asks for a value that it needs, lists the one that
-            it [assumed](advisor.md#designs), or lists the subject under Not checked.
+            it [assumed](assessment.md#designs), or lists the subject under Not checked.
 
             | Type | Examples |
             |---|---|
