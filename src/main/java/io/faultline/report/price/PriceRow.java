@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 /// @param items at least one
 public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> items) {
 
+    private static final int LONGEST_SPECIFICATION = 80;
     private static final Pattern SIZE = Pattern.compile("(\\d+ × )?\\d[\\d.,]* (cores|[GT]B|[MG]bit/s)|SSD|HDD|NVMe");
 
     /// Returns the rows of a bill, with the recurring ones last.
@@ -72,7 +73,7 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
             return title + ", per " + item.unit();
         }
         return title
-                + SIZE.matcher(item.specification().replaceAll(" sockets? ×", " ×"))
+                + SIZE.matcher(item.specification().replaceAll(" sockets?[^,×]* ×", " ×"))
                         .results()
                         .map(MatchResult::group)
                         .filter(size -> !(title.equals(PurchaseKind.HOST.title()) && size.endsWith("bit/s")))
@@ -85,13 +86,14 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
         return List.of("GB", "TB").contains(item.unit());
     }
 
-    /// Returns the full specifications that the name does not already give.
+    /// Returns the full specifications that the name does not already give; empty if they are too long for a row.
     public String specification() {
-        return items.stream()
+        String all = items.stream()
                 .map(BillOfMaterials.Item::specification)
                 .filter(text -> !name.contains(text))
                 .distinct()
                 .collect(Collectors.joining("; "));
+        return all.length() <= LONGEST_SPECIFICATION ? all : "";
     }
 
     public boolean isRecurring() {

@@ -116,7 +116,8 @@ final class PurchasesCard extends Div {
         totals.removeAll();
         if (lines.isEmpty()) {
             totals.add(new H3(bill.reservation().isEmpty() ? "Nothing to buy" : "No purchases so far"));
-            totals.add(Controls.hint(bill.reservation().isEmpty() ? "This design uses what you have." : ""));
+            totals.add(Controls.hint(
+                    bill.reservation().isEmpty() ? "This design uses the stated or assumed hardware." : ""));
         }
         addTotal("One-time total", bill.oneTime());
         addTotal("Recurring, per billing period", bill.recurring());

@@ -109,6 +109,16 @@ class PurchasesCardTest extends FlowFixture {
                 .isEqualTo(bill.total());
     }
 
+    @Test
+    void aHostKeepsItsAssumedSocketsInItsName() {
+        BillOfMaterials bill = BillOfMaterials.of(
+                AnswerFixture.calculated(AnswerFixture.scenario("""
+                needs: { unplannedHostFailure: yes }
+                have: { hosts: 1, hostCores: 16, hostMemory: 256GB, vmMemory: 100GB, sharedStorage: yes }""")).design());
+
+        assertThat(PriceRow.of(bill)).anyMatch(row -> row.name().startsWith("Host, 2 × 8 cores"));
+    }
+
     private static BillOfMaterials bill(SimulatedBrowser page) {
         return BillOfMaterials.of(
                 state(page).selectedDesign().orElseThrow(),
