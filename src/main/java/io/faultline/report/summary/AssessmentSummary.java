@@ -2,6 +2,7 @@ package io.faultline.report.summary;
 
 import io.faultline.advisor.Technology;
 import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.environment.analysis.FailureResult;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,5 +60,13 @@ public record AssessmentSummary(List<DesignSummary> designs) {
         boolean onlyMovesStorage = design.label().equals(design.architecture().text())
                 && design.design().technologies().equals(Set.of(Technology.STORAGE_LIVE_MIGRATION));
         return onlyMovesStorage ? Technology.STORAGE_LIVE_MIGRATION.displayName() : design.label();
+    }
+
+    /// Returns whether the user named the architecture of the first design, so that it is no recommendation.
+    public boolean isArchitectureNamed() {
+        return designs().stream()
+                .limit(1)
+                .flatMap(design -> design.assessed().choice().stream())
+                .anyMatch(ArchitectureChoice::isNamed);
     }
 }

@@ -1,12 +1,10 @@
 package io.faultline.ui.environment;
 
-import io.faultline.advisor.Finding.Weight;
+import com.vaadin.flow.component.html.Span;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.FailureSummary;
 import io.faultline.environment.analysis.VmOutcome;
-import io.faultline.ui.advisor.element.Sign;
-import io.faultline.ui.advisor.element.Tone;
-import io.faultline.ui.advisor.element.Verdict;
+import io.faultline.ui.advisor.element.StatusIcon;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -46,12 +44,12 @@ enum ResultTone {
         return className;
     }
 
-    Sign sign() {
+    Span sign() {
         return switch (this) {
-            case GOOD -> Verdict.MEETS.sign();
-            case RECOVERS -> Verdict.COST.sign();
-            case NOT_SIMULATED -> Tone.sign(Weight.UNKNOWN);
-            case BAD -> Verdict.STOP.sign();
+            case GOOD -> StatusIcon.MET.sign();
+            case RECOVERS -> StatusIcon.CONDITION.sign();
+            case NOT_SIMULATED -> StatusIcon.UNCHECKED.sign();
+            case BAD -> StatusIcon.FAILED.sign();
         };
     }
 }

@@ -10,8 +10,8 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.ui.advisor.element.Pieces;
 import java.util.List;
 
-/// Builds the plain tables of this package.
-final class Tables {
+/// Builds plain tables.
+public final class Tables {
 
     private Tables() {}
 
@@ -22,7 +22,7 @@ final class Tables {
         return cell;
     }
 
-    static NativeTableHeaderCell heading(String scope, String text) {
+    public static NativeTableHeaderCell heading(String scope, String text) {
         return heading(scope, new Span(text));
     }
 
@@ -35,7 +35,7 @@ final class Tables {
     }
 
     /// Returns a frame in which a wide table scrolls, also by keyboard.
-    static Div scrolling(String label, NativeTable table) {
+    public static Div scrolling(String label, NativeTable table) {
         Div frame = Pieces.div("table-frame", table);
         frame.getElement()
                 .setAttribute("role", "region")

@@ -1,6 +1,7 @@
 package io.faultline.ui.workshop;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.DescriptionList;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
@@ -15,6 +16,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.course.Question;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -25,16 +27,12 @@ public final class Controls {
 
     /// @param classes besides `btn`, separated by spaces; may be empty
     public static NativeButton button(String text, String classes, Runnable action) {
-        var button = new NativeButton(text, _ -> action.run());
-        button.addClassNames(("btn " + classes).strip().split(" ", -1));
-        return button;
+        return Pieces.in(new NativeButton(text, _ -> action.run()), "btn " + classes);
     }
 
     /// Returns a button that looks like a link.
     public static NativeButton link(String text, Runnable action) {
-        var button = new NativeButton(text, _ -> action.run());
-        button.addClassName("flow-link");
-        return button;
+        return Pieces.in(new NativeButton(text, _ -> action.run()), "flow-link");
     }
 
     /// Returns a button that asks first. The same verb confirms.
@@ -49,9 +47,7 @@ public final class Controls {
     }
 
     public static Paragraph hint(String text) {
-        var paragraph = new Paragraph(text);
-        paragraph.addClassName("dim");
-        return paragraph;
+        return Pieces.in(new Paragraph(text), "dim");
     }
 
     public static UnorderedList list(List<String> items) {
@@ -70,7 +66,7 @@ public final class Controls {
     }
 
     /// @param cells components, or anything else as its text
-    public static void addRow(NativeTable table, Object... cells) {
+    public static NativeTableRow addRow(NativeTable table, Object... cells) {
         var row = new NativeTableRow();
         for (Object cell : cells) {
             row.add(
@@ -79,15 +75,13 @@ public final class Controls {
                             : new NativeTableCell(cell.toString()));
         }
         table.getBody().add(row);
+        return row;
     }
 
-    /// Lets a wide table scroll on a narrow screen, also by keyboard.
-    public static Div scrolling(String label, NativeTable table) {
-        Div region = Pieces.div("workshop-scroll", table);
-        region.getElement()
-                .setAttribute("role", "region")
-                .setAttribute("tabindex", "0")
-                .setAttribute("aria-label", label);
-        return region;
+    public static DescriptionList values(Map<String, String> byLabel) {
+        var list = new DescriptionList();
+        byLabel.forEach((label, value) ->
+                list.add(new Div(new DescriptionList.Term(label), new DescriptionList.Description(value))));
+        return list;
     }
 }

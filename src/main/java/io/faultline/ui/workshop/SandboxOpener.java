@@ -6,6 +6,7 @@ import io.faultline.environment.analysis.FailureResult;
 import io.faultline.kernel.SimTime;
 import io.faultline.source.ProblemException;
 import io.faultline.ui.shell.Later;
+import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.workbench.Prepared;
 import io.faultline.workbench.model.AttemptId;
 import java.util.List;
@@ -39,21 +40,22 @@ public final class SandboxOpener {
         }
     }
 
-    private static void refuse(ActionStatus status, ProblemException refused) {
-        status.fail(
-                "The sandbox was not opened. " + refused.problems().getFirst().message());
-    }
-
-    /// Returns a sandbox that stands just after the fault, so that the recovery is left to the user.
-    public static Prepared prepare(AnalysisSubject subject, Optional<FailureResult> failure) {
+    /// Opens a subject of the calculated designs, at the start of a failure if there is one.
+    public static void open(
+            ActionStatus status, FlowState state, AnalysisSubject subject, Optional<FailureResult> failure) {
         List<Prepared.Line> fault = failure.stream()
                 .flatMap(result -> result.commands().stream().limit(1))
                 .map(command -> new Prepared.Line(command.at(), command.text()))
                 .toList();
-        return new Prepared(
-                subject.title(),
-                subject.blueprint(),
-                fault,
-                fault.isEmpty() ? SimTime.ZERO : fault.getFirst().at());
+        SimTime start = fault.isEmpty() ? SimTime.ZERO : fault.getFirst().at();
+        var prepared = new Prepared(subject.title(), subject.blueprint(), fault, start);
+        WorkshopContext context = state.context().orElseThrow();
+        int revision = state.designs().orElseThrow().inputs().revision();
+        open(status, () -> context.facilitation().openSandbox(context.id(), revision, prepared));
+    }
+
+    private static void refuse(ActionStatus status, ProblemException refused) {
+        status.fail(
+                "The sandbox was not opened. " + refused.problems().getFirst().message());
     }
 }

@@ -9,6 +9,7 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.Visitor;
@@ -61,6 +62,6 @@ class WorkshopListView extends Div {
                     one.decisions() == 0 ? "Open" : "Version " + one.decisions(),
                     times.words(one.updatedAt(), now));
         }
-        return Controls.scrolling("Your workshops", table);
+        return Tables.scrolling("Your workshops", table);
     }
 }

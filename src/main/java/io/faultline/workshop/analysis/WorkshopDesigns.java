@@ -1,7 +1,10 @@
 package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.PlanningProgress;
@@ -59,6 +62,15 @@ public record WorkshopDesigns(
         return subjects.stream().findFirst().map(AnalysisSubject::assessed);
     }
 
+    /// Leaves out the S2D figures of a cluster on a SAN or file share, unless it must do without one.
+    public List<SizingFigure> relevantSizing() {
+        boolean keepsArray = inputs.scenario().have().told(ScenarioField.SHARED_STORAGE) == Told.YES
+                && !inputs.scenario().together().wanted().contains(Need.NO_EXTERNAL_SAN);
+        return sizing.stream()
+                .filter(figure -> !keepsArray || !figure.topic().startsWith("S2D "))
+                .toList();
+    }
+
     public ProductLimits limits() {
         return library.limits();
     }
@@ -68,7 +80,7 @@ public record WorkshopDesigns(
             return inputs.problem();
         }
         if (inputs.environment().filter(one -> one.vms().isEmpty()).isPresent()) {
-            return "The selected cluster has no running VMs. Select another one under Inventory.";
+            return "The selected cluster has no running VMs. Select another one under Today.";
         }
         return inputs.scenario().together().wanted().isEmpty()
                 ? "There are no requirements yet. Add them under Requirements."

@@ -30,7 +30,7 @@ public final class CitedList extends UnorderedList {
     public void addStatement(String text, List<? extends Sentence> rules) {
 
         ListItem item = new ListItem(new Span(text));
-        rules.stream().filter(rule -> !rule.rule().isEmpty()).forEach(rule -> item.add(new RuleChip(rule, explained)));
+        rules.stream().filter(rule -> !rule.rule().isEmpty()).forEach(rule -> item.add(explained.chip(rule)));
         add(item);
     }
 }

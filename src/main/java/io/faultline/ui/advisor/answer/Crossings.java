@@ -4,7 +4,6 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableCell;
-import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Advice;
@@ -13,7 +12,8 @@ import io.faultline.advisor.Finding;
 import io.faultline.advisor.Finding.About;
 import io.faultline.advisor.Processor;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.element.Tone;
+import io.faultline.ui.advisor.element.StatusIcon;
+import io.faultline.ui.environment.Tables;
 import java.util.List;
 
 /// Which processor may follow which: each cell is what a rule says of a running machine that goes from the one to the
@@ -39,11 +39,11 @@ public final class Crossings extends Div {
         var table = new NativeTable();
         table.addClassName("cpu");
         table.getElement().setAttribute("aria-label", "Live migration between processors");
-        var head = new NativeTableRow(header("col", "Source / destination"));
-        kinds.forEach(kind -> head.add(header("col", kind.words())));
+        var head = new NativeTableRow(Tables.heading("col", "Source / destination"));
+        kinds.forEach(kind -> head.add(Tables.heading("col", kind.words())));
         table.getHead().add(head);
         for (var from : kinds) {
-            var row = new NativeTableRow(header("row", from.words()));
+            var row = new NativeTableRow(Tables.heading("row", from.words()));
             kinds.forEach(to -> row.add(cell(crossings, from, to)));
             table.getBody().add(row);
         }
@@ -51,23 +51,16 @@ public final class Crossings extends Div {
     }
 
     private NativeTableCell cell(List<Crossing> crossings, Processor from, Processor to) {
-        var cell = new NativeTableCell();
-        crossings.stream()
+        return crossings.stream()
                 .filter(one -> one.from().equals(from) && one.to().equals(to))
-                .map(Crossing::finding)
                 .findFirst()
-                .ifPresentOrElse(
-                        finding -> {
-                            cell.addClassName(Tone.name(finding.weight()));
-                            cell.add(button(finding, from, to));
-                        },
-                        () -> cell.addClassName("self"));
-        return cell;
+                .map(one -> new NativeTableCell(button(one.finding(), from, to)))
+                .orElseGet(() -> Pieces.in(new NativeTableCell(), "self"));
     }
 
     private NativeButton button(Finding finding, Processor from, Processor to) {
         var button = new NativeButton("", _ -> explained.open(finding));
-        button.add(Tone.sign(finding.weight()), new Span(word(finding, from, to)));
+        button.add(StatusIcon.of(finding.weight()).sign(), new Span(word(finding, from, to)));
         button.setAriaLabel("From " + from.words() + " to " + to.words() + ": " + word(finding, from, to));
         return button;
     }
@@ -79,11 +72,5 @@ public final class Crossings extends Div {
             case UNKNOWN -> "Unknown";
             case BAD -> from.maker() == to.maker() ? "Needs compatibility mode" : "Offline only";
         };
-    }
-
-    private static NativeTableHeaderCell header(String scope, String text) {
-        var header = new NativeTableHeaderCell(text);
-        header.getElement().setAttribute("scope", scope);
-        return header;
     }
 }

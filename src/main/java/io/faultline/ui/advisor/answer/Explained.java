@@ -6,7 +6,6 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.OrderedList;
-import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Cell;
 import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Sentence;
@@ -14,8 +13,8 @@ import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.element.Verdict;
-import io.faultline.ui.advisor.text.Spoken;
+import io.faultline.ui.advisor.element.Rating;
+import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,12 +41,13 @@ public final class Explained {
         Stream.concat(cell.lines().stream(), AdviceText.outstanding(cell.option()).stream())
                 .distinct()
                 .forEach(line -> lines.add(new ListItem(said(line))));
-        var verdict = Pieces.div("verdict", Verdict.of(cell.kind()).sign());
-        verdict.add(Pieces.span("word", Verdict.of(cell.kind()).word()));
+        var verdict = Pieces.div("verdict", Rating.of(cell.kind()).icon().sign());
+        verdict.add(Pieces.span("word", Rating.of(cell.kind()).word()));
         if (cell.promise().isPresent()) {
             var claim = cell.promise().get().claim();
             verdict.add(Pieces.span(
-                    "dim", "RPO: " + Spoken.range(claim.rpo()) + ". RTO: " + Spoken.range(claim.rto()) + "."));
+                    "dim",
+                    "RPO: " + claim.rpo().words() + ". RTO: " + claim.rto().words() + "."));
         }
         Component body = cell.lines().isEmpty() ? Pieces.prose("No rule applies.") : lines;
         show(
@@ -61,22 +61,27 @@ public final class Explained {
     void open(Sentence sentence) {
         var dialog = show(library.card(sentence.rule()).map(RuleCard::title).orElse(sentence.rule()), said(sentence));
         off.ifPresent(switching -> {
-            var button = new NativeButton("Disable this rule", _ -> {
+            var button = Controls.button("Disable this rule", "leave-out", () -> {
                 dialog.close();
                 trace.ifPresent(Dialog::close);
                 switching.accept(sentence.rule());
             });
-            button.addClassNames("btn", "leave-out");
+
             dialog.getFooter().addComponentAsFirst(button);
         });
+    }
+
+    /// Creates a button with the ID of the rule that wrote a sentence. It opens the rule's card.
+    NativeButton chip(Sentence sentence) {
+        var chip = Pieces.in(new NativeButton(sentence.rule(), _ -> open(sentence)), "chip");
+        chip.setAriaLabel("Rule " + sentence.rule() + ": show explanation and source");
+        return chip;
     }
 
     private Component said(Sentence line) {
         var text = Pieces.prose(line.text());
         text.addClassName("text");
-        var inputs = new UnorderedList();
-        inputs.addClassName("inputs");
-        line.inputs().forEach(input -> inputs.add(new ListItem(input)));
+        var inputs = Pieces.in(Controls.list(line.inputs()), "inputs");
         var said = Pieces.div("one", text, Pieces.div("fired", Pieces.span("lead", "Inputs"), inputs));
         library.card(line.rule()).ifPresent(card -> said.add(card(card)));
         return said;

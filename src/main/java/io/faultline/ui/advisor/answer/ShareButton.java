@@ -1,13 +1,11 @@
 package io.faultline.ui.advisor.answer;
 
-import com.vaadin.flow.component.button.Button;
-import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
-import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.CopyButton;
+import io.faultline.ui.workshop.ActionStatus;
+import io.faultline.ui.workshop.flow.FlowDialog;
 import java.net.URL;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,21 +39,15 @@ public final class ShareButton extends NativeButton {
         field.setReadOnly(true);
         field.setWidthFull();
         field.setAutoselect(true);
-        var done = Pieces.span("copied", "");
-        done.getElement().setAttribute("role", "status");
-        var dialog = new Dialog("Share this " + what);
-        dialog.addClassNames("share", "flow-dialog");
-        dialog.setWidth("560px");
-        dialog.setMaxWidth("calc(100vw - 32px)");
+        var done = new ActionStatus();
+        var dialog = new FlowDialog("Share this " + what);
+        dialog.addClassName("share");
         dialog.add(
                 new Paragraph("The link contains the scenario and the rules revision; nothing is stored on the server. "
                         + "Opening it reassesses the scenario with the current rules and reports any changes."),
                 field,
-                new Span(done));
-        dialog.getFooter()
-                .add(
-                        new CopyButton(address, done, "please copy it from the field"),
-                        new Button("Close", _ -> dialog.close()));
+                done);
+        dialog.getFooter().addComponentAsFirst(new CopyButton(address, done, "please copy it from the field"));
         dialog.open();
     }
 }

@@ -74,7 +74,7 @@ public final class TraceButton extends NativeButton {
         Div head = Pieces.div("trace-head", badge, new Span(check.topic().title()));
         ListItem item = new ListItem(head, new Paragraph(check.text()));
         if (!check.rule().isEmpty()) {
-            head.add(new RuleChip(check, explained));
+            head.add(explained.chip(check));
             if (check.result() != CheckOutcome.NOT_CHECKED) {
                 item.add(Pieces.in(new Paragraph(String.join(" · ", check.inputs())), "compared"));
             }

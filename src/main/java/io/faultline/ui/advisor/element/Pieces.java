@@ -26,9 +26,7 @@ public final class Pieces {
     }
 
     public static Span span(String classes, String text) {
-        var span = new Span(text);
-        span.addClassNames(classes.split(" "));
-        return span;
+        return in(new Span(text), classes);
     }
 
     public static <T extends HtmlContainer> T in(T container, String classes, Component... children) {

@@ -4,9 +4,9 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.source.SavedText;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Shows the result of opening a file, with its errors or warnings.
 public final class FileMessages extends Div {
@@ -35,15 +35,10 @@ public final class FileMessages extends Div {
     private void show(String style, String summary, List<String> details) {
         var box = Pieces.div("told " + style, Pieces.span("summary", summary));
         int omitted = details.size() - MOST_MESSAGES;
-        Stream.concat(
-                        details.stream().limit(MOST_MESSAGES),
-                        omitted > 0
-                                ? Stream.of(omitted
-                                        + (omitted == 1
-                                                ? " more message is not shown."
-                                                : " more messages are not shown."))
-                                : Stream.empty())
-                .forEach(detail -> box.add(new Paragraph(detail)));
+        details.stream().limit(MOST_MESSAGES).forEach(detail -> box.add(new Paragraph(detail)));
+        if (omitted > 0) {
+            box.add(new Paragraph(Plural.of(omitted, "more message is", "more messages are") + " not shown."));
+        }
         removeAll();
         add(box);
     }

@@ -11,26 +11,18 @@ import java.nio.charset.StandardCharsets;
 /// Downloads a scenario as `scenario.yaml`, which the form and `faultline advise` read.
 public final class SaveScenarioLink extends Anchor {
 
-    static final String LABEL = "Save scenario file";
-
     /// Read by the download request, which does not hold the session lock.
     private volatile Scenario scenario;
 
     public SaveScenarioLink(Scenario initial) {
         scenario = initial;
-        setText(LABEL);
+        setText("Save scenario file");
         setHref(DownloadHandler.fromInputStream(_ -> {
             byte[] file = ScenarioText.of(scenario).getBytes(StandardCharsets.UTF_8);
             return new DownloadResponse(
                     new ByteArrayInputStream(file), "scenario.yaml", "application/yaml;charset=utf-8", file.length);
         }));
         addClassName("btn");
-    }
-
-    /// Starts the download of another scenario without a click on the link.
-    void download(Scenario other) {
-        scenario = other;
-        getElement().callJsFunction("click");
     }
 
     public void setScenario(Scenario other) {

@@ -12,13 +12,9 @@ import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.exam.ScenarioExamBanners;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.MainLayout;
-import io.faultline.ui.shell.Visitor;
-import io.faultline.workbench.Workbench;
-import io.faultline.workbench.library.Advisors;
-import io.faultline.workshop.analysis.AnalysisQueue;
+import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.workshop.link.Asking;
 import io.faultline.workshop.link.Decision;
-import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,31 +29,17 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
     /// What people have said.
     private static final String SAID = "n";
 
-    private final Advisors advisors;
-    private final AnalysisQueue queue;
-    private final InstantSource clock;
-    private final Visitor visitor;
+    private final WorkshopServices services;
     private final Assignments assignments;
-    private final Workbench workbench;
+
     private final ScenarioExamBanners banners;
     private final CalculationStatus assessment = new CalculationStatus("assessment");
     private String title = "Decision";
 
-    RecordView(
-            Advisors advisors,
-            AnalysisQueue queue,
-            InstantSource clock,
-            Visitor visitor,
-            Assignments assignments,
-            Workbench workbench,
-            ScenarioExamBanners banners) {
-        this.banners = banners;
-        this.visitor = visitor;
+    RecordView(WorkshopServices services, Assignments assignments, ScenarioExamBanners banners) {
+        this.services = services;
         this.assignments = assignments;
-        this.workbench = workbench;
-        this.advisors = advisors;
-        this.queue = queue;
-        this.clock = clock;
+        this.banners = banners;
         addClassName("advisor");
         addDetachListener(_ -> assessment.stop());
     }
@@ -80,23 +62,23 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
 
     /// @param update whether to record today's result; otherwise the scenario is assessed as of the recorded date
     private void show(Asking.Answered asked, Optional<Decision> decision, boolean update) {
-        var today = LocalTimes.ofBrowser().local(clock.instant()).toLocalDate();
+        var today = LocalTimes.ofBrowser().local(services.clock().instant()).toLocalDate();
         var scenario = asked.scenario()
                 .withDefaultDate(update ? today : decision.flatMap(Decision::on).orElse(today));
-        var advisor = advisors.current();
+        var advisor = services.advisors().current();
         var shown = new AtomicReference<RecordPage>();
         // The visitor's assignments are read here, because the result may arrive outside a request.
-        Optional<HandIn> handIn = visitor.isIn()
+        Optional<HandIn> handIn = services.visitor().isIn()
                 ? Optional.of(new HandIn(
                         assignments,
-                        workbench,
+                        services.workbench(),
                         () -> Objects.requireNonNull(shown.get()).markdown()))
                 : Optional.empty();
         removeAll();
         title = "Decision";
         banners.addTo(this);
         add(assessment);
-        assessment.startAndWaitBriefly(progress -> queue.open(advisor, scenario, progress), job -> {
+        assessment.startAndWaitBriefly(progress -> services.analyses().open(advisor, scenario, progress), job -> {
             var page = new RecordPage(job, asked, decision, today);
             shown.set(page);
             page.setUpdateHandler(edited -> show(asked, Optional.of(edited), true));

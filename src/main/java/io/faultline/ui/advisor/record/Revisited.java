@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.report.DecisionReport;
+import io.faultline.ui.workshop.Controls;
 import io.faultline.workshop.link.Decision;
 import io.faultline.workshop.link.DecisionChanges;
 import java.util.List;
@@ -23,11 +24,7 @@ public final class Revisited extends Section {
     public Revisited(Runnable again) {
         addClassName("since");
         getElement().setAttribute("role", "status");
-        anew = new NativeButton("Update the record", _ -> {
-            again.run();
-            setVisible(false);
-        });
-        anew.addClassNames("btn", "small");
+        anew = Controls.button("Update the record", "small", again);
         add(title, changes, anew);
         setVisible(false);
     }

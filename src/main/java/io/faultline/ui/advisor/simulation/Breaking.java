@@ -2,6 +2,7 @@ package io.faultline.ui.advisor.simulation;
 
 import com.vaadin.flow.component.DetachEvent;
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -12,6 +13,8 @@ import io.faultline.proof.Breaker;
 import io.faultline.proof.Breaker.Found;
 import io.faultline.source.ProblemException;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.units.Plural;
 import io.faultline.workbench.Errands;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -40,8 +43,7 @@ public final class Breaking extends Section {
         this.player = player;
         addClassName("breaking");
         state.getElement().setAttribute("role", "status");
-        go = new NativeButton("Test failures", _ -> turn());
-        go.addClassNames("btn", "small");
+        go = Controls.button("Test failures", "small", () -> turn());
         add(Pieces.div("h", new H2(title), state, go), found);
     }
 
@@ -61,7 +63,7 @@ public final class Breaking extends Section {
 
     private void begin(UI ui) {
         try {
-            errand = errands.begin(new ForScreen(new Search(ui)));
+            errand = errands.begin(new Search(ui));
             go.setText("Stop");
             state.setText("Starting…");
         } catch (RejectedExecutionException busy) {
@@ -83,8 +85,7 @@ public final class Breaking extends Section {
             return;
         }
         stop();
-        state.setText(now.struck().size()
-                + (now.struck().size() == 1 ? " failure scenario simulated" : " failure scenarios simulated"));
+        state.setText(Plural.of(now.struck().size(), "failure scenario") + " simulated");
         found.removeAll();
         found.add(new Broken(breaker, now, player));
     }
@@ -120,7 +121,10 @@ public final class Breaking extends Section {
                 }
                 return more;
             } catch (ProblemException refused) {
-                ui.access(() -> refuse(refused.problems().getFirst().message()));
+                ui.accessLater(() -> refuse(refused.problems().getFirst().message()), () -> {})
+                        .run();
+                return false;
+            } catch (UIDetachedException gone) {
                 return false;
             }
         }

@@ -17,6 +17,8 @@ import io.faultline.proof.Breaker.Struck;
 import io.faultline.proof.Fault;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.text.BrokenWords;
+import io.faultline.ui.environment.Tables;
+import io.faultline.ui.workshop.Controls;
 import org.jspecify.annotations.Nullable;
 
 /// What a search has found: the worst as a story, every fault and every two of them in a table, and what mends most. A
@@ -52,9 +54,7 @@ final class Broken extends Div {
                 new Timeline(struck.outcome()));
         breaker.design().ifPresent(fabric -> {
             if (player != null && player.isAllowed()) {
-                var play = new NativeButton("Replay in the sandbox", _ -> player.open(struck, fabric));
-                play.addClassNames("btn", "small");
-                story.add(play);
+                story.add(Controls.button("Replay in the sandbox", "small", () -> player.open(struck, fabric)));
             }
         });
     }
@@ -66,19 +66,14 @@ final class Broken extends Div {
         found.faults().forEach(fault -> head.add(new NativeTableHeaderCell(fault.name())));
         table.getHead().add(head);
         for (int i = 0; i < found.faults().size(); i++) {
-            var row = new NativeTableRow(header(found.faults().get(i)));
+            var row = new NativeTableRow(
+                    Tables.heading("row", found.faults().get(i).name()));
             for (int j = 0; j <= i; j++) {
                 row.add(cell(found.faults().get(i), found.faults().get(j)));
             }
             table.getBody().add(row);
         }
         return Pieces.div("scroll", table);
-    }
-
-    private static NativeTableHeaderCell header(Fault fault) {
-        var header = new NativeTableHeaderCell(fault.name());
-        header.getElement().setAttribute("scope", "row");
-        return header;
     }
 
     private NativeTableCell cell(Fault one, Fault other) {
@@ -88,11 +83,8 @@ final class Broken extends Div {
                         struck -> {
                             var brief = BrokenWords.brief(struck, breaker.limits());
                             var button = new NativeButton(brief, _ -> tell(struck));
-                            button.getElement()
-                                    .setAttribute(
-                                            "aria-label",
-                                            struck.blow().story() + ": " + brief
-                                                    + (struck.broken() ? ", target missed" : ""));
+                            button.setAriaLabel(
+                                    struck.blow().story() + ": " + brief + (struck.broken() ? ", target missed" : ""));
                             cell.add(button);
                             cell.addClassNames(BrokenWords.tone(struck), one.equals(other) ? "alone" : "pair");
                         },

@@ -2,10 +2,15 @@ package io.faultline.ui.advisor.text;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Told;
+import io.faultline.report.text.ScenarioTerms;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.util.StringUtils;
 
 /// What the page calls needs, demands and fits.
 public final class Wording {
@@ -37,5 +42,16 @@ public final class Wording {
             case NO -> "No";
             case UNKNOWN -> "Unknown";
         };
+    }
+
+    public static String needs(Map<Need, Demand> demands) {
+        return demands.values().stream()
+                .filter(demand -> demand.wanted() == Told.YES)
+                .map(demand -> ScenarioTerms.title(demand.need()) + " (" + Wording.asked(demand) + ")")
+                .collect(Collectors.joining("; "));
+    }
+
+    public static String title(Object name) {
+        return StringUtils.capitalize(name.toString());
     }
 }

@@ -13,7 +13,7 @@ import io.faultline.precondition.PoolPreconditions;
 import io.faultline.spaces.Efficiency;
 import io.faultline.spaces.Resiliency;
 import io.faultline.spaces.Shape;
-import io.faultline.ui.advisor.text.Spoken;
+import io.faultline.ui.advisor.text.Wording;
 import io.faultline.ui.form.FieldOption;
 import io.faultline.ui.form.FieldSpec;
 import io.faultline.ui.form.FormFields;
@@ -122,7 +122,7 @@ public final class NewVolumeWizard {
                 .filter(type -> type.suits(shape.servers()))
                 .filter(type ->
                         PoolPreconditions.ofResiliency(state, pool, type).isEmpty())
-                .map(type -> FieldOption.of(type, Spoken.title(type), tolerance(type) + "\n" + cost(type, values)))
+                .map(type -> FieldOption.of(type, Wording.title(type), tolerance(type) + "\n" + cost(type, values)))
                 .toList();
     }
 

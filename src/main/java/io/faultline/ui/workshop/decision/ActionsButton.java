@@ -15,7 +15,6 @@ import io.faultline.workshop.Facilitation;
 import io.faultline.workshop.Participation;
 import io.faultline.workshop.Workshop;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Counts and opens the agreed actions, each with an owner.
 final class ActionsButton extends NativeButton {
@@ -23,19 +22,13 @@ final class ActionsButton extends NativeButton {
     private final FlowState state;
     private final Div list = new Div();
     private final TextField text = new TextField("Action");
-    private @Nullable List<Workshop.Action> shown;
 
     ActionsButton(FlowState state) {
         this.state = state;
         addClassName("flow-link");
         var dialog = new FlowDialog("Actions", list, state.canEdit() ? form() : new Div());
         addClickListener(_ -> dialog.open());
-        state.observe(
-                this,
-                () -> state.workshop()
-                        .map(Workshop::actions)
-                        .filter(all -> !all.equals(shown))
-                        .ifPresent(this::show));
+        state.observe(this, () -> state.workshop().orElseThrow().actions(), this::show);
     }
 
     private Div form() {
@@ -59,7 +52,7 @@ final class ActionsButton extends NativeButton {
     }
 
     private void show(List<Workshop.Action> actions) {
-        shown = actions;
+
         setText("Actions (" + actions.size() + ")");
         list.removeAll();
         if (actions.isEmpty()) {

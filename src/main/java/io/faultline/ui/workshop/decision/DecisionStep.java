@@ -10,15 +10,14 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
-import io.faultline.ui.workshop.flow.StatusIcon;
 import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.ui.workshop.options.ArchitectureDiagram;
-import io.faultline.ui.workshop.summary.ConditionsButton;
-import io.faultline.ui.workshop.summary.ResultIcons;
+import io.faultline.ui.workshop.summary.ConditionsDialog;
 import io.faultline.ui.workshop.summary.UncheckedButton;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class DecisionStep extends StepPane {
     private final Paragraph figures = new Paragraph();
     private final Div conditions = Pieces.div("decision-lines flow-result");
     private final Component conditionDetails =
-            Controls.link("Full text", () -> ConditionsButton.openDialog(state, state.selectedIndex()));
+            Controls.link("Full text", () -> ConditionsDialog.open(state, state.selectedIndex()));
     private final FlowCard diagram = new FlowCard();
     private final Div overview = Pieces.div("decision-overview");
     private final Div document = Pieces.div("decision-document");
@@ -84,7 +83,7 @@ public final class DecisionStep extends StepPane {
         status.setClassName("flow-badge");
         status.setClassName("down", design.state() == VerdictState.NOT_MET);
         status.setClassName("isolated", design.state() == VerdictState.UNKNOWN);
-        status.addComponentAsFirst(ResultIcons.of(design.state()).create());
+        status.addComponentAsFirst(StatusIcon.of(design.state()).create());
         diagram.removeAll();
         diagram.add(new ArchitectureDiagram(design.assessed()));
         diagram.setVisible(design.isBuilt());

@@ -156,11 +156,7 @@ final class PurchasesCard extends Div {
     private void openDetails() {
         var pane = new BillOfMaterialsPane(
                 bill, item -> priceField(item.title() + ", per " + item.unit(), new PriceKey(item.priceKey(), false)));
-        state.observe(
-                pane,
-                () -> state.selectedDesign()
-                        .ifPresent(design -> pane.show(BillOfMaterials.of(
-                                design, state.inputs().given().prices()))));
+        state.observe(pane, () -> pane.show(bill));
         new FlowDialog("Bill of materials", pane).wide().open();
     }
 }

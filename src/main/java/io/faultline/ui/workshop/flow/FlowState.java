@@ -11,7 +11,9 @@ import io.faultline.workshop.WorkshopInputs;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import io.faultline.workshop.link.DesignSelection;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// What the four steps show and change. The Advisor keeps it in the link, and a workshop in the database.
@@ -97,4 +99,15 @@ public interface FlowState {
 
     /// Calls a listener when its owner is attached, and after every change until it is detached.
     void observe(Component owner, Runnable listener);
+
+    /// Like [#observe(Component, Runnable)], but calls the listener only at first and when a value has changed.
+    default <T> void observe(Component owner, Supplier<T> value, Consumer<T> listener) {
+        var shown = new AtomicReference<T>();
+        observe(owner, () -> {
+            T current = value.get();
+            if (!current.equals(shown.getAndSet(current))) {
+                listener.accept(current);
+            }
+        });
+    }
 }

@@ -6,19 +6,19 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.page.Page;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.course.QrCode;
 import io.faultline.ui.course.WayIn;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.shell.CopyButton;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.WorkshopContext;
-import io.faultline.workshop.Workshop;
 import io.faultline.workshop.Workshop.Participant;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The invitation, who has joined, and the facilitator's control over access.
 final class PeopleDialog extends FlowDialog {
@@ -27,33 +27,24 @@ final class PeopleDialog extends FlowDialog {
     private final Div invitation = new Div();
     private final Div participants = new Div();
 
-    private Optional<String> secret = Optional.of("");
-    private @Nullable List<Participant> shown;
-
     PeopleDialog(FlowState state) {
         super("People");
         context = state.context().orElseThrow();
-        state.observe(this, () -> state.workshop().ifPresent(this::show));
+        state.observe(this, () -> state.workshop().orElseThrow().participants(), this::showParticipants);
         if (context.facilitating()) {
             add(Controls.section("Invitation", invitation));
+            // Only the browser knows under which name this server is reached.
+            Page page = UI.getCurrent().getPage();
+            state.observe(
+                    this,
+                    () -> state.workshop().orElseThrow().invitation(),
+                    secret ->
+                            page.fetchCurrentURL(url -> showInvitation(secret, WayIn.of(URI.create(url.toString())))));
         }
         add(Controls.section("Participants", participants));
     }
 
-    private void show(Workshop workshop) {
-
-        if (context.facilitating() && !workshop.invitation().equals(secret)) {
-            secret = workshop.invitation();
-            // Only the browser knows under which name this server is reached.
-            UI.getCurrent().getPage().fetchCurrentURL(url -> showInvitation(WayIn.of(URI.create(url.toString()))));
-        }
-        if (!workshop.participants().equals(shown)) {
-            shown = workshop.participants();
-            showParticipants(workshop.participants());
-        }
-    }
-
-    private void showInvitation(WayIn server) {
+    private void showInvitation(Optional<String> secret, WayIn server) {
         invitation.removeAll();
         Runnable renew = () -> context.facilitation().renewInvitation(context.id());
         if (secret.isEmpty()) {
@@ -110,6 +101,6 @@ final class PeopleDialog extends FlowDialog {
             }
             Controls.addRow(table, one.name(), one.hasPosition() ? "Taken" : "None yet", access);
         }
-        participants.add(Controls.scrolling("Participants", table));
+        participants.add(Tables.scrolling("Participants", table));
     }
 }

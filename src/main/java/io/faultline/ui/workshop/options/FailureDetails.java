@@ -121,13 +121,7 @@ final class FailureDetails extends Div {
         return new FailureComparison(
                 designs.subjects(),
                 state.services().sweeps(),
-                facilitator.map(context -> (subject, failure) -> SandboxOpener.open(
-                        status,
-                        () -> context.facilitation()
-                                .openSandbox(
-                                        context.id(),
-                                        designs.inputs().revision(),
-                                        SandboxOpener.prepare(subject, failure)))),
+                facilitator.map(_ -> (subject, failure) -> SandboxOpener.open(status, state, subject, failure)),
                 facilitator.map(_ -> this::play));
     }
 

@@ -15,11 +15,10 @@ import io.faultline.report.summary.RequirementSummary;
 import io.faultline.report.summary.TopicSummary;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.flow.StatusIcon;
-import io.faultline.ui.workshop.summary.ConditionsButton;
-import io.faultline.ui.workshop.summary.ResultIcons;
+import io.faultline.ui.workshop.summary.ConditionsDialog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +50,7 @@ final class OptionCard extends Article {
         this.state = state;
         this.index = index;
         select = Controls.button("Select", "", () -> state.select(index));
-        conditions = Controls.link("", () -> ConditionsButton.openDialog(state, index));
+        conditions = Controls.link("", () -> ConditionsDialog.open(state, index));
         addClassName("option-card");
         add(
                 Pieces.div("option-name", name, badge),
@@ -88,7 +87,7 @@ final class OptionCard extends Article {
                         : StringUtils.capitalize(String.join(", ", design.notCovered())));
         showConditions(design.conditions());
         if (design.failed().isEmpty()) {
-            verdict.add(ResultIcons.of(design.state()).line(design.status()));
+            verdict.add(StatusIcon.of(design.state()).line(design.status()));
         }
         design.failed().forEach(failed -> verdict.add(StatusIcon.FAILED.line(failed.title() + " not met")));
         totalRow.setVisible(priced);

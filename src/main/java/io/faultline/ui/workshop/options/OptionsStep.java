@@ -6,19 +6,18 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
-import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.report.impact.ComparedDesigns;
 import io.faultline.report.impact.FailedPart;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.SegmentedControl;
 import io.faultline.ui.workshop.flow.StepPane;
-import io.faultline.ui.workshop.summary.ResultIcons;
 import io.faultline.ui.workshop.summary.UncheckedButton;
 import io.faultline.ui.workshop.summary.WhyButton;
 import io.faultline.workshop.analysis.WorkshopDesigns;
@@ -134,7 +133,7 @@ public final class OptionsStep extends StepPane {
         selected.requirements().stream()
                 .filter(result -> !result.problem().isEmpty())
                 .max(Comparator.comparing(RequirementSummary::state))
-                .ifPresent(worst -> problem.add(ResultIcons.of(worst.state())
+                .ifPresent(worst -> problem.add(StatusIcon.of(worst.state())
                         .line((state.selectedIndex() == 0 ? "" : selected.name() + ". ") + worst.problem())));
         for (int index = cards.size(); index < designs.size(); index++) {
             cards.add(new OptionCard(state, index));
@@ -143,11 +142,7 @@ public final class OptionsStep extends StepPane {
         for (int index = 0; index < cards.size(); index++) {
             cards.get(index).setVisible(compared.cards().contains(index));
         }
-        boolean named = designs.getFirst()
-                .assessed()
-                .choice()
-                .filter(ArchitectureChoice::isNamed)
-                .isPresent();
+        boolean named = summary.isArchitectureNamed();
         boolean priced = designs.stream()
                 .anyMatch(
                         design -> design.total(state.inputs().given().prices()).isPresent());

@@ -7,8 +7,9 @@ import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.TraceButton;
+import io.faultline.ui.advisor.element.StatusIcon;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
-import io.faultline.ui.workshop.summary.ResultIcons;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +39,7 @@ final class RequirementComparison extends Div {
                         table,
                         Stream.concat(Stream.of(title), columns.stream().map(design -> cell(design, title, explained)))
                                 .toArray()));
-        add(Controls.scrolling("Requirements by design", table));
+        add(Tables.scrolling("Requirements by design", table));
     }
 
     private static Div cell(DesignSummary design, String title, Explained explained) {
@@ -46,7 +47,7 @@ final class RequirementComparison extends Div {
                 .filter(result -> result.title().equals(title))
                 .max(Comparator.comparing(RequirementSummary::state))
                 .map(result -> new Div(
-                        ResultIcons.of(result.state()).line(result.state().title()),
+                        StatusIcon.of(result.state()).line(result.state().title()),
                         new Div(
                                 result.rto().isPresent()
                                                 && !design.assessed().design().isCurrent()

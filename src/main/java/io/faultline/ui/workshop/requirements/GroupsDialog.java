@@ -16,7 +16,7 @@ import io.faultline.advisor.Workload;
 import io.faultline.environment.TierMatcher;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.text.WorkloadWords;
+import io.faultline.ui.advisor.text.Wording;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.workshop.ActionStatus;
 /// Lists the groups of VMs that have their own requirements, and edits one at a time.
@@ -76,7 +76,7 @@ public final class GroupsDialog {
         for (int index = 0; index < groups.size(); index++) {
             GroupRow row = index < rows.size() ? rows.get(index) : addRow(index);
             Workload group = groups.get(index);
-            String needs = WorkloadWords.needs(group.demands());
+            String needs = Wording.needs(group.demands());
             row.name().setText(group.name() + size(group));
             row.summary().setText(needs.isEmpty() ? "Same requirements as all VMs" : needs);
             row.edit().setAriaLabel(row.edit().getText() + " " + group.name());

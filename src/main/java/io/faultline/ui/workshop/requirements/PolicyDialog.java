@@ -23,7 +23,6 @@ import io.faultline.typed.Typed;
 import io.faultline.typed.Writing;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.form.FileMessages;
-import io.faultline.ui.advisor.text.ExemptionWords;
 import io.faultline.ui.field.FileButton;
 import io.faultline.ui.field.FormField;
 import io.faultline.ui.workshop.ActionStatus;
@@ -45,7 +44,6 @@ public final class PolicyDialog {
     private final ScenarioBinder binder;
     private final FileMessages messages = new FileMessages();
     private final Div exceptions = Pieces.div("field-rows");
-    private List<RuleExemption> shownExceptions = List.of();
 
     PolicyDialog(FlowState state) {
         this.state = state;
@@ -115,7 +113,10 @@ public final class PolicyDialog {
                     reason -> messages.refuse("The file", List.of(reason))));
         }
         exceptions.getElement().setAttribute("tabindex", "-1");
-        state.observe(exceptions, this::showExceptions);
+        state.observe(exceptions, () -> state.inputs().given().exemptions(), stored -> {
+            exceptions.removeAll();
+            stored.forEach(this::addException);
+        });
         new FlowDialog("Policy", new Div(heading, messages, exceptions), fields)
                 .wide()
                 .open();
@@ -135,15 +136,6 @@ public final class PolicyDialog {
         }
     }
 
-    private void showExceptions() {
-        List<RuleExemption> stored = state.inputs().given().exemptions();
-        if (!stored.equals(shownExceptions)) {
-            shownExceptions = stored;
-            exceptions.removeAll();
-            stored.forEach(this::addException);
-        }
-    }
-
     private void addException(RuleExemption exception) {
         var status = new ActionStatus();
         NativeButton remove = Controls.link("Remove", () -> {
@@ -155,7 +147,10 @@ public final class PolicyDialog {
         });
         remove.setAriaLabel("Remove the exception for " + exception.rule());
         remove.setVisible(state.canEdit());
-        exceptions.add(new SettingRow(Pieces.span("grow", ExemptionWords.of(exception)), status, remove));
+        String text = "Exception for " + exception.rule()
+                + exception.expires().map(date -> ", valid through " + date).orElse("")
+                + (exception.reason().isEmpty() ? "" : ": " + exception.reason());
+        exceptions.add(new SettingRow(Pieces.span("grow", text), status, remove));
     }
 
     private <T> TextField limit(

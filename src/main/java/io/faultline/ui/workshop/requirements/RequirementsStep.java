@@ -7,6 +7,7 @@ import static io.faultline.advisor.ScenarioField.VM_COUNT;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
@@ -15,7 +16,6 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 /// The Requirements step: what the design must do and with which hardware, beside the live recommendation.
 import io.faultline.assessment.sizing.PoolBreakdown;
-import io.faultline.ui.advisor.element.DriveCapacityPane;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
@@ -40,7 +40,7 @@ public final class RequirementsStep extends StepPane {
     private final Span growth = Pieces.span("dim grow", "");
     private final Span policy = Pieces.span("dim grow", "");
 
-    private final Div capacity = new Div();
+    private final Div capacity = Pieces.div("design-content drives");
 
     public RequirementsStep(FlowState state) {
         super(state);
@@ -104,7 +104,8 @@ public final class RequirementsStep extends StepPane {
 
         capacity.removeAll();
         if (assessed.wanted().isEmpty()) {
-            PoolBreakdown.of(given).map(DriveCapacityPane::new).ifPresent(capacity::add);
+            PoolBreakdown.of(given)
+                    .ifPresent(pool -> capacity.add(new H3("Drive capacity"), Controls.values(pool.rows())));
         }
         int options =
                 Math.min(3, state.designs().map(designs -> designs.all().size()).orElse(0));

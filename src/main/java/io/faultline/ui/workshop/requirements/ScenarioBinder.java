@@ -13,7 +13,6 @@ import io.faultline.advisor.Told;
 import io.faultline.typed.Typed;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.text.QuantityFormat;
-import io.faultline.ui.advisor.text.Spoken;
 import io.faultline.ui.advisor.text.Wording;
 import io.faultline.ui.field.SuggestionList;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -99,7 +98,7 @@ public final class ScenarioBinder {
         Div group = Pieces.div("field-checkboxes", Pieces.span("field-label", label));
         group.getElement().setAttribute("role", "group").setAttribute("aria-label", label);
         items.forEach(item -> group.add(checkbox(
-                Spoken.title(text.apply(item)),
+                Wording.title(text.apply(item)),
                 ScenarioProperty.contains(property, item, String.valueOf(items.indexOf(item))))));
         return group;
     }

@@ -17,6 +17,7 @@ import io.faultline.report.text.EvidenceText;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.util.List;
@@ -66,15 +67,14 @@ final class AppliedRuleList extends Div {
     }
 
     private static ListItem disabledRule(FlowState state, Silenced rule, String text) {
-        Span error = Pieces.span("down", "");
-        error.getElement().setAttribute("role", "alert");
+        var error = new ActionStatus();
         NativeButton enable = Controls.button(
                 "Enable",
                 "small",
                 () -> state.edit(scenario ->
                                 scenario.withExemptions(ExemptionDialog.otherExemptions(scenario, rule.rule())
                                         .toList()))
-                        .ifPresent(error::setText));
+                        .ifPresent(error::fail));
         enable.setAriaLabel("Enable rule " + rule.rule());
         enable.setVisible(state.canEdit());
         return new ListItem(new Div(new Span(text), Controls.hint(AdviceText.disabled(rule)), error), enable);

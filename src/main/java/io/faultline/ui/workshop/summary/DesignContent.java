@@ -2,7 +2,6 @@ package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.dependency.StyleSheet;
-import com.vaadin.flow.component.html.DescriptionList;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Paragraph;
@@ -10,7 +9,6 @@ import com.vaadin.flow.component.html.Section;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -57,12 +55,5 @@ final class DesignContent extends Div {
         section.setVisible(!section.getElement().getTextRecursively().isBlank());
         section.addComponentAsFirst(new H3(title));
         return section;
-    }
-
-    static DescriptionList values(Map<String, String> byLabel) {
-        var list = new DescriptionList();
-        byLabel.forEach((label, value) ->
-                list.add(new Div(new DescriptionList.Term(label), new DescriptionList.Description(value))));
-        return list;
     }
 }

@@ -1,8 +1,8 @@
 package io.faultline.ui.workshop.summary;
 
-import static io.faultline.ui.workshop.summary.DesignContent.section;
-import static io.faultline.ui.workshop.summary.DesignContent.values;
+import static io.faultline.ui.workshop.Controls.values;
 /// Builds the topics of [WhyDialog] that only list findings and values.
+import static io.faultline.ui.workshop.summary.DesignContent.section;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
@@ -26,6 +26,7 @@ import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.FindingList;
 import io.faultline.ui.advisor.answer.TraceButton;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ record DesignEvidence(AssessedDesign design, Explained rules) {
         return section(
                 title,
                 verdict.state()
-                        .<Component>map(state -> ResultIcons.of(state).line(text))
+                        .<Component>map(state -> StatusIcon.of(state).line(text))
                         .orElse(text),
                 findings);
     }

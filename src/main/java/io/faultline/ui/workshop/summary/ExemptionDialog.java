@@ -1,13 +1,14 @@
 package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.field.DateField;
 import io.faultline.ui.field.FormField;
+import io.faultline.ui.workshop.ActionStatus;
+import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.time.LocalDate;
@@ -32,12 +33,11 @@ final class ExemptionDialog extends FlowDialog {
         expires.setId("exception-expires");
         expires.setPlaceholder("e.g. " + assessed.plusMonths(6));
         expires.setHelperText("The rule applies again after this day.");
-        var error = Pieces.span("down", "");
-        error.getElement().setAttribute("role", "alert");
+        var error = new ActionStatus();
         Div fields = Pieces.div("exemption-fields", reason, expires);
         add(fields, error);
 
-        var confirm = new NativeButton("Disable rule", _ -> {
+        var confirm = Controls.button("Disable rule", "primary", () -> {
             if (FormField.faults(expires).isPresent()) {
                 return;
             }
@@ -51,9 +51,8 @@ final class ExemptionDialog extends FlowDialog {
             state.edit(scenario ->
                             scenario.withExemptions(Stream.concat(otherExemptions(scenario, rule), Stream.of(exemption))
                                     .toList()))
-                    .ifPresentOrElse(error::setText, this::close);
+                    .ifPresentOrElse(error::fail, this::close);
         });
-        confirm.addClassNames("btn", "primary");
         getFooter().add(confirm);
     }
 

@@ -11,9 +11,9 @@ import io.faultline.assessment.question.OpenQuestions;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.flow.StatusIcon;
 import io.faultline.ui.workshop.requirements.QuestionDialog;
 import java.util.List;
 

@@ -11,16 +11,15 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.glossary.TermMarker;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.flow.StatusIcon;
 import io.faultline.ui.workshop.options.ArchitectureDiagram;
 import io.faultline.units.Plural;
 import java.util.HashSet;
@@ -68,13 +67,7 @@ public final class RecommendationPanel extends Aside {
         boolean outdated = answered && state.isOutdated();
         freshness.setText(outdated ? "Outdated" : state.canEdit() ? "Updates as you type" : "");
         freshness.setClassName(outdated ? "subject isolated" : "dim");
-        boolean named = answered
-                && summary.designs()
-                        .getFirst()
-                        .assessed()
-                        .choice()
-                        .filter(ArchitectureChoice::isNamed)
-                        .isPresent();
+        boolean named = answered && summary.isArchitectureNamed();
         label.setText(named ? "Chosen architecture" : summary.hasRecommendation() ? "Recommended" : "Result");
         label.setClassName("up", summary.hasRecommendation() && !outdated);
         results.setVisible(answered);
@@ -115,7 +108,7 @@ public final class RecommendationPanel extends Aside {
             Div text = Pieces.div(
                     "flow-heading", Pieces.span("subject", result.title()), new Span(terms.markText(result.figure())));
             boolean explain = !result.problem().isEmpty() && problems.add(result.problem());
-            requirements.add(new ListItem(ResultIcons.of(result.state())
+            requirements.add(new ListItem(StatusIcon.of(result.state())
                     .line(text, Controls.hint(explain ? problem(result) : means(design, result)))));
         }
         var content = new Div();
@@ -141,7 +134,7 @@ public final class RecommendationPanel extends Aside {
                     new Span(design.conditions().getFirst().text() + " "),
                     Controls.link(
                             more == 0 ? "Details" : Plural.of(more, "more condition"),
-                            () -> ConditionsButton.openDialog(state, 0))));
+                            () -> ConditionsDialog.open(state, 0))));
         }
         List<String> disabled = design.assessed().design().scenario().off();
         if (!disabled.isEmpty()) {

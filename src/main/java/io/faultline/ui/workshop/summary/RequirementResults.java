@@ -19,6 +19,8 @@ import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.TraceButton;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.units.Plural;
 import java.util.Comparator;
@@ -63,7 +65,7 @@ final class RequirementResults extends Div {
                 .collect(Collectors.groupingBy(RequirementResults::rowKey, LinkedHashMap::new, Collectors.toList()));
         NativeTable table = Controls.table("Requirement", "Target", "Worst case", "Result");
         rows.values().stream().limit(MAX_ROWS).forEach(alike -> addRow(table, alike, rules));
-        Section section = DesignContent.section("Requirements", Controls.scrolling("Requirements", table));
+        Section section = DesignContent.section("Requirements", Tables.scrolling("Requirements", table));
         if (rows.size() > MAX_ROWS) {
             section.add(Controls.hint(
                     "The decision record also lists the other " + (rows.size() - MAX_ROWS) + " results."));
@@ -101,6 +103,6 @@ final class RequirementResults extends Div {
                 new Div(Pieces.span("subject", title), Controls.hint(result.technology())),
                 VerdictText.target(verdict),
                 new Div(new Span(result.figure()), Controls.hint(basis)),
-                ResultIcons.of(result.state()).line(new Div(result.state().title()), new TraceButton(verdict, rules)));
+                StatusIcon.of(result.state()).line(new Div(result.state().title()), new TraceButton(verdict, rules)));
     }
 }

@@ -4,7 +4,6 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableCell;
-import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cell;
@@ -15,7 +14,9 @@ import io.faultline.advisor.Technology;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.answer.Explained;
-import io.faultline.ui.advisor.element.Verdict;
+import io.faultline.ui.advisor.element.Rating;
+import io.faultline.ui.advisor.element.StatusIcon;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
 import java.util.List;
 import java.util.Optional;
@@ -34,14 +35,13 @@ final class TechnologyComparison extends Div {
                 .distinct()
                 .toList();
         for (Option option : options) {
-            var name = new NativeTableHeaderCell(option.technology().displayName());
-            name.getElement().setAttribute("scope", "row");
+            var name = Tables.heading("row", option.technology().displayName());
             var row = new NativeTableRow(name, new NativeTableCell(AdviceText.role(option, advice.design())));
             row.setClassName("in-design", advice.design().core().contains(option));
             needs.forEach(need -> row.add(rating(Cell.of(option, need), advice, rules)));
             table.getBody().add(row);
         }
-        add(Controls.scrolling("Technology comparison", table));
+        add(Tables.scrolling("Technology comparison", table));
         if (!advice.scenario().workloads().isEmpty()) {
             add(
                     Controls.hint(
@@ -51,10 +51,12 @@ final class TechnologyComparison extends Div {
 
     private static NativeTableCell rating(Cell cell, Advice advice, Explained rules) {
         Optional<String> reservation = cell.kind() == Line.Kind.ANSWERS ? reservation(cell, advice) : Optional.empty();
-        Verdict verdict = reservation.isPresent() ? Verdict.COST : Verdict.of(cell.kind());
-        String word = reservation.orElse(verdict.word());
-        NativeButton button = Controls.link(verdict == Verdict.NOT_ITS_JOB ? "" : word, () -> rules.open(cell));
-        button.addComponentAsFirst(verdict.sign());
+        Rating rating =
+                reservation.map(word -> new Rating(word, StatusIcon.CONDITION)).orElse(Rating.of(cell.kind()));
+        String word = rating.word();
+        NativeButton button =
+                Controls.link(rating.icon() == StatusIcon.INAPPLICABLE ? "" : word, () -> rules.open(cell));
+        button.addComponentAsFirst(rating.icon().sign());
         button.addClassName("rating");
         button.setAriaLabel(
                 word + ": " + cell.option().technology().displayName() + ", " + ScenarioTerms.title(cell.need()));

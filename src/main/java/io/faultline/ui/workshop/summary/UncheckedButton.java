@@ -6,10 +6,10 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.report.summary.DesignSummary;
+import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.flow.StatusIcon;
 import io.faultline.units.Plural;
 import java.util.function.IntSupplier;
 

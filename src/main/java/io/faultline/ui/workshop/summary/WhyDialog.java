@@ -16,6 +16,7 @@ import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.AdvisorView;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -138,6 +139,6 @@ final class WhyDialog extends FlowDialog {
                         : "The limits of this design, changing one value at a time.")
                 .orElse("The limits appear when the simulation reaches this design.");
         return DesignContent.section(
-                "What would change this result", Controls.hint(status), Controls.scrolling("Limits", table));
+                "What would change this result", Controls.hint(status), Tables.scrolling("Limits", table));
     }
 }

@@ -8,6 +8,7 @@ import com.vaadin.flow.component.select.Select;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
@@ -141,6 +142,6 @@ final class ClusterChooser extends Div {
             Controls.addRow(table, cells.toArray());
         }
         target.removeAll();
-        target.add(Controls.scrolling("All clusters", table));
+        target.add(Tables.scrolling("All clusters", table));
     }
 }

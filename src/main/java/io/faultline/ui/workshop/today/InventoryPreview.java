@@ -1,6 +1,5 @@
 package io.faultline.ui.workshop.today;
 
-import com.vaadin.flow.component.html.DescriptionList;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.NativeTable;
@@ -10,6 +9,8 @@ import io.faultline.environment.Environment;
 import io.faultline.environment.Environment.OmittedVm;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.reader.RoutineNotes;
+import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
@@ -31,7 +32,7 @@ final class InventoryPreview extends Div {
                 Controls.hint("Source: " + inventory.source().title()
                         + (inventory.files().isEmpty() ? "" : " (" + String.join(", ", inventory.files()) + ")")
                         + ", with " + Plural.grouped(inventory.vms().size(), "VM") + " in all. The workshop uses:"),
-                totals(environment),
+                Pieces.in(Controls.values(ImportTotals.of(environment)), "workshop-totals"),
                 new NativeDetails("Hosts", hosts(environment))));
         addList("Warnings", warnings(inventory, environment));
         addList(
@@ -65,21 +66,12 @@ final class InventoryPreview extends Div {
                         .toList();
     }
 
-    private static DescriptionList totals(Environment environment) {
-        var totals = new DescriptionList();
-        totals.addClassName("workshop-totals");
-        ImportTotals.of(environment)
-                .forEach((term, value) ->
-                        totals.add(new Div(new DescriptionList.Term(term), new DescriptionList.Description(value))));
-        return totals;
-    }
-
     private static Div hosts(Environment environment) {
         NativeTable table = Controls.table("Host", "Memory", "Cores", "Processor", "VMs", "VM memory");
         ImportTotals.hosts(environment).stream()
                 .limit(MOST_LISTED)
                 .forEach(row -> Controls.addRow(table, row.toArray()));
-        Div region = Controls.scrolling("Hosts", table);
+        Div region = Tables.scrolling("Hosts", table);
         if (environment.hosts().size() > MOST_LISTED) {
             region.add(Controls.hint("The first " + MOST_LISTED + " hosts are shown."));
         }

@@ -11,6 +11,7 @@ import com.vaadin.flow.component.html.Section;
 import io.faultline.inventory.Inventory;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -128,7 +129,7 @@ final class ReplacementPane extends Div {
         NativeTable table = Controls.table("Result", "Before", "After");
         changes.forEach(change ->
                 Controls.addRow(table, change.cluster() + " · " + change.subject(), change.before(), change.after()));
-        return Controls.scrolling("Changed verdicts", table);
+        return Tables.scrolling("Changed verdicts", table);
     }
 
     private void close() {

@@ -13,6 +13,7 @@ import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.environment.overview.EnvironmentFinding;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -49,7 +50,7 @@ public final class ScopeTable extends Div {
 
     private List<ScopedVm> vms = List.of();
     private List<ScopedVm> matching = List.of();
-    private int revision = -1;
+
     private int page;
 
     private ScopeTable(FlowState state, Map<String, String> reasons) {
@@ -69,7 +70,7 @@ public final class ScopeTable extends Div {
         });
         actions.setVisible(state.canEdit());
         add(filter, actions, rows, Pieces.div("flow-row", previous, next, range));
-        state.observe(this, this::refresh);
+        state.observe(this, () -> state.inputs().revision(), _ -> refresh());
     }
 
     /// Opens the table of all VMs.
@@ -86,10 +87,7 @@ public final class ScopeTable extends Div {
     }
 
     private void refresh() {
-        if (revision == state.inputs().revision()) {
-            return;
-        }
-        revision = state.inputs().revision();
+
         List<ScopedVm> before = vms;
         vms = ScopedVm.allOf(state.inputs()).stream()
                 .filter(vm -> reasons.isEmpty() || reasons.containsKey(vm.name()))
@@ -126,7 +124,7 @@ public final class ScopeTable extends Div {
                                 .map(column -> column.apply(vm))
                                 .toArray()));
         rows.removeAll();
-        rows.add(Controls.scrolling("Virtual machines", table));
+        rows.add(Tables.scrolling("Virtual machines", table));
         range.setText(
                 matching.isEmpty()
                         ? "No VM matches the filter."

@@ -6,18 +6,17 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.MigrationMatrix;
 import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
+import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.SandboxOpener;
-import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.flow.StatusIcon;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +29,6 @@ final class SizingDialog extends FlowDialog {
     private final Div content = Pieces.div("today-details");
     private final ActionStatus status = new ActionStatus();
     private final NativeButton sandbox;
-    private List<Object> shown = List.of();
 
     /// Creates the dialog.
     ///
@@ -38,17 +36,16 @@ final class SizingDialog extends FlowDialog {
     SizingDialog(FlowState state, Supplier<Optional<FailureResult>> failure) {
         super("Sizing of the current hosts");
         this.state = state;
-        sandbox = Controls.button("Open in sandbox", "", () -> openSandbox(failure.get()));
+        sandbox = Controls.button("Open in sandbox", "", () -> {
+            WorkshopDesigns designs = state.designs().orElseThrow();
+            SandboxOpener.open(status, state, designs.subjects().getFirst(), failure.get());
+        });
         add(content, Pieces.div("flow-row", sandbox, status));
-        state.observe(this, this::refresh);
+        state.observe(this, () -> List.of(state.inputs().revision(), state.isOutdated()), _ -> refresh());
     }
 
     private void refresh() {
-        List<Object> version = List.of(state.inputs().revision(), state.isOutdated());
-        if (version.equals(shown)) {
-            return;
-        }
-        shown = version;
+
         content.removeAll();
         Optional<WorkshopDesigns> designs = state.designs().filter(_ -> !state.isOutdated());
         sandbox.setVisible(
@@ -57,7 +54,7 @@ final class SizingDialog extends FlowDialog {
                 designs.map(WorkshopDesigns::problem).orElse("The figures appear when the assessment has finished.")));
         designs.ifPresent(known -> content.add(Pieces.div(
                 "today-figures",
-                known.sizing().stream().map(SizingDialog::figure).toArray(Component[]::new))));
+                known.relevantSizing().stream().map(SizingDialog::figure).toArray(Component[]::new))));
         state.inputs()
                 .environment()
                 .map(MigrationMatrix::of)
@@ -69,23 +66,12 @@ final class SizingDialog extends FlowDialog {
                             new H3("Live migration between hosts"),
                             Controls.hint(
                                     "For a VM that was started on the source. Turning on processor compatibility mode requires a shutdown of the VM."),
-                            Controls.scrolling("Live migration by processor", table));
+                            Tables.scrolling("Live migration by processor", table));
                 });
     }
 
     private static Div figure(SizingFigure figure) {
         var title = new H3(figure.topic() + ": " + figure.value().orElse("Unknown"));
         return new Div(figure.weak() ? StatusIcon.FAILED.line(title) : title, Controls.hint(figure.detail()));
-    }
-
-    private void openSandbox(Optional<FailureResult> failure) {
-        WorkshopContext context = state.context().orElseThrow();
-        WorkshopDesigns designs = state.designs().orElseThrow();
-        AnalysisSubject current = designs.subjects().getFirst();
-        SandboxOpener.open(
-                status,
-                () -> context.facilitation()
-                        .openSandbox(
-                                context.id(), designs.inputs().revision(), SandboxOpener.prepare(current, failure)));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.console.Shell;
 import io.faultline.fabric.command.DirectoryCommand;
 import io.faultline.spaces.Resiliency;
-import io.faultline.ui.advisor.text.Spoken;
+import io.faultline.ui.advisor.text.Wording;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.words.Things;
 import java.util.List;
@@ -191,7 +191,7 @@ class ClusterWizardsTest {
         List<String> offered = pool.open("New Volume…").options("Resiliency");
         offered.forEach(
                 type -> pool.open("New Volume…").enter("Resiliency", type).finish());
-        assertThat(pool.state().storage().disks().stream().map(disk -> Spoken.title(disk.resiliency())))
+        assertThat(pool.state().storage().disks().stream().map(disk -> Wording.title(disk.resiliency())))
                 .hasSizeGreaterThan(1)
                 .containsExactlyElementsOf(offered);
     }
@@ -200,7 +200,7 @@ class ClusterWizardsTest {
     void theParityPercentageSizesTheTiers() {
         var form = MenuDriver.shipped("four-nodes-no-san")
                 .open("New Volume…")
-                .enter("Resiliency", Spoken.title(Resiliency.MIRROR_ACCELERATED_PARITY));
+                .enter("Resiliency", Wording.title(Resiliency.MIRROR_ACCELERATED_PARITY));
         assertThat(form.enter("Parity percentage", "75").finish().getFirst())
                 .endsWith("-StorageTierSizes 256GB, 768GB");
     }
