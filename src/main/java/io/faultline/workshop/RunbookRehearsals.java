@@ -118,7 +118,9 @@ public class RunbookRehearsals {
     /// scripts or in another environment do not count.
     @ForAnyone
     public Map<String, Boolean> results(WorkshopId id, BrowserToken browser, Runbook runbook) {
-        workshops.find(id, browser).orElseThrow(WorkshopStore::noAccess);
+        if (workshops.find(id, browser).isEmpty()) {
+            throw WorkshopStore.noAccess();
+        }
         Map<String, String> titles = new HashMap<>();
         runbook.procedures().forEach(procedure -> titles.put(key(runbook, procedure), procedure.title()));
         Map<String, Boolean> results = new HashMap<>();

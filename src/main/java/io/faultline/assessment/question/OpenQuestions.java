@@ -24,7 +24,6 @@ import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
-/// Selects the scenario values to ask for, from what the design rules report as missing.
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
@@ -57,6 +56,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+/// Selects the scenario values to ask for, from what the design rules report as missing.
 public final class OpenQuestions {
 
     /// Settings that have a default, and answers that only stand in for figures.

@@ -8,11 +8,6 @@ import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Times;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.check.Change;
-/// Something that must be confirmed or done, apart from the purchases, for the results of a design to hold.
-///
-/// @param text a short sentence
-/// @param detail the full wording, as in the decision record
-/// @param fields the scenario values that would settle it; empty for work
 import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.WitnessChanges;
@@ -27,6 +22,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// Something that must be confirmed or done, apart from the purchases, for the results of a design to hold.
+///
+/// @param text a short sentence
+/// @param detail the full wording, as in the decision record
+/// @param fields the scenario values that would settle it; empty for work
 public record DesignCondition(String text, String detail, List<ScenarioField<?>> fields) {
 
     /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.

@@ -3,7 +3,6 @@ package io.faultline.report.summary;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-/// Names the main weakness of a design and the failures that it does not protect against. It decides no verdict.
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.check.RecoveryEstimate;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
+/// Names the main weakness of a design and the failures that it does not protect against. It decides no verdict.
 public record DesignDrawbacks(AssessedDesign assessed) {
 
     /// Returns whether all hosts depend on one SAN or file server.

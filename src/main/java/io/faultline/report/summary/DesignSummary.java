@@ -9,10 +9,6 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.check.Check;
-/// One design as the screens show it.
-///
-/// @param name short, and different from the names of the other designs
-/// @param byWorkload one result for each need of each workload
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.BillOfMaterials;
@@ -24,6 +20,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+/// One design as the screens show it.
+///
+/// @param name short, and different from the names of the other designs
+/// @param byWorkload one result for each need of each workload
 public record DesignSummary(
         AssessedDesign assessed, String name, List<RequirementSummary> byWorkload, List<DesignCondition> conditions) {
 

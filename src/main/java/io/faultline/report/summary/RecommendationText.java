@@ -3,9 +3,6 @@ package io.faultline.report.summary;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.check.Check;
-/// Words the recommendation. The reason is that of the deciding architecture rule, unless a requirement fails.
-///
-/// @param designs the recommendation first; it has at least one requirement
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.units.Plural;
@@ -15,6 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// Words the recommendation. The reason is that of the deciding architecture rule, unless a requirement fails.
+///
+/// @param designs the recommendation first; it has at least one requirement
 record RecommendationText(List<DesignSummary> designs) {
 
     /// Short forms of the shipped reasons, by how these begin. Any other reason is shown as its rule words it.

@@ -1,12 +1,12 @@
 package io.faultline.report.summary;
 
 import io.faultline.advisor.Times;
-/// An RPO or an RTO with its target.
-///
-/// @param value the worse of the calculated and the simulated time
 import java.time.Duration;
 import java.util.Optional;
 
+/// An RPO or an RTO with its target.
+///
+/// @param value the worse of the calculated and the simulated time
 public record RecoveryFigure(Duration value, Optional<Duration> target) {
 
     public String text() {

@@ -5,13 +5,6 @@ import io.faultline.advisor.Technology;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.check.Check;
-/// The result of a design for one need.
-///
-/// @param title names the workload if the result is not the same for all
-/// @param state `MET_IF` only if it depends on something that the user did not ask for
-/// @param figure the result in a few words, such as `RPO 9 min, RTO 45 min`
-/// @param problem why it is not met, or the open question; otherwise empty
-/// @param verdicts one for each workload, starting with the one whose figures are shown
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.sizing.PoolBreakdown;
 import io.faultline.report.text.ScenarioTerms;
@@ -23,6 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// The result of a design for one need.
+///
+/// @param title names the workload if the result is not the same for all
+/// @param state `MET_IF` only if it depends on something that the user did not ask for
+/// @param figure the result in a few words, such as `RPO 9 min, RTO 45 min`
+/// @param problem why it is not met, or the open question; otherwise empty
+/// @param verdicts one for each workload, starting with the one whose figures are shown
 public record RequirementSummary(
         Need need,
         String title,

@@ -30,6 +30,8 @@ public final class SweepFollower {
         this.refresh = refresh;
     }
 
+    /// Starts following the sweeps.
+    ///
     /// @param all whether to simulate every failure, or only those that are requested
     public void start(UI ui, boolean all) {
         stop();

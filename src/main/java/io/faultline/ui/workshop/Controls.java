@@ -25,7 +25,7 @@ public final class Controls {
 
     private Controls() {}
 
-    /// @param classes besides `btn`, separated by spaces; may be empty
+    /// Creates a button with `btn` and the given CSS classes, which are separated by spaces.
     public static NativeButton button(String text, String classes, Runnable action) {
         return Pieces.in(new NativeButton(text, _ -> action.run()), "btn " + classes);
     }
@@ -65,7 +65,7 @@ public final class Controls {
         return table;
     }
 
-    /// @param cells components, or anything else as its text
+    /// Adds a row. A cell that is not a component is shown as text.
     public static NativeTableRow addRow(NativeTable table, Object... cells) {
         var row = new NativeTableRow();
         for (Object cell : cells) {

@@ -5,12 +5,12 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
 import java.time.Duration;
-/// The editable values of one requirement, for all VMs or for a group.
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+/// The editable values of one requirement, for all VMs or for a group.
 public final class DemandProperties {
 
     private final ScenarioProperty<Demand> demand;

@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-/// The editable values of one group of VMs. Groups have no ID, so an instance follows its group through the
-/// scenarios that it sees, also when the group is renamed or another one is removed.
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
+/// The editable values of one group of VMs. Groups have no ID, so an instance follows its group through the
+/// scenarios that it sees, also when the group is renamed or another one is removed.
 public final class GroupProperties {
 
     private List<String> names;

@@ -9,13 +9,13 @@ import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.spaces.Resiliency;
 import java.time.LocalDate;
-/// The editable values of a scenario's policy.
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+/// The editable values of a scenario's policy.
 public final class PolicyProperties {
 
     public static final ScenarioProperty<String> NAME =

@@ -10,14 +10,14 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import java.util.List;
 import java.util.Optional;
-/// One value of a scenario. Writing it leaves the others as they are, so two editors keep each other's entries.
-///
-/// @param id names the value, and its input on a page
-/// @param writer throws [WorkshopRefusedException] if the value contradicts the rest of the scenario
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+/// One value of a scenario. Writing it leaves the others as they are, so two editors keep each other's entries.
+///
+/// @param id names the value, and its input on a page
+/// @param writer throws [WorkshopRefusedException] if the value contradicts the rest of the scenario
 public record ScenarioProperty<T>(String id, Function<Scenario, T> reader, BiFunction<Scenario, T, Scenario> writer) {
 
     public static final ScenarioProperty<String> NAME =

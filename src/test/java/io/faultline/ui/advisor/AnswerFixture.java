@@ -59,8 +59,6 @@ public final class AnswerFixture {
         return queue.open(Advisor.shipped(), scenario.withDefaultDate(TODAY), PlanningProgress.NONE);
     }
 
-    /// Returns the services of a page, without those for failure tests and replay, which the journeys cover.
-
     /// Returns the scenarios that pages asked to open or to edit.
     public List<Scenario> asked() {
         return asked;

@@ -57,7 +57,7 @@ final class EvidenceProgress extends Div {
         var findings = draft.findings(state.services().calculator(), problems::add, bar.restart());
         running = findings;
         Later.show(UI.getCurrent(), findings.handle((_, _) -> true).thenCompose(_ -> simulated), _ -> {
-            if (!running.equals(findings)) {
+            if (running != findings) {
                 return;
             }
             progress.removeAll();

@@ -1,7 +1,6 @@
 package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.UI;
-/// Summarizes the designs with the results so far. It runs their failure sweeps, because a record includes those.
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.ui.environment.SweepFollower;
@@ -12,6 +11,7 @@ import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
 import java.util.Optional;
 
+/// Summarizes the designs with the results so far. It runs their failure sweeps, because a record includes those.
 final class LiveSummary {
 
     private final Runnable changed;

@@ -13,11 +13,11 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.workshop.edit.ScenarioProperty;
 import java.util.Optional;
 import java.util.function.Function;
-/// A text field that saves a valid value after a pause in typing. It replaces its text with the stored value only
-/// while it is valid and does not have the focus.
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// A text field that saves a valid value after a pause in typing. It replaces its text with the stored value only
+/// while it is valid and does not have the focus.
 final class AutosaveField<T> extends TextField {
 
     private static final int DEBOUNCE_MILLIS = 400;

@@ -19,7 +19,6 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.text.Wording;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.workshop.ActionStatus;
-/// Lists the groups of VMs that have their own requirements, and edits one at a time.
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -31,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+/// Lists the groups of VMs that have their own requirements, and edits one at a time.
 public final class GroupsDialog {
 
     private final FlowState state;

@@ -13,8 +13,6 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.util.ArrayList;
-/// Asks the few questions that can change the recommendation. Once the user has started on them, they stay in
-/// place until the next ones are requested.
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,6 +21,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+/// Asks the few questions that can change the recommendation. Once the user has started on them, they stay in
+/// place until the next ones are requested.
 final class KeyQuestions extends Div {
 
     private static final int MAX_QUESTIONS = 3;

@@ -30,12 +30,12 @@ import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.workshop.edit.PolicyProperties;
-/// Edits the policy, the exceptions and the assessment date, by hand or from a policy file.
 import io.faultline.workshop.edit.ScenarioProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
+/// Edits the policy, the exceptions and the assessment date, by hand or from a policy file.
 public final class PolicyDialog {
 
     private static final int MAX_MEGABYTES = 1;

@@ -2,7 +2,6 @@ package io.faultline.ui.workshop.requirements;
 
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Processor;
-/// Creates the fields for processor names. Each shows the generations that were recognized, or a warning.
 import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.QuantityParser;
 import io.faultline.fabric.CpuVendor;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+/// Creates the fields for processor names. Each shows the generations that were recognized, or a warning.
 final class ProcessorFields {
 
     private static final String EXAMPLE = "Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz";

@@ -7,7 +7,6 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-/// Asks for the values that answer one open, conditional or skipped check.
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.check.Check;
@@ -21,6 +20,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
+/// Asks for the values that answer one open, conditional or skipped check.
 public final class QuestionDialog {
 
     private final FlowState state;

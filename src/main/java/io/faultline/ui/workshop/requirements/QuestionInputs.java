@@ -7,7 +7,6 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.FieldType;
-/// Creates the input for a [ScenarioField], about the existing environment or about the target hardware.
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
@@ -19,6 +18,7 @@ import io.faultline.workshop.edit.TargetProperties;
 import java.util.List;
 import java.util.Optional;
 
+/// Creates the input for a [ScenarioField], about the existing environment or about the target hardware.
 final class QuestionInputs {
 
     private final FlowState state;

@@ -4,7 +4,6 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.FieldType;
-/// One requirement with its RPO and RTO.
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Told;
 import io.faultline.report.text.ScenarioTerms;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
+/// One requirement with its RPO and RTO.
 final class RequirementRow extends SettingRow {
 
     private static final List<String> TIMES =
@@ -43,7 +43,7 @@ final class RequirementRow extends SettingRow {
                         .map(group -> group.demands().get(need))
                         .filter(own -> own != null && own.wanted() == Told.YES)
                         .count();
-                groups.setText("Only for " + Plural.of((int) count, "group"));
+                groups.setText("Only for " + Plural.of(count, "group"));
                 groups.setVisible(count > 0 && !binder.read(demand.selected()));
                 description.setVisible(!groups.isVisible());
             });

@@ -14,7 +14,6 @@ import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-/// The Requirements step: what the design must do and with which hardware, beside the live recommendation.
 import io.faultline.assessment.sizing.PoolBreakdown;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
@@ -27,6 +26,7 @@ import io.faultline.workshop.edit.DemandProperties;
 import java.util.List;
 import java.util.stream.Stream;
 
+/// The Requirements step: what the design must do and with which hardware, beside the live recommendation.
 public final class RequirementsStep extends StepPane {
 
     /// Asked on the step itself, unless an inventory answers them.

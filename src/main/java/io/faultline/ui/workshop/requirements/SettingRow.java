@@ -5,8 +5,8 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.ui.advisor.element.Pieces;
-/// A line of a card with small fields. Their errors are shown below the whole line, where there is room.
 
+/// A line of a card with small fields. Their errors are shown below the whole line, where there is room.
 class SettingRow extends Div {
 
     SettingRow(Component... content) {

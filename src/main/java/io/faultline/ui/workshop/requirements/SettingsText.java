@@ -8,7 +8,6 @@ import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
-/// Summarizes the target hardware, the growth and the policy in one line each.
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// Summarizes the target hardware, the growth and the policy in one line each.
 final class SettingsText {
 
     private static final int LONGEST_POLICY = 55;
@@ -27,7 +27,7 @@ final class SettingsText {
         long fixed = TargetHardware.FIELDS.stream().filter(target.values()::has).count()
                 + target.storage().stream().count()
                 + target.architecture().stream().count();
-        return fixed == 0 ? "" : Plural.of((int) fixed, "fixed value");
+        return fixed == 0 ? "" : Plural.of(fixed, "fixed value");
     }
 
     static String growth(Holdings have) {

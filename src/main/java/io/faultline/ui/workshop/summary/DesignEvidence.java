@@ -1,7 +1,5 @@
 package io.faultline.ui.workshop.summary;
 
-import static io.faultline.ui.workshop.Controls.values;
-/// Builds the topics of [WhyDialog] that only list findings and values.
 import static io.faultline.ui.workshop.summary.DesignContent.section;
 
 import com.vaadin.flow.component.Component;
@@ -27,6 +25,7 @@ import io.faultline.ui.advisor.answer.FindingList;
 import io.faultline.ui.advisor.answer.TraceButton;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
+import io.faultline.ui.workshop.Controls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +33,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// Builds the topics of [WhyDialog] that only list findings and values.
 record DesignEvidence(AssessedDesign design, Explained rules) {
 
     Component risks(List<Finding> contradictions) {
@@ -63,11 +63,14 @@ record DesignEvidence(AssessedDesign design, Explained rules) {
                 "Nothing was sized. Sizing needs a design, and figures for the hosts and the VMs.",
                 section(
                         "Hardware",
-                        values(design.configuration()
+                        Controls.values(design.configuration()
                                 .map(HostConfiguration::rows)
                                 .orElse(Map.of()))),
                 section("Capacity checks that passed", CitedList.of(design.sizing(), rules)),
-                section("Drive capacity", values(drives), new FindingList(AdviceText.poolFindings(design), rules)));
+                section(
+                        "Drive capacity",
+                        Controls.values(drives),
+                        new FindingList(AdviceText.poolFindings(design), rules)));
     }
 
     Component cpuAndQuorum() {
@@ -108,7 +111,7 @@ record DesignEvidence(AssessedDesign design, Explained rules) {
     private static Section group(String title, Stream<DesignValueRow> rows, Function<DesignValueRow, String> text) {
         return section(
                 title,
-                values(rows.collect(Collectors.toMap(
+                Controls.values(rows.collect(Collectors.toMap(
                         DesignValueRow::label, text, (first, second) -> first + "; " + second, LinkedHashMap::new))));
     }
 

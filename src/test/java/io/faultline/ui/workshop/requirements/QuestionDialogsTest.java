@@ -98,7 +98,7 @@ class QuestionDialogsTest extends RequirementsFixture {
         check(browser, "buy", true);
         assertThat(given(browser).have().get(BUY)).contains(List.of());
         check(browser, "buy-1", true);
-        assertThat(given(browser).have().get(BUY)).contains(List.of(Piece.values()[1]));
+        assertThat(given(browser).have().get(BUY)).contains(List.of(Piece.WITNESS));
         check(browser, "buy", false);
         assertThat(given(browser).have().get(BUY)).isEmpty();
     }
