@@ -112,6 +112,11 @@ public record Advice(
         return with(Design.ofCarriers(wanted, all, carriers, others));
     }
 
+    public Advice withFindings(List<Finding> others) {
+        return new Advice(
+                scenario, options, further, design, pool, others, crossings, silenced, revision, replacements);
+    }
+
     public Option option(Technology technology) {
         return Stream.concat(options.stream(), further.stream())
                 .filter(option -> option.technology() == technology)
