@@ -77,7 +77,13 @@ class GradedWorkFlowTest extends BrowserlessFlow {
         start(learner);
         String attempt = learner.path();
 
-        for (String path : List.of("/advisor", "/advisor?case=no-san&step=decision", "/workshops/1/options")) {
+        for (String path : List.of(
+                "/advisor",
+                "/advisor?case=no-san&step=today",
+                "/advisor?case=no-san&step=options",
+                "/advisor?case=no-san&step=decision",
+                "/advisor/record?case=no-san",
+                "/workshops/1/options")) {
             assertThat(learner.open(path).text()).as(path).contains("Not available right now");
         }
         submit(learner.open(attempt));

@@ -36,7 +36,8 @@ class DecisionStepTest extends FlowFixture {
         assertThat(page.text()).doesNotContain("Positions", "total", "Rehearsal passed", "is not met");
         awaitText(page.press("Preview PDF"), "Decision record, unversioned", "Print or save as PDF");
         awaitText(
-                page.press("‹ Back to the decision").press("Rehearse: Failover after a host failure"), "Continue as a guest");
+                page.press("‹ Back to the decision").press("Rehearse: Failover after a host failure"),
+                "Continue as a guest");
     }
 
     @Test
@@ -132,9 +133,5 @@ class DecisionStepTest extends FlowFixture {
                 .choose(design)
                 .fill("Your reason", reason)
                 .press("Save position");
-    }
-
-    private static void awaitText(SimulatedBrowser page, String... texts) {
-        page.await(() -> assertThat(page.text()).contains(texts));
     }
 }

@@ -82,4 +82,8 @@ public abstract class FlowFixture extends BrowserlessFlow {
                 .await(() -> assertThat(browser.texts(".flow-progress .simulation-status"))
                         .isEmpty());
     }
+
+    protected static SimulatedBrowser awaitText(SimulatedBrowser browser, String... texts) {
+        return browser.await(() -> assertThat(browser.text()).contains(texts));
+    }
 }

@@ -3,10 +3,14 @@ package io.faultline.ui.workshop.summary;
 import static io.faultline.ui.advisor.AnswerFixture.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.vaadin.flow.component.UI;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.Threshold;
 import io.faultline.report.text.AdviceText;
+import io.faultline.testing.Screens;
+import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowFixture;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.workshop.link.Founding;
@@ -96,6 +100,37 @@ class WhyDialogTest extends FlowFixture {
 
         assertThat(state(browser.press("Enable rule DME-002")).inputs().given().exemptions())
                 .isEmpty();
+    }
+
+    @Test
+    void aRuleIsDisabledFromItsTraceAndTheLinkKeepsTheException() {
+        SimulatedBrowser browser = why(SHORT_OF_MEMORY).press("Show trace: Host failure");
+        act(
+                browser,
+                _ -> AnswerFixture.press(
+                        Screens.all(UI.getCurrent(), FlowDialog.class).getLast(), "DME-002"));
+        browser.press("Disable this rule").press("Disable rule");
+
+        assertThat(browser.texts(".trace")).isEmpty();
+        assertThat(state(browser.open(goTo(browser, FlowStep.OPTIONS).path()))
+                        .inputs()
+                        .given()
+                        .off())
+                .containsExactly("DME-002");
+    }
+
+    @Test
+    void thresholdsAreThoseOfTheSelectedDesign() {
+        SimulatedBrowser browser = awaitSimulation(advisor("case=site-disaster", FlowStep.OPTIONS));
+        String recommended =
+                topic(browser.press(browser.texts(".flow-heading .btn").getFirst()), "Thresholds");
+        act(browser, state -> state.select(1));
+
+        assertThat(topic(browser, "Thresholds"))
+                .isNotEqualTo(recommended)
+                .contains(state(browser).selection().orElseThrow().thresholds().orElseThrow().stream()
+                        .map(AdviceText::condition)
+                        .toList());
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.faultline.ui.workshop.today;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.checkbox.Checkbox;
@@ -13,7 +11,9 @@ import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowFixture;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
 
 /// Reaches the controls of the Today step that a simulated browser cannot name.
@@ -47,11 +47,19 @@ abstract class TodayFixture extends FlowFixture {
                         .setValue(true));
     }
 
-    static SimulatedBrowser awaitText(SimulatedBrowser browser, String... texts) {
-        return browser.await(() -> assertThat(browser.text()).contains(texts));
-    }
-
     static <T extends Component> List<T> all(Class<T> type) {
         return Screens.all(UI.getCurrent(), type);
+    }
+
+    static Inventory inventory(String... vms) {
+        return read(
+                "VM,VM UUID,Memory,Cluster,Host,Powerstate,Template,CPUs,Provisioned MiB\n"
+                        + Stream.of(vms)
+                                .map(vm -> vm + ",poweredOn,False,2,10240\n")
+                                .collect(Collectors.joining()),
+                "Host,Cluster,CPU Model,# CPU,# Cores,# Memory\n"
+                        + Stream.of("p1,Prod", "p2,Prod", "d1,DR")
+                                .map(host -> host + ",Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz,1,32,65536\n")
+                                .collect(Collectors.joining()));
     }
 }

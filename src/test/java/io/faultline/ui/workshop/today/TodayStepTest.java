@@ -11,9 +11,7 @@ import io.faultline.ui.course.Question;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
@@ -121,17 +119,5 @@ class TodayStepTest extends TodayFixture {
         assertThat(owner.text()).contains("cannot be assessed", "at most 64 nodes");
 
         assertThat(owner.press("Describe environment").press("No").text()).contains("The hosts are standalone");
-    }
-
-    private static Inventory inventory(String... vms) {
-        return read(
-                "VM,VM UUID,Memory,Cluster,Host,Powerstate,Template,CPUs,Provisioned MiB\n"
-                        + Stream.of(vms)
-                                .map(vm -> vm + ",poweredOn,False,2,10240\n")
-                                .collect(Collectors.joining()),
-                "Host,Cluster,CPU Model,# CPU,# Cores,# Memory\n"
-                        + Stream.of("p1,Prod", "p2,Prod", "d1,DR")
-                                .map(host -> host + ",Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz,1,32,65536\n")
-                                .collect(Collectors.joining()));
     }
 }

@@ -1,0 +1,138 @@
+package io.faultline.ui.workshop.flow;
+
+import static io.faultline.ui.advisor.AnswerFixture.scenario;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.router.QueryParameters;
+import io.faultline.advisor.Scenario;
+import io.faultline.course.Assignments;
+import io.faultline.course.assignments.AssignmentPlan;
+import io.faultline.course.assignments.AssignmentResult;
+import io.faultline.course.assignments.AttemptRule;
+import io.faultline.course.assignments.Dates;
+import io.faultline.course.assignments.LateRule;
+import io.faultline.course.assignments.SeedKind;
+import io.faultline.course.exams.ExamSettings;
+import io.faultline.course.exams.Exams;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
+import io.faultline.lab.reader.DecisionLab;
+import io.faultline.ui.advisor.AdvisorView;
+import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.workbench.library.Labs;
+import io.faultline.workbench.model.RestrictedException;
+import io.faultline.workshop.link.ScenarioLink;
+import java.math.BigDecimal;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+
+/// A scenario goes from the Advisor to a class, and comes back as a learner's record.
+class AssignedScenarioTest extends FlowFixture {
+
+    private static final Scenario SCENARIO = scenario("""
+            needs: { unplannedHostFailure: { rto: 10m } }
+            have: { windows: 2025, datacenterEdition: yes, hosts: 3, hostMemory: 256GB, vmCount: 2, vmMemory: 16GB,
+              vmStorage: 40GB, sharedStorage: yes, oneCluster: yes, witness: yes }""");
+    private static final String HAND_IN = "Use this record as the answer to “Night shift”";
+
+    private final ApplicationContext beans;
+
+    AssignedScenarioTest(ApplicationContext beans) {
+        super(beans);
+        this.beans = beans;
+    }
+
+    @Test
+    void anInstructorAssignsTheEditedScenario() {
+        SimulatedBrowser browser = advisor("edit", FlowStep.REQUIREMENTS);
+        assertThat(browser.text()).doesNotContain("Assign to a class");
+        browser.onView(
+                FlowFrame.class,
+                _ -> asInstructor(
+                        beans,
+                        () -> UI.getCurrent()
+                                .navigate(
+                                        AdvisorView.class,
+                                        QueryParameters.fromString("edit&s=" + ScenarioLink.of(SCENARIO)))));
+
+        assertThat(browser.fill("Number of VMs", "7").texts("a")).contains("Assign to a class");
+        assertThat(browser.attributes("a", "href"))
+                .contains("/give?s=" + ScenarioLink.of(SCENARIO.with("vmCount", "7")));
+    }
+
+    @Test
+    void theExamIsShownOnEveryStepAndARecordWithOwnWordsIsHandedIn() {
+        SimulatedBrowser learner = startExam(false);
+        for (FlowStep step : FlowStep.values()) {
+            assertThat(goTo(learner, step).text())
+                    .as(step.title())
+                    .containsOnlyOnce("Back to “Night shift”")
+                    .doesNotContain("Assign to a class");
+        }
+
+        awaitText(learner.press("Record the decision"), HAND_IN, "Back to “Night shift”");
+        assertThat(learner.press(HAND_IN).text()).contains("0 of the 200 required");
+        learner.fill("Rationale", "Nobody is there at night. ".repeat(10)).press(HAND_IN);
+        awaitText(learner, "The record is saved as your answer.");
+    }
+
+    @Test
+    void aClosedBookExamRefusesReplaysAndRehearsals() {
+        SimulatedBrowser learner = awaitSimulation(startExam(false)).press("Failure details");
+        assertThatThrownBy(() -> learner.press("Replay run 1 in the sandbox")).isInstanceOf(RestrictedException.class);
+
+        openRunbook(learner);
+        assertThatThrownBy(() -> learner.press("Rehearse: Failover after a host failure"))
+                .isInstanceOf(RestrictedException.class);
+    }
+
+    @Test
+    void anOpenBookExamAllowsARehearsal() {
+        SimulatedBrowser learner = openRunbook(startExam(true)).press("Rehearse: Failover after a host failure");
+
+        learner.await(() -> assertThat(learner.path()).startsWith("/bench/"));
+    }
+
+    private static SimulatedBrowser openRunbook(SimulatedBrowser learner) {
+        return awaitText(
+                learner.press("Invite")
+                        .fill("Workshop name", "Mine")
+                        .press("Create workshop")
+                        .press("Close"),
+                "Rehearse");
+    }
+
+    /// Returns a learner who has followed the exam's link to the Advisor.
+    private SimulatedBrowser startExam(boolean openBook) {
+        Lab lab = DecisionLab.of(SCENARIO, "Night shift", "Decide.", DecisionLab.rubric("9 Says why"));
+        var plan = new AssignmentPlan(
+                lab.id(),
+                "",
+                Mode.EXAM,
+                Dates.from(beans.getBean(InstantSource.class).instant()),
+                AttemptRule.ONCE,
+                new LateRule.NotAccepted(),
+                SeedKind.SAME_FOR_ALL,
+                BigDecimal.ONE);
+        var settings = new ExamSettings(Optional.of(60), false, false, !openBook, !openBook);
+        var refusal = asInstructor(beans, () -> {
+            beans.getBean(Labs.class).keep(lab);
+            var created =
+                    (AssignmentResult.Done) beans.getBean(Assignments.class).create(classId(), plan);
+            return beans.getBean(Exams.class).configure(created.assignment().id(), settings);
+        });
+        assertThat(refusal).isEmpty();
+
+        SimulatedBrowser learner = newLearner("Zoë");
+        learner.press(learner.attributes(".your-assignments button", "aria-label")
+                        .getFirst())
+                .press("Start exam");
+        awaitText(learner, "Open in the advisor");
+        return awaitDesigns(
+                learner.open(learner.attributes(".ask-advisor", "href").getFirst()));
+    }
+}

@@ -1,0 +1,31 @@
+package io.faultline.ui.workshop.options;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.workshop.analysis.ScenarioAnalysis;
+import io.faultline.workshop.link.Founding;
+import org.junit.jupiter.api.Test;
+
+class RecoveryBarsTest {
+
+    @Test
+    void timesAreMarkedAsCalculatedUntilTheRunsFinish() {
+        var analysis = new ScenarioAnalysis(Advisor.shipped(), Founding.HOST_FAILURE.scenario());
+        assertThat(bars(analysis).bases()).containsExactly(RecoveryBars.Basis.CALCULATED);
+
+        while (analysis.progress().proofs().isEmpty()) {
+            analysis.step();
+        }
+        assertThat(bars(analysis).bases()).containsExactly(RecoveryBars.Basis.SIMULATED);
+    }
+
+    private static RecoveryBars bars(ScenarioAnalysis analysis) {
+        return new RecoveryBars(AssessmentSummary.of(analysis.designs())
+                .designs()
+                .getFirst()
+                .requirements()
+                .getFirst());
+    }
+}
