@@ -24,6 +24,7 @@ final class EvidenceProgress extends Div {
     private final ActionStatus status = new ActionStatus();
     private final Div progress = new Div();
     private CompletableFuture<?> running = CompletableFuture.allOf();
+    private int generation;
     private List<Integer> subject = List.of();
 
     EvidenceProgress(FlowState state) {
@@ -56,8 +57,9 @@ final class EvidenceProgress extends Div {
         List<String> problems = new CopyOnWriteArrayList<>();
         var findings = draft.findings(state.services().calculator(), problems::add, bar.restart());
         running = findings;
+        int started = generation;
         Later.show(UI.getCurrent(), findings.handle((_, _) -> true).thenCompose(_ -> simulated), _ -> {
-            if (running != findings) {
+            if (generation != started) {
                 return;
             }
             progress.removeAll();
@@ -80,7 +82,7 @@ final class EvidenceProgress extends Div {
 
     void stop() {
         running.cancel(false);
-        running = CompletableFuture.allOf();
+        generation++;
         subject = List.of();
         progress.removeAll();
     }
