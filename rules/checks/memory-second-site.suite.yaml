@@ -52,3 +52,21 @@ reports:
       - DesignSites: {}
       - MemoryCapacity: { situation: primarySiteDown, statedSufficient: unknown, hostsSized: yes, plannedMargin: 2.9 }
     state: question
+  - case: counted hosts of unknown size
+    facts:
+      - DesignSites: { secondSiteHosts: 1 }
+      - MemoryCapacity: { situation: primarySiteDown, statedSufficient: unknown, vmsSized: yes }
+    state: question
+    says: 'does each host'
+  - case: hosts not counted
+    facts:
+      - DesignSites: { secondSiteHosts: 0 }
+      - MemoryCapacity: { situation: primarySiteDown, statedSufficient: unknown, vmsSized: yes }
+    state: question
+    says: 'How many hosts'
+  - case: counted hosts for VMs of unknown size
+    facts:
+      - DesignSites: { secondSiteHosts: 1 }
+      - MemoryCapacity: { situation: primarySiteDown, statedSufficient: unknown, vmsSized: no }
+    state: question
+    says: 'do the protected VMs have'

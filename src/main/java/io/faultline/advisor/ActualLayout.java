@@ -33,7 +33,8 @@ public record ActualLayout(
         Holdings assumed,
         boolean current,
         boolean esxi,
-        boolean datacenterOwned) {
+        boolean datacenterOwned,
+        InventoryReadings readings) {
 
     public static final ActualLayout NONE = new ActualLayout(
             ActualSite.named("Primary"),
@@ -45,7 +46,8 @@ public record ActualLayout(
             Holdings.UNKNOWN,
             false,
             false,
-            false);
+            false,
+            InventoryReadings.NONE);
 
     /// A site and the cluster that is based there. Texts other than the name are empty if there is no such thing.
     ///
@@ -106,6 +108,15 @@ public record ActualLayout(
     /// @param kept whether proposed designs keep it; false for an assumed volume and for a vSAN datastore
     public record ActualVolume(String name, long sizeBytes, Optional<Resiliency> resiliency, boolean kept) {}
 
+    /// Figures of an inventory that explain a design but do not size it. Each is 0 if it is not known.
+    ///
+    /// @param sharedBytes the capacity of the cluster's shared volumes
+    /// @param cpuLoadPercent the load of all hosts together
+    /// @param sockets of each host, if all have the same number
+    public record InventoryReadings(long sharedBytes, int cpuLoadPercent, int sockets) {
+        public static final InventoryReadings NONE = new InventoryReadings(0, 0, 0);
+    }
+
     public HostDetails host(String name) {
         return hosts.getOrDefault(name, HostDetails.ADDED);
     }
@@ -139,6 +150,7 @@ public record ActualLayout(
                 primarySite ? Holdings.UNKNOWN : assumed,
                 current,
                 esxi,
-                datacenterOwned);
+                datacenterOwned,
+                readings);
     }
 }

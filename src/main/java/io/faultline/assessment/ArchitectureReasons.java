@@ -10,6 +10,7 @@ import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.architecture.ArchitectureChoice.BestDesign;
 import io.faultline.assessment.architecture.ArchitectureChoice.OtherArchitecture;
 import io.faultline.assessment.architecture.ArchitectureRating;
+import io.faultline.assessment.architecture.StretchClusterLimit;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.check.VerdictState;
@@ -109,7 +110,12 @@ record ArchitectureReasons(ArchitecturePlanner planner, List<Proposal> proposals
                 .min(Comparator.comparing((RequirementResult result) ->
                                 shared.contains(result.requirement().key()))
                         .thenComparing(result -> result.requirement().need() != Need.SITE_DISASTER))
-                .flatMap(result -> result.hardestObstacle());
+                .flatMap(result -> result.hardestObstacle())
+                .map(check -> check.rule().equals("DCU-001")
+                        ? StretchClusterLimit.exceededBy(other.outline().design(), planner.evaluator.limits())
+                                .map(check::withText)
+                                .orElse(check)
+                        : check);
     }
 
     private static Stream<RequirementResult> failures(Proposal proposal) {

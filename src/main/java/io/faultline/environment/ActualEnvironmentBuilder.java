@@ -10,6 +10,7 @@ import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.ActualLayout.ActualSite;
 import io.faultline.advisor.ActualLayout.HostDetails;
 import io.faultline.advisor.ActualLayout.HostRole;
+import io.faultline.advisor.ActualLayout.InventoryReadings;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProcessorName;
@@ -79,7 +80,8 @@ record ActualEnvironmentBuilder(
                 assumedHosts(),
                 current,
                 esxi,
-                cluster.have().datacenterEdition() == Told.YES);
+                cluster.have().datacenterEdition() == Told.YES,
+                readings());
         return new ActualEnvironment(
                 all,
                 vms.indexes(current).stream().map(vm -> vm(vm, tiers, index)).toList(),
@@ -205,5 +207,16 @@ record ActualEnvironmentBuilder(
                 vms.writeRates.of(vm),
                 List.copyOf(restrictions),
                 settings);
+    }
+
+    private InventoryReadings readings() {
+        List<Integer> sockets = hosts.stream()
+                .map(host -> Objects.requireNonNullElse(host.source().sockets(), 0))
+                .distinct()
+                .toList();
+        return new InventoryReadings(
+                volumes.capacityBytes(),
+                new MeasuredCpuLoad(hosts).percent(),
+                sockets.size() == 1 ? sockets.getFirst() : 0);
     }
 }

@@ -14,6 +14,17 @@ record MeasuredCpuLoad(List<EnvironmentHost> hosts) {
         return Math.ceilDiv(hosts.stream().mapToInt(MeasuredCpuLoad::hundredths).sum(), 100);
     }
 
+    /// Returns the busy share of all cores; 0 unless every host was measured.
+    int percent() {
+        int all = hosts.stream().mapToInt(host -> host.cores().orElse(0)).sum();
+        boolean measured = hosts.stream()
+                .allMatch(host -> host.cores().isPresent() && host.source().cpuUsagePercent() != null);
+        return measured && all > 0
+                ? (int) Math.round(
+                        hosts.stream().mapToDouble(MeasuredCpuLoad::hundredths).sum() / all)
+                : 0;
+    }
+
     /// Returns whether the VMs name only other hosts, so that the load says nothing about them.
     boolean isUnrelatedTo(List<InventoryVm> vms) {
         ToIntFunction<String> index = ClusterMembers.indexOf(hosts);

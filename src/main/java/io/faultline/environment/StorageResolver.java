@@ -37,7 +37,7 @@ final class StorageResolver {
     /// The shared volumes of a cluster.
     ///
     /// @param ofVm index into `shared` for each VM; -1 on local disks
-    record Volumes(ClusterStorage kind, List<ActualVolume> shared, List<Integer> ofVm) {}
+    record Volumes(ClusterStorage kind, List<ActualVolume> shared, List<Integer> ofVm, long capacityBytes) {}
 
     StorageResolver(Inventory inventory, ClusterMembers members, ImportRemarks remarks) {
         this.members = members;
@@ -120,7 +120,11 @@ final class StorageResolver {
         }
         List<ActualVolume> shared = new ArrayList<>();
         indexes.forEach((name, index) -> shared.add(volume(kind, name, used[index], names)));
-        return new Volumes(kind, List.copyOf(shared), ofVm);
+        return new Volumes(
+                kind,
+                List.copyOf(shared),
+                ofVm,
+                kind == ClusterStorage.SHARED ? capacity().orElse(0L) : 0);
     }
 
     private ClusterStorage kind(InventoryCluster cluster) {

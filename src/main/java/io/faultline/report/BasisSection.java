@@ -23,8 +23,17 @@ record BasisSection(AssessedDesign design, Optional<EnvironmentFindings> finding
         String unchecked = EvidenceText.subjects(design.checks(CheckOutcome.NOT_CHECKED).stream()
                 .filter(check -> !design.design().scenario().off().contains(check.rule()))
                 .toList());
-        out.prose(
-                (unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". ") + "Nothing was tested on real hosts.");
+        out.prose((unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". " + total())
+                + "Nothing was tested on real hosts.");
+    }
+
+    /// Returns the count that the screens show, which includes the open questions.
+    private String total() {
+        int open = design.questions().size();
+        return open == 0
+                ? ""
+                : "With " + Plural.of(open, "open question") + ", "
+                        + (open + design.checks(CheckOutcome.NOT_CHECKED).size()) + " items are not checked. ";
     }
 
     /// Names the rules by their titles. The appendix has their IDs.

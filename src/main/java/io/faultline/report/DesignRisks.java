@@ -34,7 +34,11 @@ record DesignRisks(AssessedDesign assessed) {
             risks.add((design.storage().kind() == StorageLayout.Kind.SAN ? "Single SAN" : "Single file server")
                     + (DiagramBuilder.assumesArray(design) ? " (assumed)" : "")
                     + ": the design counts on one storage system for " + vms(design.groups())
-                    + ". If it fails, they stop on every host.");
+                    + ". If it fails, they stop on every host."
+                    + (new DesignDrawbacks(assessed).withoutReplica().size()
+                                    < design.groups().size()
+                            ? " Replicated VMs can be failed over."
+                            : ""));
         }
         if (design.topology().clustered()
                 && design.values().find(ScenarioField.CLUSTER_NETWORKS).equals(Optional.of(1))) {

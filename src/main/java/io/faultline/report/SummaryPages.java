@@ -143,6 +143,7 @@ record SummaryPages(
                                 .sorted(Change.IN_SETUP_ORDER)
                                 .flatMap(change -> DesignCondition.of(change).stream())
                                 .map(DesignCondition::detail),
+                        DesignCondition.missingWitness(design.design()).map(DesignCondition::detail).stream(),
                         migration.map(this::conversion).stream(),
                         bill.notes().stream().filter(note -> !PurchaseNotes.isAboutQuote(note)),
                         design.limits().stream().map(Check::text))

@@ -63,7 +63,7 @@ public record Check(
                 .toList();
     }
 
-    Check withText(String other) {
+    public Check withText(String other) {
         return new Check(result, topic, piece, other, rule, inputs, source, condition, fields);
     }
 }

@@ -76,8 +76,20 @@ final class HostPurchases {
                         && site.design().scenario().actual().hosts().isEmpty()
                 ? "Assumes that the stated processors are equally common."
                 : "";
-        models.forEach(
-                (model, hosts) -> add(PurchaseKind.HOST, hosts.size(), site.memory(hosts.getFirst()), model, note));
+        models.forEach((model, hosts) -> {
+            long count = site.ifCounted(hosts.size());
+            DesignHost host = hosts.getFirst();
+            list.add(new Purchase(
+                    PurchaseKind.HOST,
+                    site.primary(),
+                    count,
+                    site.memory(host),
+                    model,
+                    note,
+                    false,
+                    Math.max(1, count),
+                    new HostSpecification(site, host).pricedAs()));
+        });
     }
 
     private void addUpgrades() {

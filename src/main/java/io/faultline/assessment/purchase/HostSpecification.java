@@ -19,18 +19,39 @@ import java.util.Optional;
 record HostSpecification(SiteHosts site, DesignHost host) {
 
     String text() {
+        return describe(site.sockets(host).or(this::listedSockets));
+    }
+
+    /// Returns the text in the key of the price. Stored prices do not depend on the sockets of an inventory.
+    String pricedAs() {
+        return describe(site.sockets(host));
+    }
+
+    /// Returns the sockets of the owned hosts if this one is like them and the bill has the licenses for them.
+    private Optional<Integer> listedSockets() {
+        int cores = site.cores(host);
+        return Optional.of(site.design().layout().readings().sockets())
+                .filter(count -> count > 0
+                        && site.primary()
+                        && site.ordered(host, NEW_HOSTS).isEmpty()
+                        && site.owned().stream().anyMatch(owned -> owned.cores() == cores)
+                        && CoreLicenses.forHost(Optional.of(count), cores)
+                                == CoreLicenses.forHost(Optional.empty(), cores));
+    }
+
+    private String describe(Optional<Integer> sockets) {
         long memory = site.memory(host);
         return String.join(
                 ", ",
-                cores(),
+                cores(sockets),
                 processor().map(ProcessorName::display).orElse("processor not specified"),
                 memory > 0 ? Phrases.size(memory) + " of memory" : "memory not specified",
                 adapters());
     }
 
-    private String cores() {
+    private String cores(Optional<Integer> known) {
         int cores = site.cores(host);
-        Optional<Integer> sockets = site.sockets(host).filter(count -> cores % count == 0);
+        Optional<Integer> sockets = known.filter(count -> cores % count == 0);
         if (cores == 0) {
             return sockets.map(count -> Plural.of(count, "socket") + ", cores not specified")
                     .orElse("Sockets and cores not specified");
@@ -41,7 +62,7 @@ record HostSpecification(SiteHosts site, DesignHost host) {
                 + Plural.of(cores / count, "core");
     }
 
-    private Optional<ProcessorName> processor() {
+    Optional<ProcessorName> processor() {
         return site.ordered(host, NEW_HOSTS)
                 .or(() -> site.design().values().stated().get(PROCESSORS).orElse(List.of()).stream()
                         .filter(name -> name.processor().equals(host.processor()))

@@ -3,7 +3,6 @@ package io.faultline.assessment.purchase;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.InitialReplication;
@@ -20,9 +19,7 @@ import io.faultline.design.VendorUnits;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Says what a purchase list expects of the owned equipment, and what a quote adds.
@@ -58,8 +55,11 @@ public final class PurchaseNotes {
                 .map(primary -> SiteHosts.of(design, changes, primary))
                 .toList();
         result.addVolumes();
-        sites.forEach(site -> result.addHostStorage(new StoragePurchases(site, storage)));
+        sites.forEach(site -> new LocalStorageNote(new StoragePurchases(site, storage))
+                .create()
+                .ifPresent(result.notes::add));
         result.addLicenses(sites.getFirst());
+        result.addUnlicensedSite(sites.getFirst(), sites.getLast());
         result.addLinks();
         result.addSwitchPorts(sites.getLast(), changes);
         if (new StorageDemand(design).hasNewArray()
@@ -87,7 +87,9 @@ public final class PurchaseNotes {
                         + " TB as drives are sold (decimal). They are not on the bill.")
                 .distinct()
                 .map(text -> new PurchaseNote("Provide encrypted media for seeding.", text));
-        return Stream.concat(media, onEquipment(design, changes).stream()).toList();
+        return Stream.of(HostPurchaseNotes.of(design, changes).stream(), media, onEquipment(design, changes).stream())
+                .flatMap(some -> some)
+                .toList();
     }
 
     /// Returns whether a note says what a quote adds. The others are conditions of the design.
@@ -115,33 +117,14 @@ public final class PurchaseNotes {
                             + ". Extend volumes or move VMs before then.");
         } else if (!volumes.getFirst().existing()
                 && design.storage().kind() != StorageLayout.Kind.POOL
-                && !demand.hasNewArray()) {
+                && !demand.hasNewArray()
+                && (design.topology().stretched()
+                        || total > design.layout().readings().sharedBytes())) {
             add(
-                    "Check shared storage capacity.",
+                    "Confirm " + Units.size(total) + " of shared storage at "
+                            + (design.topology().stretched() ? "each site." : "the primary site."),
                     "Check that the existing shared storage provides " + Units.size(total)
                             + " for the volumes, including their free space.");
-        }
-    }
-
-    /// The rules compare only the total of a site, or the raw capacity of a host's drives.
-    private void addHostStorage(StoragePurchases storage) {
-        if (!storage.site().primary()
-                && (design.technologies().contains(Technology.STORAGE_REPLICA)
-                        || !design.layout().second().cluster().isEmpty())) {
-            return;
-        }
-        List<String> amounts = new ArrayList<>();
-        storage.hosts()
-                .filter(host -> host.known() && (host.statedBytes() > 0 || !storage.isOrdered(host)))
-                .collect(Collectors.groupingBy(
-                        host -> HostStorage.formatRequired(host.requiredBytes()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .forEach((size, hosts) -> amounts.add(size + " on " + storage.names(hosts)));
-        if (!amounts.isEmpty()) {
-            add(
-                    "Check local storage capacity.",
-                    "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space.");
         }
     }
 
@@ -161,6 +144,17 @@ public final class PurchaseNotes {
                     "Check the Windows Server Standard licenses.",
                     "Check that each existing host is licensed for " + vms + " VMs: at least " + packs
                             + " Standard 2-core packs in total, if all run Windows Server.");
+        }
+    }
+
+    private void addUnlicensedSite(SiteHosts primary, SiteHosts second) {
+        if (!second.owned().isEmpty() && CoreLicenses.areKept(second) && !CoreLicenses.areKept(primary)) {
+            long count = second.ifCounted(second.owned().size());
+            String hosts = count == 0 ? "the secondary hosts" : Plural.of(count, "secondary host");
+            add(
+                    "Licenses for " + hosts + " are not included.",
+                    "The bill has no Windows Server licenses for " + hosts
+                            + " that you own. Check that they are licensed.");
         }
     }
 

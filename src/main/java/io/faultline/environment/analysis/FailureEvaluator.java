@@ -62,7 +62,7 @@ final class FailureEvaluator {
             notes.add("Recovery needs an operator, who acts " + Units.duration(decision) + " after the failure.");
         }
         if (failure.kind() == Kind.STORAGE && !outcomes.isEmpty()) {
-            notes.add("A storage failure is not covered by any requirement.");
+            notes.add("No RPO or RTO target applies to a storage failure.");
         }
         if (subject.hasStandInStorage()) {
             notes.add("One array that never fails stands in for the redundant storage, which is not simulated.");

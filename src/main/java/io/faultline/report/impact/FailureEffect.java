@@ -95,14 +95,34 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
                         .filter(result -> !result.problem().isEmpty())
                         .map(result -> of(result, false))
                         .orElse(tolerated("VMs keep running. The pool tolerates a failed drive."));
-            case LOCAL_DISKS -> stopped(summary, "VMs on these disks stop");
+            case LOCAL_DISKS -> disksLost(summary, "VMs on these disks stop");
             case SAN, FILE_SHARE ->
-                stopped(
+                disksLost(
                         summary,
                         new DesignDrawbacks(summary.assessed()).hasOneArray()
                                 ? "All VMs stop"
                                 : "VMs on this array stop");
         };
+    }
+
+    private static FailureEffect disksLost(DesignSummary summary, String outage) {
+        InfrastructureDesign design = summary.assessed().design();
+        int exposed = new DesignDrawbacks(summary.assessed()).withoutReplica().size();
+        if (exposed == design.groups().size()) {
+            return notCovered(outage + " until repair or restore.");
+        }
+        boolean remote = summary.assessed().requirements().stream().anyMatch(verdict -> leavesSite(verdict, design));
+        return exposed == 0
+                ? new FailureEffect(
+                        Status.TOLERATED,
+                        outage + " until they are failed over to their replicas.",
+                        Optional.empty(),
+                        remote)
+                : new FailureEffect(
+                        Status.NOT_COVERED,
+                        "Partly covered. " + outage + "; only replicated VMs can fail over.",
+                        Optional.empty(),
+                        remote);
     }
 
     /// Describes an outage without a requirement, in which the copies kept for another failure may still help.

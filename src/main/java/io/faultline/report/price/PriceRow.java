@@ -70,7 +70,8 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
             return title + ": " + item.specification();
         }
         if (isCapacity(item)) {
-            return title + ", per " + item.unit();
+            return title + ", per " + (item.unit().equals("TB") && item.note().contains("decimal TB") ? "decimal " : "")
+                    + item.unit();
         }
         return title
                 + SIZE.matcher(item.specification().replaceAll(" sockets?[^,×]* ×", " ×"))

@@ -11,6 +11,7 @@ import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.WitnessChanges;
+import io.faultline.assessment.purchase.HostPurchaseNotes;
 import io.faultline.assessment.purchase.PurchaseNotes;
 import io.faultline.design.InfrastructureDesign;
 import java.util.Comparator;
@@ -32,6 +33,8 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
     /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
     static List<DesignCondition> allOf(AssessedDesign design) {
         return Stream.of(
+                        HostPurchaseNotes.of(design.design(), design.changes()).stream()
+                                .map(note -> new DesignCondition(note.summary(), note.text(), List.of())),
                         design.limits().stream()
                                 .map(limit -> new DesignCondition(
                                         "Confirm that " + limit.condition() + ".", limit.text(), limit.fields())),
@@ -39,6 +42,7 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
                                 .sorted(Comparator.comparing((Change change) -> !isUncertain(change))
                                         .thenComparing(Change.IN_SETUP_ORDER))
                                 .flatMap(change -> of(change).stream()),
+                        missingWitness(design.design()).stream(),
                         conversion(design.design()),
                         PurchaseNotes.withSummaries(design.design(), design.changes(), design.facts()).stream()
                                 .filter(note -> !PurchaseNotes.isAboutQuote(note.text()))
@@ -63,6 +67,21 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
                 .get(ScenarioField.RESILIENCY)
                 .map(type -> "Create the volumes as " + type + ".")
                 .map(text -> new DesignCondition(text, text, List.of()));
+    }
+
+    /// Returns the advice to add a witness to a cluster that meets its requirements without one.
+    public static Optional<DesignCondition> missingWitness(InfrastructureDesign design) {
+        if (design.technologies().isEmpty()
+                || !design.topology().clustered()
+                || design.topology().nodes() < 2
+                || design.witness().isPresent()) {
+            return Optional.empty();
+        }
+        boolean certain = design.values().isStated(ScenarioField.WITNESS)
+                || design.layout().esxi();
+        String text = "Add a quorum witness" + (certain ? "." : " if there is none.");
+        return Optional.of(new DesignCondition(
+                text, text + " Microsoft recommends one; the results do not count on it.", List.of()));
     }
 
     /// Returns whether the user asked for a change: a listed purchase, or a part of ordering and setting up hosts.

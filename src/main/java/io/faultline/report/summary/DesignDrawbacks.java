@@ -3,9 +3,13 @@ package io.faultline.report.summary;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
+import io.faultline.assessment.architecture.ArchitectureChoice;
+import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.RecoveryEstimate;
+import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
@@ -29,6 +33,14 @@ public record DesignDrawbacks(AssessedDesign assessed) {
     String mainDrawback() {
         if (assessed.design().technologies().isEmpty()) {
             return "";
+        }
+        // An architecture that the rules reject is still compared if it is the cheapest or recovers best.
+        Optional<Check> rejection = assessed.choice()
+                .map(ArchitectureChoice::reason)
+                .filter(reason -> reason.result() == CheckOutcome.FAILED);
+        if (rejection.isPresent()) {
+            return "Not recommended. "
+                    + AlternativeReasons.summarize(rejection.orElseThrow().text());
         }
         return switch (assessed.architecture().type()) {
             case STRETCH_CLUSTER -> manualFailover().orElse("Complex; needs a low-latency link.");
@@ -73,7 +85,7 @@ public record DesignDrawbacks(AssessedDesign assessed) {
             unprotected(Need.UNPLANNED_HOST_FAILURE, "host failure").ifPresent(failures::add);
         }
         if (hasOneArray()) {
-            failures.add(arrayName() + " failure");
+            describe(withoutReplica(), arrayName() + " failure").ifPresent(failures::add);
         }
         if (!design.topology().stretched() || hasOneArray()) {
             unprotected(Need.SITE_DISASTER, "site failure").ifPresent(failures::add);
@@ -85,10 +97,32 @@ public record DesignDrawbacks(AssessedDesign assessed) {
     }
 
     private Optional<String> unprotected(Need need, String failure) {
-        List<VmGroup> all = assessed.design().groups();
-        List<VmGroup> exposed = all.stream()
-                .filter(group -> !group.technologies().containsKey(need))
+        return describe(
+                assessed.design().groups().stream()
+                        .filter(group -> !group.technologies().containsKey(need))
+                        .toList(),
+                failure);
+    }
+
+    /// Returns the groups that have no copy on other storage to fail over to.
+    public List<VmGroup> withoutReplica() {
+        return assessed.design().groups().stream()
+                .filter(group -> assessed.requirements().stream()
+                        .filter(verdict -> verdict.group() == group.index() && verdict.state() != VerdictState.NOT_MET)
+                        .noneMatch(this::keepsReplica))
                 .toList();
+    }
+
+    private boolean keepsReplica(RequirementVerdict verdict) {
+        return switch (verdict.technology().orElse(Technology.BACKUP)) {
+            case HYPER_V_REPLICA, AZURE_SITE_RECOVERY, STORAGE_REPLICA -> true;
+            case APPLICATION_AVAILABILITY -> verdict.need() == Need.SITE_DISASTER;
+            default -> assessed.design().topology().stretched() && !hasOneArray();
+        };
+    }
+
+    private Optional<String> describe(List<VmGroup> exposed, String failure) {
+        List<VmGroup> all = assessed.design().groups();
         if (exposed.isEmpty()) {
             return Optional.empty();
         }

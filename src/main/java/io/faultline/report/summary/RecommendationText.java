@@ -43,7 +43,7 @@ record RecommendationText(List<DesignSummary> designs) {
     }
 
     String reason() {
-        String clause = clause();
+        String clause = decidingReason().orElseGet(this::clause);
         return Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
     }
 
@@ -56,7 +56,26 @@ record RecommendationText(List<DesignSummary> designs) {
         if (!first.isBuilt()) {
             return "answer " + Plural.of(open, "open question") + " to get a recommendation";
         }
-        return advantage(first) + (open == 0 ? "" : "; " + Plural.of(open, "question is", "questions are") + " open");
+        return advantage(first) + openQuestions(first);
+    }
+
+    private static String openQuestions(DesignSummary design) {
+        int open = design.questions().size();
+        return open == 0 ? "" : "; " + Plural.of(open, "question is", "questions are") + " open";
+    }
+
+    /// Replaces a general reason. A policy, a custom rule, a reservation and the user's own choice keep theirs.
+    private Optional<String> decidingReason() {
+        DesignSummary first = designs.getFirst();
+        return first.assessed()
+                .choice()
+                .map(ArchitectureChoice::reason)
+                .filter(reason -> first.state() != VerdictState.NOT_MET
+                        && reason.result() == CheckOutcome.PASSED
+                        && !reason.text().startsWith("The policy")
+                        && SHORT_REASONS.keySet().stream().anyMatch(reason.text()::startsWith))
+                .flatMap(_ -> new DecidingReason(first.assessed().design()).clause())
+                .map(clause -> clause + openQuestions(first));
     }
 
     private String advantage(DesignSummary first) {

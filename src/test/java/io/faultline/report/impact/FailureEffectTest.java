@@ -38,15 +38,17 @@ class FailureEffectTest {
     }
 
     @Test
-    void replicasRunOnlyAfterTheSiteFails() {
+    void replicasRunAfterTheSiteOrItsArrayFails() {
         DesignSummary replicated =
                 design("needs: { unplannedHostFailure: yes, siteDisaster: yes }" + SAN, Technology.HYPER_V_REPLICA);
 
         assertThat(FailedPart.mostSevereRequired(replicated.assessed())).isEqualTo(FailedPart.SITE);
         assertThat(FailedPart.values())
                 .filteredOn(part -> FailureEffect.of(replicated, part).failedOver())
-                .containsExactly(FailedPart.SITE);
-        assertThat(FailureEffect.of(replicated, FailedPart.STORAGE).text()).contains("replicated VMs can fail over");
+                .containsExactly(FailedPart.STORAGE, FailedPart.SITE);
+        assertThat(FailureEffect.of(replicated, FailedPart.STORAGE).text())
+                .isEqualTo("All VMs stop until they are failed over to their replicas.");
+        assertThat(replicated.notCovered()).containsExactly("data corruption");
         assertThat(FailureEffect.of(replicated, FailedPart.WAN_LINK).status()).isEqualTo(Status.TOLERATED);
     }
 

@@ -84,7 +84,7 @@ class AssessmentSummaryTest {
         assertThat(ArchitectureText.alternatives(
                         assess("needs: {siteDisaster: {rpo: 15m, rto: 1h}}\nhave: {secondSite: yes, azure: yes}")))
                 .extracting(other -> AlternativeReasons.summarize(other.reason().text()))
-                .contains("Restore time untested.");
+                .contains("Misses the RPO.");
         assertThat(AlternativeReasons.summarize("Contoso: no Replica.")).isEqualTo("Contoso: no Replica.");
     }
 

@@ -1,0 +1,40 @@
+package io.faultline.assessment.architecture;
+
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.design.DesignHost;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.VmGroup;
+import java.util.Optional;
+
+/// Explains why more hosts cannot give a stretch cluster the cores that it lacks.
+public final class StretchClusterLimit {
+
+    private StretchClusterLimit() {}
+
+    /// Returns a sentence if two equal sites that each carry all vCPUs have too many nodes for one cluster.
+    public static Optional<String> exceededBy(InfrastructureDesign design, ProductLimits limits) {
+        if (!design.technologies().contains(Technology.STRETCHED_CLUSTER)
+                || !design.groups().stream().allMatch(VmGroup::usesSecondSite)) {
+            return Optional.empty();
+        }
+        var context = new CheckContext(design, limits);
+        long vcpus = design.values()
+                .stated()
+                .grown(design.values().stated().get(ScenarioField.VCPUS).orElse(0));
+        int cores = design.hosts().stream()
+                .filter(DesignHost::primarySite)
+                .mapToInt(DesignHost::cores)
+                .max()
+                .orElse(1);
+        long perSite = (long) Math.ceil((double) vcpus / context.vcpusPerCore() / cores);
+        int most = context.limit(context.isPooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES);
+        return 2 * perSite <= most
+                ? Optional.empty()
+                : Optional.of("Each site needs at least " + perSite + " hosts of " + cores + " cores: " + 2 * perSite
+                        + " nodes in all, and one cluster supports " + most + ".");
+    }
+}

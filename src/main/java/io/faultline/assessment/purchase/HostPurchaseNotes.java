@@ -1,0 +1,98 @@
+package io.faultline.assessment.purchase;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.TargetHardware;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.design.InfrastructureDesign;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Says what to reconsider before the hosts of a design are ordered.
+public final class HostPurchaseNotes {
+
+    private static final String VCPU_RATIO_RULE = "DCU-001";
+    private static final Set<String> DISCONTINUED = Set.of(
+            "Nehalem",
+            "Westmere",
+            "Sandy Bridge",
+            "Ivy Bridge",
+            "Haswell",
+            "Broadwell",
+            "Skylake",
+            "Cascade Lake",
+            "Naples");
+
+    private HostPurchaseNotes() {}
+
+    public static List<PurchaseNote> of(InfrastructureDesign design, List<Change> changes) {
+        return Stream.concat(discontinued(design, changes), planningRatio(design, changes).stream())
+                .toList();
+    }
+
+    private static Stream<PurchaseNote> discontinued(InfrastructureDesign design, List<Change> changes) {
+        boolean replaced = design.scenario().target().is(TargetHardware.Strategy.REPLACE);
+        return Stream.of(true, false)
+                .map(primary -> SiteHosts.of(design, changes, primary))
+                .flatMap(site ->
+                        site.bought().stream().flatMap(host -> new HostSpecification(site, host).processor().stream()))
+                .map(name -> name.processor().generation())
+                .filter(DISCONTINUED::contains)
+                .distinct()
+                .map(
+                        generation -> new PurchaseNote(
+                                generation + " is no longer sold: "
+                                        + (replaced ? "choose a current processor." : "consider Hardware > Replace."),
+                                "The hosts to buy have " + generation
+                                        + " processors, which are no longer sold in new servers. "
+                                        + (replaced
+                                                ? "Choose a current processor."
+                                                : "Before ordering, compare with new hardware: under Requirements, set Hardware to Replace.")));
+    }
+
+    private static Optional<PurchaseNote> planningRatio(InfrastructureDesign design, List<Change> changes) {
+        boolean decisive = changes.stream()
+                .filter(change -> change.piece() == Piece.HOSTS)
+                .flatMap(change -> change.causes().stream())
+                .anyMatch(cause -> cause.rule().equals(VCPU_RATIO_RULE));
+        if (!decisive
+                || Stream.of(true, false).noneMatch(primary -> needsLastHost(SiteHosts.of(design, changes, primary)))
+                || design.scenario().policy().vcpusPerCore().isPresent()) {
+            return Optional.empty();
+        }
+        String assumption = "The host count assumes " + ProductLimits.shipped().get(ProductLimit.VCPUS_PER_CORE)
+                + " vCPUs per core";
+        int load = design.layout().readings().cpuLoadPercent();
+        return Optional.of(
+                new PurchaseNote(
+                        assumption + (load == 0 ? "." : "; measured load is " + load + "%."),
+                        assumption + ", a planning value and not a Hyper-V limit. "
+                                + (load == 0
+                                        ? ""
+                                        : "The inventory shows " + load
+                                                + "% CPU load with all hosts up, which may not be the peak. ")
+                                + "If the peak load allows it, set a higher ratio in the policy; fewer hosts may then suffice."));
+    }
+
+    /// Returns whether a site could do with one host fewer, but would then exceed the ratio.
+    private static boolean needsLastHost(SiteHosts site) {
+        InfrastructureDesign design = site.design();
+        var context = new CheckContext(design, ProductLimits.shipped());
+        int spare = site.primary() && !design.topology().stretched() ? context.spareHosts() : 0;
+        int cores = site.all().stream()
+                .mapToInt(site::cores)
+                .sorted()
+                .limit(Math.max(0, site.all().size() - spare - 1))
+                .sum();
+        Holdings stated = design.values().stated();
+        return !site.bought().isEmpty()
+                && cores > 0
+                && (double) stated.grown(stated.get(ScenarioField.VCPUS).orElse(0)) > cores * context.vcpusPerCore();
+    }
+}

@@ -1,0 +1,58 @@
+package io.faultline.assessment.purchase;
+
+import io.faultline.advisor.Technology;
+import io.faultline.design.HostStorage;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.VmGroup;
+import io.faultline.units.Units;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Asks for room on each owned host of a site. The rules compare only the site's total, or the raw size of drives.
+record LocalStorageNote(StoragePurchases storage) {
+
+    Optional<PurchaseNote> create() {
+        InfrastructureDesign design = storage.site().design();
+        boolean primary = storage.site().primary();
+        List<HostStorage> hosts = storage.hosts()
+                .filter(host -> host.known() && (host.statedBytes() > 0 || !storage.isOrdered(host)))
+                .toList();
+        if (hosts.isEmpty()
+                || (!primary
+                        && (design.technologies().contains(Technology.STORAGE_REPLICA)
+                                || !design.layout().second().cluster().isEmpty()
+                                || hasAmpleRoom(hosts)))) {
+            return Optional.empty();
+        }
+        List<String> amounts = new ArrayList<>();
+        hosts.stream()
+                .collect(Collectors.groupingBy(
+                        host -> HostStorage.formatRequired(host.requiredBytes()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .forEach((size, alike) -> amounts.add(size + " on " + storage.names(alike)));
+        // VMs that are off count toward the second site's total, but are placed on none of its hosts.
+        long stopped = !primary && design.groups().stream().allMatch(VmGroup::usesSecondSite)
+                ? design.values().stated().grown(design.layout().stoppedDiskBytes())
+                : 0;
+        String total = Units.size(
+                stopped + hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
+        return Optional.of(new PurchaseNote(
+                "Confirm " + total + " of local storage at the " + (primary ? "primary" : "second") + " site.",
+                "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."
+                        + (stopped == 0
+                                ? ""
+                                : " With " + Units.size(stopped) + " for the VMs that are off, the total is " + total
+                                        + ".")));
+    }
+
+    /// Returns whether an equal share of the stated storage holds twice what any host needs.
+    private boolean hasAmpleRoom(List<HostStorage> hosts) {
+        long share = hosts.stream().mapToLong(HostStorage::statedBytes).sum()
+                / storage.site().all().size();
+        return hosts.stream().allMatch(host -> host.requiredBytes() <= share / 2);
+    }
+}
