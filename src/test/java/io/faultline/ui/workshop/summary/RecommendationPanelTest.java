@@ -41,7 +41,7 @@ class RecommendationPanelTest extends FlowFixture {
                 .fill(ScenarioField.HOST_MEMORY.label(), "512 GB");
 
         assertThat(panel(awaitDesigns(browser)))
-                .contains("meets the requirement")
+                .contains("Uses your SAN and restarts VMs on the remaining hosts.")
                 .doesNotContain("How much memory");
         assertThat(browser.texts(".open-items li")).isNotEmpty().noneMatch(item -> item.contains("How much memory"));
     }
