@@ -145,6 +145,7 @@ class DesignFlowIT extends Journey {
         guest.page().navigate(page.locator(".invitation-link").textContent());
         guest.field("Your name").fill("Bø");
         guest.button("Join").click();
+        guest.goTo("Decision");
         guest.button("State your position").click();
         guest.page().getByRole(AriaRole.RADIO).first().check();
         guest.field("Your reason").fill(REASON);
@@ -154,7 +155,7 @@ class DesignFlowIT extends Journey {
         flow.goTo("Options");
         flow.button("Host").click();
         guest.button("Save position").click();
-        guest.goTo("Options");
+        guest.button("Show in Options").click();
         assertThat(guest.button("Host")).hasAttribute("aria-pressed", "true");
     }
 

@@ -74,7 +74,10 @@ final class VmOutcomePane extends Div {
         Div content = Pieces.div(
                 "failure-details",
                 Pieces.div("section-head", new H2(result.failure().title()), actions),
-                Pieces.span("subject-caption", subject.name() + " (" + subject.caption() + "), in one simulated run"),
+                Pieces.span(
+                        "subject-caption",
+                        subject.name() + " (" + subject.caption()
+                                + "), in one simulated run. A design's card has the worst case."),
                 Pieces.div("signed subject-title", ResultTone.of(result).sign(), new Span(result.summary())));
         if (!result.note().isEmpty()) {
             content.add(Pieces.in(new Paragraph(result.note()), "explanation"));

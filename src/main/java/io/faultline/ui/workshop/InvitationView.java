@@ -14,7 +14,6 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.MainLayout;
-import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.workshop.Participation;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.WorkshopId;
@@ -49,7 +48,7 @@ class InvitationView extends Div implements BeforeEnterObserver {
         }
         WorkshopId id = invitation.get().workshop();
         if (workshops.find(id, ParticipantCookie.read()).flatMap(Workshop::self).isPresent()) {
-            event.forwardTo(FlowStep.DECISION.path(id));
+            event.forwardTo(WorkshopListView.ROUTE + "/" + id);
             return;
         }
         var name = new TextField("Your name");
@@ -60,7 +59,7 @@ class InvitationView extends Div implements BeforeEnterObserver {
         Runnable join = () -> status.attempt("", () -> {
             participation.join(secret, name.getValue(), ParticipantCookie.renew());
             // A full page load, because only the next request carries the new cookie.
-            UI.getCurrent().getPage().setLocation("/" + FlowStep.DECISION.path(id));
+            UI.getCurrent().getPage().setLocation("/" + WorkshopListView.ROUTE + "/" + id);
         });
         name.addKeyPressListener(Key.ENTER, _ -> join.run());
         add(

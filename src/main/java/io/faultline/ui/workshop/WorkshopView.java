@@ -17,6 +17,7 @@ import io.faultline.ui.workshop.flow.FlowFrame;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.StoredFlowState;
+import io.faultline.ui.workshop.flow.WorkshopNotices;
 import io.faultline.workshop.BrowserToken;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.WorkshopId;
@@ -53,14 +54,16 @@ class WorkshopView extends FlowFrame implements BeforeEnterObserver, AfterNaviga
             stored = new StoredFlowState(services, workshop, browser, this::showNoAccess);
             open(stored);
             addComponentAsFirst(new InjectedFailurePane(stored));
+            addComponentAsFirst(new WorkshopNotices(stored));
         }
-        show(event.getRouteParameters().get("tab"), workshop.facilitating() ? FlowStep.TODAY : FlowStep.DECISION);
+        FlowStep joinAt = workshop.revealed() ? FlowStep.DECISION : FlowStep.OPTIONS;
+        show(event.getRouteParameters().get("tab"), workshop.facilitating() ? FlowStep.TODAY : joinAt);
         stored.reload();
     }
 
     @Override
     public void afterNavigation(AfterNavigationEvent event) {
-        state().filter(state -> state.section().equals("people")).ifPresent(FlowState::invite);
+        state().filter(state -> state.section().matches("people|.+-invite")).ifPresent(FlowState::invite);
     }
 
     private void showNoAccess() {

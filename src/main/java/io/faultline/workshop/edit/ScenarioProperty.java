@@ -57,6 +57,10 @@ public record ScenarioProperty<T>(String id, Function<Scenario, T> reader, BiFun
         return writer.apply(scenario, value);
     }
 
+    public Scenario writeIfChanged(Scenario scenario, T value) {
+        return read(scenario).equals(value) ? scenario : write(scenario, value);
+    }
+
     /// Returns a part of this value, or the value in another form.
     ///
     /// @param key is appended to the ID unless it is empty

@@ -84,7 +84,7 @@ final class Broken extends Div {
                             var brief = BrokenWords.brief(struck, breaker.limits());
                             var button = new NativeButton(brief, _ -> tell(struck));
                             button.setAriaLabel(
-                                    struck.blow().story() + ": " + brief + (struck.broken() ? ", target missed" : ""));
+                                    struck.blow().story() + ": " + brief + (struck.broken() ? ", over the limit" : ""));
                             cell.add(button);
                             cell.addClassNames(BrokenWords.tone(struck), one.equals(other) ? "alone" : "pair");
                         },
@@ -107,7 +107,7 @@ final class Broken extends Div {
             mends.add(new Paragraph(all == 0 ? "No mitigation is needed." : "None of the tested mitigations helps."));
         } else {
             mends.add(
-                    Pieces.span("dim xs", "Failure scenarios that miss a target, before and after the mitigation"),
+                    Pieces.span("dim xs", "Failure scenarios that exceed the limit, before and after the mitigation"),
                     list);
         }
         return mends;

@@ -19,21 +19,22 @@ public final class BrokenWords {
             return "No VM is running, so there is nothing to test.";
         }
         if (found.broken().isEmpty()) {
-            return "All simulated single and double failures meet the targets.";
+            return "All simulated single and double failures stay within the test limit.";
         }
         int least = found.broken().getFirst().blow().faults().size();
         long count = found.broken().stream()
                 .filter(one -> one.blow().faults().size() == least)
                 .count();
         String cases =
-                count + (least == 1 ? " single" : " double") + (count == 1 ? " failure misses" : " failures miss");
-        return (least == 1 ? "" : "All simulated single failures meet the targets. ") + cases + " a target.";
+                count + (least == 1 ? " single" : " double") + (count == 1 ? " failure exceeds" : " failures exceed");
+        return (least == 1 ? "" : "All simulated single failures stay within the test limit. ") + cases
+                + " the test limit.";
     }
 
     /// What was asked, and what came of it.
     public static String measure(Struck struck, Limits limits) {
         var limit = limits.of(struck.blow());
-        String asked = "Target: RTO " + Units.duration(limit.rto())
+        String asked = "Test limit: RTO " + Units.duration(limit.rto())
                 + (limit.rpo().compareTo(ASKED) > 0
                         ? ""
                         : limit.rpo().isZero() ? ", RPO 0" : ", RPO " + Units.duration(limit.rpo()));

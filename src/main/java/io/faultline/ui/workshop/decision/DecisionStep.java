@@ -7,7 +7,9 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.UnitPrices;
 import io.faultline.assessment.check.VerdictState;
+import io.faultline.report.Report;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
@@ -18,10 +20,15 @@ import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.ui.workshop.options.ArchitectureDiagram;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
+import io.faultline.ui.workshop.summary.RecommendationPanel;
 import io.faultline.ui.workshop.summary.UncheckedButton;
+import io.faultline.workshop.BrowserToken;
+import io.faultline.workshop.Workshop;
+import io.faultline.workshop.analysis.RecordChanges;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /// The selected design with its purchases, conditions, positions and runbook, and the way to its record.
@@ -31,6 +38,7 @@ public final class DecisionStep extends StepPane {
     private final H1 title = new H1("Decision");
     private final Span status = new Span();
     private final Paragraph figures = new Paragraph();
+    private final Div recordChanges = new Div();
     private final Div conditions = Pieces.div("decision-lines flow-result");
     private final Component conditionDetails =
             Controls.link("Full text", () -> ConditionsDialog.open(state, state.selectedIndex()));
@@ -60,13 +68,16 @@ public final class DecisionStep extends StepPane {
         overview.add(
                 Pieces.div("flow-heading", Pieces.div("flow-row flow-result", title, status), change),
                 figures,
+                recordChanges,
                 Pieces.div("decision-columns", purchases, side));
+        recordChanges.setVisible(false);
         add(overview, document);
         footerEnd().add(new RecordControls(state, purchases::checkPrices, this::showDocument));
     }
 
     @Override
     protected void refresh() {
+        state.workshop().ifPresent(this::compareWithRecord);
         if (!changed("design", state.resultVersion(), state.selectedIndex())) {
             return;
         }
@@ -76,6 +87,21 @@ public final class DecisionStep extends StepPane {
         title.setText(selected.map(DesignSummary::name).orElse("Decision"));
         figures.setText(state.designs().map(WorkshopDesigns::problem).orElse("Calculating the designs…"));
         selected.ifPresent(this::show);
+    }
+
+    private void compareWithRecord(Workshop workshop) {
+        UnitPrices prices = state.inputs().given().prices();
+        int selected = state.selectedIndex();
+        if (changed("record", workshop.decisions(), workshop.revision(), state.isOutdated(), selected, prices)) {
+            BrowserToken browser = state.context().orElseThrow().browser();
+            IntFunction<Optional<Report>> reports =
+                    version -> state.services().workshops().report(workshop.id(), version, browser);
+            recordChanges.removeAll();
+            state.designs()
+                    .flatMap(designs -> RecordChanges.describe(workshop, designs, selected, prices, reports))
+                    .ifPresent(text -> recordChanges.add(StatusIcon.CONDITION.line(text)));
+            recordChanges.setVisible(recordChanges.getComponentCount() > 0);
+        }
     }
 
     private void show(DesignSummary design) {
@@ -93,7 +119,7 @@ public final class DecisionStep extends StepPane {
         figures.setText(cluster
                 + design.requirements().stream()
                         .filter(one -> one.rpo().isPresent())
-                        .map(one -> one.title() + ": " + one.figure() + ". ")
+                        .map(one -> one.title() + ": " + RecommendationPanel.figure(one) + ". ")
                         .collect(Collectors.joining())
                 + design.growth());
         conditions.removeAll();

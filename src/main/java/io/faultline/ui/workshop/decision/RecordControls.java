@@ -68,7 +68,10 @@ final class RecordControls extends Div {
                     .map(own -> own.revision() < state.inputs().revision()
                             ? "The inputs have changed. Check your position."
                             : "Your position is saved.")
-                    .orElse(objections == 0 ? "" : "The record includes " + Plural.of(objections, "objection") + "."));
+                    .orElse(
+                            objections == 0
+                                    ? ""
+                                    : "The next record will include " + Plural.of(objections, "objection") + "."));
         });
     }
 

@@ -9,6 +9,7 @@ import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.WorkshopInputs;
 import io.faultline.workshop.analysis.WorkshopDesigns;
+import io.faultline.workshop.edit.ScenarioProperty;
 import io.faultline.workshop.link.DesignSelection;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -47,6 +48,11 @@ public interface FlowState {
 
     /// Applies a change to the latest scenario, and returns the reason if it is refused.
     Optional<String> edit(UnaryOperator<Scenario> change);
+
+    /// Edits one value. `entry` names it in the notice that another editor has replaced it.
+    default <T> Optional<String> save(String entry, ScenarioProperty<T> property, T value) {
+        return edit(latest -> property.writeIfChanged(latest, value));
+    }
 
     /// Makes another change to a stored workshop, and returns the reason if it is refused.
     Optional<String> change(Consumer<WorkshopContext> work);

@@ -24,7 +24,7 @@ public enum FlowStep {
     /// Finds the step that a link names. Links of earlier releases name one of eight tabs.
     public static Optional<FlowStep> of(String segment) {
         return Stream.of(values())
-                .filter(step -> segment.matches(step.segment() + "|" + step.aliases))
+                .filter(step -> segment.matches(step.segment() + "(-invite)?|" + step.aliases))
                 .findFirst();
     }
 

@@ -185,6 +185,6 @@ public final class LinkFlowState extends AbstractFlowState {
 
     @Override
     public void invite() {
-        convertToWorkshop("people");
+        convertToWorkshop(FlowStep.of(section()).orElseThrow().segment() + "-invite");
     }
 }

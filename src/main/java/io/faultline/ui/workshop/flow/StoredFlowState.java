@@ -10,6 +10,10 @@ import io.faultline.workshop.Workshop;
 import io.faultline.workshop.WorkshopInputs;
 import io.faultline.workshop.WorkshopRefusedException;
 import io.faultline.workshop.WorkshopSelection;
+import io.faultline.workshop.edit.EditorEntries;
+import io.faultline.workshop.edit.ScenarioProperty;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -20,6 +24,7 @@ public final class StoredFlowState extends AbstractFlowState {
     private final WorkshopContext context;
     private final Runnable accessLost;
     private final Runnable unsubscribe;
+    private final EditorEntries entries = new EditorEntries();
     private Workshop workshop;
     private WorkshopInputs inputs;
     private WorkshopSelection selected;
@@ -41,6 +46,10 @@ public final class StoredFlowState extends AbstractFlowState {
 
     /// Reads the workshop again and updates the page.
     public void reload() {
+        read(false);
+    }
+
+    private void read(boolean ownChange) {
         if (closed) {
             return;
         }
@@ -54,6 +63,7 @@ public final class StoredFlowState extends AbstractFlowState {
         }
         workshop = found.get();
         inputs = services().workshops().inputs(context.id(), context.browser());
+        entries.compare(inputs, ownChange);
         update();
     }
 
@@ -90,8 +100,25 @@ public final class StoredFlowState extends AbstractFlowState {
         } catch (ProblemException invalid) {
             return Optional.of(WorkshopInputs.describe(invalid));
         }
-        reload();
+        read(true);
         return Optional.empty();
+    }
+
+    @Override
+    public <T> Optional<String> save(String entry, ScenarioProperty<T> property, T value) {
+        List<Scenario> written = new ArrayList<>();
+        Optional<String> refusal = edit(latest -> {
+            written.add(property.writeIfChanged(latest, value));
+            return written.getLast();
+        });
+        if (refusal.isEmpty()) {
+            entries.add(entry, inputs.cluster(), property, written.getLast());
+        }
+        return refusal;
+    }
+
+    EditorEntries entries() {
+        return entries;
     }
 
     @Override

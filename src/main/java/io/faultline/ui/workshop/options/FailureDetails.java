@@ -99,7 +99,9 @@ final class FailureDetails extends Div {
             if (view == View.DOUBLE) {
                 content.add(
                         Controls.hint(
-                                "This test also applies your targets to failures that no requirement covers. It changes no result."));
+                                "The test limit is your host or site failure target, or else 5 min and 1 h. It also applies to failures without a requirement, and changes no result."));
+            } else if (view == View.SINGLE) {
+                content.add(Controls.hint("Each result is one simulated run. The cards show the worst case."));
             }
             content.add(
                     switch (view) {

@@ -11,9 +11,7 @@ import io.faultline.report.impact.FailedPart;
 import io.faultline.report.impact.FailureEffect;
 import io.faultline.report.summary.DesignCondition;
 import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.RequirementSummary;
 import io.faultline.report.summary.TopicSummary;
-import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
@@ -126,8 +124,9 @@ final class OptionCard extends Article {
         diagram.removeAll();
         diagram.add(new ArchitectureDiagram(design.assessed(), part, effect.failedOver()));
         group.setText(effect.requirement()
-                .filter(result -> !result.title().equals(ScenarioTerms.title(result.need())))
-                .map(RequirementSummary::title)
+                .map(result -> result.verdicts().getFirst().workload())
+                .filter(workload -> !workload.isEmpty())
+                .map(workload -> "Group: " + workload)
                 .orElse(""));
         Optional<RecoveryBars> bars = effect.requirement().map(RecoveryBars::new);
         StatusIcon icon = switch (effect.status()) {

@@ -12,7 +12,6 @@ import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
@@ -133,8 +132,7 @@ public final class OptionsStep extends StepPane {
         selected.requirements().stream()
                 .filter(result -> !result.problem().isEmpty())
                 .max(Comparator.comparing(RequirementSummary::state))
-                .ifPresent(worst -> problem.add(StatusIcon.of(worst.state())
-                        .line((state.selectedIndex() == 0 ? "" : selected.name() + ". ") + worst.problem())));
+                .ifPresent(worst -> problem.add(ProblemLine.of(state, selected, worst)));
         for (int index = cards.size(); index < designs.size(); index++) {
             cards.add(new OptionCard(state, index));
             grid.addComponentAtIndex(index, cards.getLast());

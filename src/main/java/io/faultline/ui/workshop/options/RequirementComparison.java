@@ -10,6 +10,7 @@ import io.faultline.ui.advisor.answer.TraceButton;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.summary.RecommendationPanel;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +52,7 @@ final class RequirementComparison extends Div {
                         new Div(
                                 result.rto().isPresent()
                                                 && !design.assessed().design().isCurrent()
-                                        ? result.figure()
+                                        ? RecommendationPanel.figure(result)
                                         : ""),
                         new TraceButton(result.verdicts().getFirst(), explained)))
                 .orElseGet(() -> new Div("Not assessed"));

@@ -27,35 +27,38 @@ final class AutosaveField<T> extends TextField {
     private final ScenarioProperty<Optional<T>> property;
     private final Function<String, Typed<T>> parser;
     private final Function<T, String> formatter;
-    private final String defaultUnit;
+
     private final Span suffix = Pieces.span("field-unit", "");
-    /// Shown after a bare number, which is read in this unit.
-    private String unit = "";
+    /// Shown after a bare number, which is always read in this unit. Any other unit is part of the text.
+    private final String unit;
 
     private boolean focused;
     private boolean showing;
 
     /// Creates the field.
     ///
-    /// @param defaultUnit empty for a value without a unit
+    /// @param unit empty for a value without a unit
     AutosaveField(
             ScenarioBinder binder,
             ScenarioProperty<Optional<T>> property,
             Function<String, Typed<T>> parser,
             Function<T, String> formatter,
-            String defaultUnit) {
+            String unit) {
         this.binder = binder;
         this.property = property;
         this.parser = parser;
         this.formatter = formatter;
-        this.defaultUnit = defaultUnit;
+        this.unit = unit;
         setManualValidation(true);
         setAutoselect(true);
         setValueChangeMode(ValueChangeMode.LAZY);
         setValueChangeTimeout(DEBOUNCE_MILLIS);
         getElement().setAttribute("autocomplete", "off");
-        if (!defaultUnit.isEmpty()) {
+        if (!unit.isEmpty()) {
+            suffix.setText(unit);
             setSuffixComponent(suffix);
+            // Screen readers announce the title, but not the suffix.
+            setTitle(unit.equals("%") ? "In percent" : "In " + unit + ", unless you type another unit");
         }
         show(binder.read(property));
         addValueChangeListener(_ -> {
@@ -77,7 +80,8 @@ final class AutosaveField<T> extends TextField {
     boolean save() {
         suffix.setVisible(hasBareNumber());
         Typed<T> entered = parse();
-        return ScenarioBinder.showError(this, entered.fault().or(() -> binder.save(property, entered.value())));
+        String entry = getAriaLabel().orElseGet(this::getLabel) + (isEmpty() ? "" : " (" + getValue() + ")");
+        return ScenarioBinder.showError(this, entered.fault().or(() -> binder.save(entry, property, entered.value())));
     }
 
     void refresh() {
@@ -120,16 +124,14 @@ final class AutosaveField<T> extends TextField {
     private void show(Optional<T> value) {
         String text = value.map(formatter).orElse("");
         Matcher parts = NUMBER_AND_UNIT.matcher(text);
-        boolean split = !defaultUnit.isEmpty() && parts.matches();
-        unit = split && !parts.group(1).equals("0") ? parts.group(2) : defaultUnit;
+        boolean split = parts.matches()
+                && (parts.group(2).equals(unit)
+                        || (!unit.isEmpty() && parts.group(1).equals("0")));
+
         showing = true;
         setValue(split ? parts.group(1) : text);
         showing = false;
-        suffix.setText(unit);
+
         suffix.setVisible(hasBareNumber());
-        if (!unit.isEmpty()) {
-            // Screen readers announce the title, but not the suffix.
-            setTitle(unit.equals("%") ? "In percent" : "In " + unit + ", unless you type another unit");
-        }
     }
 }

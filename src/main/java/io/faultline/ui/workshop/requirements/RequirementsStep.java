@@ -15,6 +15,8 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.assessment.sizing.PoolBreakdown;
+import io.faultline.report.impact.ComparedDesigns;
+import io.faultline.report.summary.DesignSummary;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
@@ -107,8 +109,12 @@ public final class RequirementsStep extends StepPane {
             PoolBreakdown.of(given)
                     .ifPresent(pool -> capacity.add(new H3("Drive capacity"), Controls.values(pool.rows())));
         }
-        int options =
-                Math.min(3, state.designs().map(designs -> designs.all().size()).orElse(0));
+        List<DesignSummary> designs = state.summary().designs();
+        int options = state.summary().hasRequirements()
+                ? ComparedDesigns.of(designs, state.selectedIndex(), false)
+                        .cards()
+                        .size()
+                : 0;
         nextButton().setText(options > 1 ? "Compare " + options + " options" : "Show options");
     }
 }

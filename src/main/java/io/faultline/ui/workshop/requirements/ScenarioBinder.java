@@ -67,7 +67,7 @@ public final class ScenarioBinder {
     /// Creates a field for a figure.
     ///
     /// @param type is asked each time, because another answer determines whether drive sizes are decimal
-    /// @param suggestions the middle one is the example in errors, and gives an empty field its unit
+    /// @param suggestions the middle one is the example in errors, and gives the field its unit
     <T> TextField quantity(
             String label,
             ScenarioProperty<Optional<T>> property,
@@ -90,7 +90,7 @@ public final class ScenarioBinder {
     Checkbox checkbox(String label, ScenarioProperty<Boolean> property) {
         var box = new Checkbox(label);
         box.setManualValidation(true);
-        return bind(box, property);
+        return bind(box, label, property);
     }
 
     <T extends Comparable<T>> Div checkboxes(
@@ -109,7 +109,7 @@ public final class ScenarioBinder {
         select.setManualValidation(true);
         select.setItemLabelGenerator(text::apply);
         select.setItems(items);
-        return bind(select, property);
+        return bind(select, label, property);
     }
 
     /// Creates a list whose first item, called `none`, stands for no value.
@@ -127,7 +127,7 @@ public final class ScenarioBinder {
         error.getElement().setAttribute("role", "alert");
         var self = new AtomicReference<SegmentedControl<T>>();
         var control = new SegmentedControl<T>(label, text, item -> {
-            error.setText(save(property, item).orElse(""));
+            error.setText(save(label, property, item).orElse(""));
             Objects.requireNonNull(self.get()).setValue(read(property));
         });
         self.set(control);
@@ -152,8 +152,8 @@ public final class ScenarioBinder {
     }
 
     /// Saves a value, or returns why it was refused.
-    <T> Optional<String> save(ScenarioProperty<T> property, T value) {
-        return state.edit(latest -> property.read(latest).equals(value) ? latest : property.write(latest, value));
+    <T> Optional<String> save(String entry, ScenarioProperty<T> property, T value) {
+        return state.save(entry, property, value);
     }
 
     /// Saves the entries that were invalid only in combination with a value that has now been corrected.
@@ -181,12 +181,13 @@ public final class ScenarioBinder {
         return field;
     }
 
-    private <T, F extends AbstractField<F, T> & HasValidation> F bind(F field, ScenarioProperty<T> property) {
+    private <T, F extends AbstractField<F, T> & HasValidation> F bind(
+            F field, String label, ScenarioProperty<T> property) {
         field.setId(property.id());
         field.setReadOnly(!state.canEdit());
         field.addValueChangeListener(change -> {
             T value = change.getValue();
-            if (value != null && !value.equals(read(property)) && !showError(field, save(property, value))) {
+            if (value != null && !value.equals(read(property)) && !showError(field, save(label, property, value))) {
                 field.setValue(read(property));
             }
         });

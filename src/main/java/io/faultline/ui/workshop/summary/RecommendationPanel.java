@@ -106,7 +106,7 @@ public final class RecommendationPanel extends Aside {
         var terms = new TermMarker();
         for (RequirementSummary result : design.requirements()) {
             Div text = Pieces.div(
-                    "flow-heading", Pieces.span("subject", result.title()), new Span(terms.markText(result.figure())));
+                    "flow-heading", Pieces.span("subject", result.title()), new Span(terms.markText(figure(result))));
             boolean explain = !result.problem().isEmpty() && problems.add(result.problem());
             requirements.add(new ListItem(StatusIcon.of(result.state())
                     .line(text, Controls.hint(explain ? problem(result) : means(design, result)))));
@@ -141,6 +141,13 @@ public final class RecommendationPanel extends Aside {
             content.add(StatusIcon.UNCHECKED.line(Plural.of(disabled.size(), "rule") + " disabled"));
         }
         return content;
+    }
+
+    /// Returns the figures of a result, marked as in the record if they depend on an open question.
+    public static String figure(RequirementSummary result) {
+        boolean provisional =
+                result.state() == VerdictState.UNKNOWN && result.rto().isPresent();
+        return result.figure() + (provisional ? " (provisional)" : "");
     }
 
     private static String means(DesignSummary design, RequirementSummary result) {

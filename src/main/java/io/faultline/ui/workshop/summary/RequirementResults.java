@@ -102,7 +102,7 @@ final class RequirementResults extends Div {
                 table,
                 new Div(Pieces.span("subject", title), Controls.hint(result.technology())),
                 VerdictText.target(verdict),
-                new Div(new Span(result.figure()), Controls.hint(basis)),
+                new Div(new Span(RecommendationPanel.figure(result)), Controls.hint(basis)),
                 StatusIcon.of(result.state()).line(new Div(result.state().title()), new TraceButton(verdict, rules)));
     }
 }

@@ -34,11 +34,12 @@ class BrokenTest extends BrowserlessTest {
     void theWorstIsToldFirstWithWhatWasAsked() {
         assertThat(Screens.text(broken))
                 .contains(
-                        "1 single failure misses a target.",
+                        "1 single failure exceeds the test limit.",
                         "The storage SAN1 fails",
-                        "Target: RTO 5 min",
+                        "Test limit: RTO 5 min",
                         "did not recover")
-                .contains("Most effective mitigations", "Add one host", "Mirror SAN1");
+                .contains("Most effective mitigations", "Add one host", "Mirror SAN1")
+                .doesNotContain("a target", "Target:");
     }
 
     @Test

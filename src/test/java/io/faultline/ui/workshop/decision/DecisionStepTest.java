@@ -82,7 +82,10 @@ class DecisionStepTest extends FlowFixture {
         SimulatedBrowser ines = takePosition(page, "Ines", other, "Faster");
         awaitText(page, "1 of 1");
 
-        awaitText(page.press("Reveal positions"), "prefers " + other + ": “Faster”", "includes 1 objection");
+        awaitText(
+                page.press("Reveal positions"),
+                "prefers " + other + ": “Faster”",
+                "next record will include 1 objection");
         awaitText(act(page, state -> state.select(1)).fill("Currency", "EUR"), "agrees.");
         ines.press("Change your position").fill("Your reason", "Still typing");
         act(page, state -> state.edit(_ -> cluster("10m")));

@@ -97,7 +97,8 @@ class LinkFlowStateTest extends FlowFixture {
                 .press("Continue as a guest")
                 .press("Create workshop");
 
-        assertThat(browser.path()).matches("/workshops/\\d+/people");
+        assertThat(browser.path()).matches("/workshops/\\d+/options-invite");
+        assertThat(awaitDesigns(browser).texts(".option-card")).isNotEmpty();
         assertThat(browser.text()).contains("Nobody has joined yet.");
         assertEntriesKept(browser);
     }
@@ -143,5 +144,13 @@ class LinkFlowStateTest extends FlowFixture {
             assertThat(state.selectedIndex()).isEqualTo(1);
             assertThat(state.failure()).isEqualTo("site");
         });
+    }
+
+    @Test
+    void anEditDuringTheFirstCalculationIsAssessed() {
+        SimulatedBrowser browser =
+                act(newBrowser().open("/advisor"), state -> state.edit(_ -> Founding.HOST_FAILURE.scenario()));
+
+        assertThat(awaitDesigns(browser).text()).contains("Recommended").doesNotContain("Not calculated yet");
     }
 }

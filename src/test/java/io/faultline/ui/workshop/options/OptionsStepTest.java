@@ -77,7 +77,9 @@ class OptionsStepTest extends FlowFixture {
         participant.press("Site").press("Failure details");
         assertThat(diagrams(facilitator)).allMatch(label -> label.contains("Host down"));
         participant.await(() -> assertThat(participant.text()).contains("Worst of all hosts"));
-        assertThat(participant.text()).doesNotContain("Play for everyone", "Open in sandbox");
+        assertThat(participant.text())
+                .contains("one simulated run. The cards show the worst case.")
+                .doesNotContain("Play for everyone", "Open in sandbox");
 
         facilitator
                 .press("Failure details")

@@ -35,11 +35,13 @@ class RequirementsStepTest extends RequirementsFixture {
     }
 
     @Test
-    void aBareNumberIsReadInTheUnitThatIsShown() {
+    void aBareNumberIsReadInTheSameUnitWhateverIsStored() {
         SimulatedBrowser browser = open("needs: { siteDisaster: { rto: 2h } }");
-        TextField rto = type(browser, "siteDisaster-rto", "4");
-        assertThat(shown(rto)).isEqualTo("4 h");
-        assertThat(given(browser)).isEqualTo(scenario("needs: { siteDisaster: { rto: 4h } }"));
+        assertThat(field(browser, "siteDisaster-rto").getValue()).isEqualTo("2 h");
+        TextField rto = type(browser, "siteDisaster-rto", "60");
+
+        assertThat(shown(rto)).isEqualTo("60 min");
+        assertThat(given(browser)).isEqualTo(scenario("needs: { siteDisaster: { rto: 1h } }"));
         assertThat(shown(type(browser, "siteDisaster-rto", "30 minutes"))).isEqualTo("30 minutes");
         blur(browser, rto);
         assertThat(shown(rto)).isEqualTo("30 min");

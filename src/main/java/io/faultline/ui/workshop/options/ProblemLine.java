@@ -1,0 +1,26 @@
+package io.faultline.ui.workshop.options;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.summary.RequirementSummary;
+import io.faultline.ui.advisor.element.StatusIcon;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.requirements.QuestionDialog;
+
+/// Says why a requirement of the selected design is not met, or asks its open question.
+final class ProblemLine {
+
+    private ProblemLine() {}
+
+    static Component of(FlowState state, DesignSummary design, RequirementSummary result) {
+        var text = new Span((state.selectedIndex() == 0 ? "" : design.name() + ". ") + result.problem() + " ");
+        if (state.canEdit() && result.state() == VerdictState.UNKNOWN) {
+            var question = result.verdicts().getFirst().questions().getFirst();
+            text.add(Controls.link("Answer", () -> QuestionDialog.open(state, question)));
+        }
+        return StatusIcon.of(result.state()).line(text);
+    }
+}
