@@ -147,7 +147,7 @@ class LinkFlowStateTest extends FlowFixture {
     }
 
     @Test
-    void anEditDuringTheFirstCalculationIsAssessed() {
+    void theFirstEditOfAnEmptyAdvisorIsAssessed() {
         SimulatedBrowser browser =
                 act(newBrowser().open("/advisor"), state -> state.edit(_ -> Founding.HOST_FAILURE.scenario()));
 

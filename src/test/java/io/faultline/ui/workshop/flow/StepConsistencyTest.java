@@ -65,7 +65,7 @@ class StepConsistencyTest extends FlowFixture {
 
         assertThat(page.text()).containsOnlyOnce("(provisional)");
         assertThat(goTo(page, FlowStep.DECISION).text()).containsOnlyOnce("(provisional)");
-        assertThat(goTo(page, FlowStep.OPTIONS).press("Answer").text()).contains("Another value");
+        assertThat(goTo(page, FlowStep.OPTIONS).press("Answer").text()).contains("Yes No Unknown");
         assertThat(advisor("case=host-failure", FlowStep.DECISION).text()).doesNotContain("provisional");
     }
 
