@@ -66,8 +66,8 @@ public final class HostPurchaseNotes {
                 || design.scenario().policy().vcpusPerCore().isPresent()) {
             return Optional.empty();
         }
-        String assumption = "The host count assumes " + ProductLimits.shipped().get(ProductLimit.VCPUS_PER_CORE)
-                + " vCPUs per core";
+        String assumption =
+                "Hosts sized at " + ProductLimits.shipped().get(ProductLimit.VCPUS_PER_CORE) + " vCPUs per core";
         int load = design.layout().readings().cpuLoadPercent();
         return Optional.of(
                 new PurchaseNote(

@@ -45,8 +45,8 @@ record LocalStorageNote(StoragePurchases storage) {
                 "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."
                         + (stopped == 0
                                 ? ""
-                                : " With " + Units.size(stopped) + " for the VMs that are off, the total is " + total
-                                        + ".")));
+                                : " Each is rounded up. With " + Units.size(stopped)
+                                        + " for the VMs that are off, the total is " + total + ".")));
     }
 
     /// Returns whether an equal share of the stated storage holds twice what any host needs.

@@ -37,7 +37,7 @@ class PurchaseAdviceTest {
                 .extracting(DesignCondition::text)
                 .startsWith(
                         "Sandy Bridge is no longer sold: consider Hardware > Replace.",
-                        "The host count assumes 4 vCPUs per core; measured load is 40%.")
+                        "Hosts sized at 4 vCPUs per core; measured load is 40%.")
                 .contains("Add a quorum witness.")
                 .anyMatch(text -> text.endsWith("TB of shared storage at the primary site."));
         Purchase host = PurchaseList.of(
