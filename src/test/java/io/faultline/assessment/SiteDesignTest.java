@@ -284,7 +284,7 @@ class SiteDesignTest {
         String primary = "hosts: 4, hostMemory: 256GB, vmMemory: 700GB, secondSite: yes, secondSiteHosts: 1, azure: no";
 
         assertThat(questions(assess("siteDisaster: yes", primary).recommended()))
-                .anyMatch(question -> question.contains("does the second site have, and how much memory each"));
+                .anyMatch(question -> question.startsWith("How much memory does each host at the second site have?"));
         Assessment tooSmall = assess("siteDisaster: yes", primary + ", secondSiteHostMemory: 256GB");
         assertThat(tooSmall.withoutPurchases().state()).isEqualTo(VerdictState.NOT_MET);
         assertThat(changes(tooSmall.recommended()))

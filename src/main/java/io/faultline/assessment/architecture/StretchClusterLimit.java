@@ -17,14 +17,14 @@ public final class StretchClusterLimit {
 
     /// Returns a sentence if two equal sites that each carry all vCPUs have too many nodes for one cluster.
     public static Optional<String> exceededBy(InfrastructureDesign design, ProductLimits limits) {
-        if (!design.technologies().contains(Technology.STRETCHED_CLUSTER)
+        Optional<Integer> stated = design.values().stated().get(ScenarioField.VCPUS);
+        if (stated.isEmpty()
+                || !design.technologies().contains(Technology.STRETCHED_CLUSTER)
                 || !design.groups().stream().allMatch(VmGroup::usesSecondSite)) {
             return Optional.empty();
         }
         var context = new CheckContext(design, limits);
-        long vcpus = design.values()
-                .stated()
-                .grown(design.values().stated().get(ScenarioField.VCPUS).orElse(0));
+        long vcpus = design.values().stated().grown(stated.get());
         int cores = design.hosts().stream()
                 .filter(DesignHost::primarySite)
                 .mapToInt(DesignHost::cores)

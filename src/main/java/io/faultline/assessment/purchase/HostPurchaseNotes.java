@@ -93,6 +93,8 @@ public final class HostPurchaseNotes {
         Holdings stated = design.values().stated();
         return !site.bought().isEmpty()
                 && cores > 0
-                && (double) stated.grown(stated.get(ScenarioField.VCPUS).orElse(0)) > cores * context.vcpusPerCore();
+                && stated.get(ScenarioField.VCPUS)
+                        .filter(vcpus -> (double) stated.grown(vcpus) > cores * context.vcpusPerCore())
+                        .isPresent();
     }
 }

@@ -178,7 +178,7 @@ class EnvironmentScreensTest extends BrowserlessTest {
                 .singleElement()
                 .satisfies(result -> {
                     assertThat(result.summary()).isEqualTo("6 VMs do not return.");
-                    assertThat(result.note()).contains("not covered");
+                    assertThat(result.note()).contains("No RPO or RTO target applies");
                 });
     }
 }

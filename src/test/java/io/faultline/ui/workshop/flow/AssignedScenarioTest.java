@@ -97,9 +97,10 @@ class AssignedScenarioTest extends FlowFixture {
         learner.await(() -> assertThat(learner.path()).startsWith("/bench/"));
     }
 
-    private static SimulatedBrowser openRunbook(SimulatedBrowser learner) {
+    private SimulatedBrowser openRunbook(SimulatedBrowser learner) {
         return awaitText(
-                learner.press("Invite")
+                goTo(learner, FlowStep.DECISION)
+                        .press("Invite")
                         .fill("Workshop name", "Mine")
                         .press("Create workshop")
                         .press("Close"),
