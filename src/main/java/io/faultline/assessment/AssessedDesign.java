@@ -130,18 +130,17 @@ public record AssessedDesign(
     }
 
     AssessedDesign withChosen(Holdings target, Holdings have) {
+        InfrastructureDesign marked = design.withChosen(target, have);
+        List<Change> explained = changes;
+        for (ScenarioField<?> field : marked.values().implied()) {
+            if (!have.has(field)) {
+                explained = explained.stream()
+                        .map(change -> change.withUnanswered(field))
+                        .toList();
+            }
+        }
         return new AssessedDesign(
-                aims,
-                design.withChosen(target, have),
-                changes,
-                requirements,
-                cpuCompatibility,
-                quorum,
-                findings,
-                facts,
-                cost,
-                advice,
-                choice);
+                aims, marked, explained, requirements, cpuCompatibility, quorum, findings, facts, cost, advice, choice);
     }
 
     AssessedDesign withChoice(ArchitectureChoice other) {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /// @param assumed values that the design needs and neither of those has
 /// @param read    the given values that come from an inventory
 /// @param chosen  the fields that a required change sets to what the target states
-/// @param implied the fields that follow from the storage of a configuration, although nobody stated them so
+/// @param implied the fields that sizing set to No, although nobody stated them so
 public record DesignValues(
         Holdings given,
         Holdings stated,
@@ -69,7 +69,7 @@ public record DesignValues(
     }
 
     public Optional<Origin> origin(ScenarioField<?> field) {
-        if (implied.contains(field)) {
+        if (implied.contains(field) && !chosen.contains(field)) {
             return Optional.of(Origin.PROPOSED);
         }
         if (chosen.contains(field)) {

@@ -64,7 +64,12 @@ final class HostBuilder {
         List<Processor> processors = processors();
         long primaryMemory = values.resolve(HOST_MEMORY, enoughMemory(vmMemory, topology.survivingHosts(), true));
         long secondaryMemory = topology.secondaryHosts() == 0 ? 0 : secondaryMemory(recoveredMemory);
-        int cores = values.resolve(HOST_CORES, USUAL_CORES);
+        int mostVcpus = actual.vms().stream()
+                .mapToInt(vm -> vm.settings().vcpus())
+                .max()
+                .orElse(0);
+        int cores =
+                values.resolve(HOST_CORES, Math.max(USUAL_CORES, Math.ceilDiv(mostVcpus, LogicalProcessors.PER_CORE)));
         int votersPerSite = topology.stretched() && values.stated().told(BALANCED_VOTES) == Told.YES
                 ? Math.min(topology.primaryHosts(), topology.secondaryHosts())
                 : Integer.MAX_VALUE;

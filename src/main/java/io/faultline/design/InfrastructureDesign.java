@@ -258,9 +258,10 @@ public record InfrastructureDesign(
     ///
     /// @param have what the user stated about the existing environment
     public InfrastructureDesign withChosen(Holdings target, Holdings have) {
-        ScenarioField<Boolean> shared = ScenarioField.SHARED_STORAGE;
-        List<ScenarioField<?>> implied =
-                values.isNo(shared) && have.told(shared) != Told.NO ? List.of(shared) : List.of();
+        List<ScenarioField<?>> implied = List.copyOf(Stream.of(ScenarioField.SHARED_STORAGE, ScenarioField.SECOND_SITE)
+                .filter(field ->
+                        (values.isNo(field) || values.given().told(field) == Told.NO) && have.told(field) != Told.NO)
+                .toList());
         List<ScenarioField<?>> chosen = ScenarioField.all().stream()
                 .filter(field ->
                         values.isProposed(field) && values.stated().get(field).equals(target.get(field)))

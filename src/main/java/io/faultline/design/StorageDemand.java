@@ -32,6 +32,17 @@ public record StorageDemand(InfrastructureDesign design) {
                 : 0;
     }
 
+    /// Returns the part of [#diskBytes] that is replicated. VMs that are off are copied only with a whole volume.
+    public long replicatedBytes(Predicate<VmGroup> selected) {
+        long disks = diskBytes(selected);
+        long stopped = design.layout().stoppedDiskBytes();
+        boolean wholeVolumes =
+                design.topology().stretched() || design.technologies().contains(Technology.STORAGE_REPLICA);
+        return !wholeVolumes && disks > stopped && design.groups().stream().allMatch(selected)
+                ? disks - stopped
+                : disks;
+    }
+
     /// Returns the sustained write rate of some groups: the stated average of all VMs, or their own peak if that is
     /// lower or no average is stated.
     public GroupFigure.Total sustainedWrites(Predicate<VmGroup> selected) {
@@ -63,7 +74,7 @@ public record StorageDemand(InfrastructureDesign design) {
                         && design.groups().stream().allMatch(VmGroup::usesSecondSite))) {
             return sharedBytes(); // Replicated volumes have the same size at both sites.
         }
-        long disks = diskBytes(VmGroup::usesSecondSite);
+        long disks = replicatedBytes(VmGroup::usesSecondSite);
         return disks == 0 ? 0 : withHeadroom(grown(disks) + recoveryPointBytes(ReplicaTarget.SECONDARY_SITE));
     }
 

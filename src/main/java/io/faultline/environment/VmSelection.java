@@ -99,7 +99,8 @@ final class VmSelection {
         }
         if (stoppedDiskBytes(false) > 0) {
             remarks.assume("VMs that are off need " + Units.size(stoppedDiskBytes(false))
-                    + " of disk space, and no memory or processors.");
+                    + " of disk space, and no memory or processors."
+                    + " They are not replicated, unless their whole volume is.");
         }
         List<String> unsized = stopped.stream()
                 .filter(vm -> diskBytes(vm.source()) == null && !outOfScope.contains(vm.name()))

@@ -30,6 +30,7 @@ import io.faultline.advisor.format.ScenarioText;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.LogicalProcessors;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
@@ -98,6 +99,9 @@ public final class DesignBlueprint {
         SimulationCoverage.whyTooLarge(design).ifPresent(reason -> {
             throw ProblemException.of(
                     Problem.at("the design", 0, "", reason).maybe("Assess each cluster as its own scenario."));
+        });
+        LogicalProcessors.shortage(design).ifPresent(reason -> {
+            throw ProblemException.of(Problem.at("the design", 0, "", reason));
         });
         return Fabric.of(write(List.of(design), reserved), SimulationCoverage.assumed(design), design.get(DECISION));
     }
@@ -245,7 +249,7 @@ public final class DesignBlueprint {
                         ? entries.name(details.processor())
                         : generation(host.processor()),
                 "cores",
-                Math.min(host.cores(), MOST_CORES),
+                Math.min(LogicalProcessors.simulated(design, host), MOST_CORES),
                 "windows",
                 inherits ? "" : host.windows(),
                 "nodeWeight",

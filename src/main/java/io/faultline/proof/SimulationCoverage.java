@@ -98,7 +98,9 @@ public final class SimulationCoverage {
         for (ScenarioField<?> field : ScenarioField.all()) {
             String reason = coverage.reasons.get(field);
             Optional<String> value = design.values().given().display(field);
-            if (reason != null && value.isPresent()) {
+            if (reason != null
+                    && value.isPresent()
+                    && !design.values().implied().contains(field)) {
                 omissions.add(new Omission(field.key(), field.label(), value.get(), reason));
             }
         }

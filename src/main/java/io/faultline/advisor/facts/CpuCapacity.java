@@ -39,7 +39,13 @@ public record CpuCapacity(
         long plannedHostCores,
 
         @Figure(value = "Planning value of the vCPUs", sparse = true)
-        long plannedVcpus)
+        long plannedVcpus,
+
+        @Figure(value = "vCPUs of the largest VM, if above the cores of a host", sparse = true)
+        long largestVmVcpus,
+
+        @Figure(value = "Logical processors of the largest remaining host", sparse = true)
+        long hostLogicalProcessors)
         implements DesignFact {
 
     /// Creates the fact with the figures of fact model 4.
@@ -69,6 +75,8 @@ public record CpuCapacity(
                 estimatedVcpusPerCore,
                 estimatedLoadPercent,
                 secondSite,
+                0,
+                0,
                 0,
                 0,
                 0,

@@ -64,6 +64,27 @@ public record Change(
         return new Change(Piece.SETTING, text, List.of(), ChangeSubject.of(restriction), Holdings.UNKNOWN, List.of());
     }
 
+    /// Returns the change with causes that do not present an unanswered question as answered with No.
+    public Change withUnanswered(ScenarioField<?> field) {
+        if (!values.has(field)) {
+            return this;
+        }
+        String reason = "\"" + field.label() + "\" was not answered, so the design includes it.";
+        List<Check> reworded = causes.stream()
+                .map(cause -> cause.result() == CheckOutcome.FAILED
+                        ? new Check(
+                                cause.result(),
+                                cause.topic(),
+                                cause.piece(),
+                                reason,
+                                cause.rule(),
+                                List.of(),
+                                cause.source())
+                        : cause)
+                .toList();
+        return new Change(piece, text, reworded, subject, values, replicatedWorkloads);
+    }
+
     public ChangeKind kind() {
         return subject.kind();
     }

@@ -19,6 +19,7 @@ import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.design.DesignHost;
+import io.faultline.design.LogicalProcessors;
 import io.faultline.design.VmGroup;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +101,11 @@ final class CpuFigures {
         int unsizedHosts = cores == 0 ? remaining.statedCount(context) : 0;
         int loadLimit = Math.clamp(
                 100L - context.policy().headroomPercent().orElse(0), 1, context.limit(ProductLimit.CPU_LOAD_PERCENT));
+        long hostCores = cores == 0 ? 0 : remaining.largest(this::cores);
+        int largestVm = LogicalProcessors.largestVm(context.design, remaining.groups())
+                .map(vm -> vm.settings().vcpus())
+                .filter(count -> hostCores > 0 && count > hostCores)
+                .orElse(0);
         return new CpuCapacity(
                 remaining.situation(),
                 remaining.description(),
@@ -121,7 +127,9 @@ final class CpuFigures {
                 stated || cores == 0 || context.values.isStated(VCPUS)
                         ? 0
                         : context.grown(
-                                context.planning.vms(remaining.groups()) * context.limit(ProductLimit.VM_VCPUS)));
+                                context.planning.vms(remaining.groups()) * context.limit(ProductLimit.VM_VCPUS)),
+                largestVm,
+                largestVm == 0 ? 0 : hostCores * LogicalProcessors.PER_CORE);
     }
 
     /// Returns the cores that each host needs, including its reserve; 0 without a demand or without hosts.

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 
 /// The hosts that must run some VMs in one situation.
 ///
@@ -106,11 +107,15 @@ record RemainingHosts(
     }
 
     long total(ToLongFunction<DesignHost> capacity) {
-        return hosts.stream()
-                .mapToLong(capacity)
-                .sorted()
-                .limit(Math.max(0, hosts.size() - down))
-                .sum();
+        return capacities(capacity).sum();
+    }
+
+    long largest(ToLongFunction<DesignHost> capacity) {
+        return capacities(capacity).max().orElse(0);
+    }
+
+    private LongStream capacities(ToLongFunction<DesignHost> capacity) {
+        return hosts.stream().mapToLong(capacity).sorted().limit(Math.max(0, hosts.size() - down));
     }
 
     /// Returns the groups that need a second application instance on these hosts and have none yet.

@@ -25,6 +25,7 @@ import io.faultline.assessment.check.Requirement;
 import io.faultline.design.GroupFigure;
 import io.faultline.design.PlanningValues;
 import io.faultline.design.ReplicaTarget;
+import io.faultline.design.StorageDemand;
 import io.faultline.design.VmGroup;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -130,11 +131,12 @@ final class ReplicationFigures {
 
     private InitialReplication initialCopy(ReplicationLink link, ReplicaTarget target) {
         Predicate<VmGroup> crossing = ReplicationLink.crossing(target, context.topology);
+        var demand = new StorageDemand(context.design);
         long copied = target == ReplicaTarget.SECONDARY_SITE && !context.topology.stretched()
-                ? context.diskBytes(crossing.and(group -> !group.hasOnlySecondInstance()))
+                ? demand.replicatedBytes(crossing.and(group -> !group.hasOnlySecondInstance()))
                 : 0;
         // Without an inventory, the disks of a workload are not known, so the total is the upper bound.
-        long bytes = copied > 0 ? copied : context.diskBytes(crossing);
+        long bytes = copied > 0 ? copied : demand.replicatedBytes(crossing);
         GroupFigure.Total writes = context.sustainedWrites(crossing);
         long spare = link.bitsPerSecond() / Byte.SIZE - writes.amount();
         long minutes = link.stated() && spare > 0 ? Math.ceilDiv(bytes, spare * 60) : 0;

@@ -137,7 +137,7 @@ final class StorageFigures {
     }
 
     private SecondSiteStorage secondSite(Predicate<VmGroup> stored) {
-        long disks = context.grown(context.diskBytes(stored));
+        long disks = context.grown(new StorageDemand(context.design).replicatedBytes(stored));
         long required = disks == 0
                 ? 0
                 : disks + new StorageDemand(context.design).recoveryPointBytes(ReplicaTarget.SECONDARY_SITE);

@@ -3,7 +3,6 @@ package io.faultline.assessment.purchase;
 import io.faultline.advisor.Technology;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
-import io.faultline.design.VmGroup;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,19 +33,11 @@ record LocalStorageNote(StoragePurchases storage) {
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .forEach((size, alike) -> amounts.add(size + " on " + storage.names(alike)));
-        // VMs that are off count toward the second site's total, but are placed on none of its hosts.
-        long stopped = !primary && design.groups().stream().allMatch(VmGroup::usesSecondSite)
-                ? design.values().stated().grown(design.layout().stoppedDiskBytes())
-                : 0;
-        String total = Units.size(
-                stopped + hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
+        String total =
+                Units.size(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
         return Optional.of(new PurchaseNote(
                 "Confirm " + total + " of local storage at the " + (primary ? "primary" : "second") + " site.",
-                "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."
-                        + (stopped == 0
-                                ? ""
-                                : " Each is rounded up. With " + Units.size(stopped)
-                                        + " for the VMs that are off, the total is " + total + ".")));
+                "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."));
     }
 
     /// Returns whether an equal share of the stated storage holds twice what any host needs.
