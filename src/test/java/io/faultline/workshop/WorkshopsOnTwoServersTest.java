@@ -90,7 +90,7 @@ class WorkshopsOnTwoServersTest {
         BrowserToken ann = first.join(id, "Ann");
         first.facilitation.reveal(id);
 
-        var nextRound = race.after("selected_failure from workshop", () -> {
+        var nextRound = race.after("selected_design, selected_failure", () -> {
             second.facilitation.startNewRound(id);
             second.participation.takePosition(id, ann, 1, "Replica", "", "Hidden");
         });
@@ -105,7 +105,7 @@ class WorkshopsOnTwoServersTest {
     void noSandboxOutlivesTheInventory() {
         var prepared = new Prepared("Current", "hosts: [HV01]", List.of(), SimTime.ZERO);
         first.facilitation.importInventory(id, TestInventories.cluster(2, 4));
-        var deletion = race.after("selected_failure from workshop", () -> second.facilitation.deleteInventory(id));
+        var deletion = race.after("selected_design, selected_failure", () -> second.facilitation.deleteInventory(id));
         assertThatThrownBy(first.facilitation.openSandbox(id, 2, prepared)::join)
                 .hasMessageContaining("inventory was deleted");
         deletion.join();
